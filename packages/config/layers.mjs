@@ -55,8 +55,8 @@ export const layers = {
     folder: "packages/components",
     platform: "browser",
     imports: ["sandbox", "diagrams", "lessons", "notebook", "notebook-files"],
-    // Tests compare a notebook's output with that of the runtime, without a browser.
-    development: ["runtime"],
+    // Tests compare a notebook's output with that of the runtime, and play games, without a browser.
+    development: ["runtime", "cell-library"],
   },
   "cell-library": {
     folder: "packages/cell-library",

@@ -39,8 +39,8 @@ test.describe("with the light editor", () => {
 
     await code.edit();
     await expectInView(code.locator.locator(".lc-editor"), code.scene.drawings, code.button("Run"));
-    await code.scene.button("Next").click();
-    await expect(code.locator.locator("[data-ran]")).toHaveCount(1);
+    await code.scene.button("Back").click();
+    await expect(code.locator.locator("[data-ran]")).toHaveAttribute("data-ran", "A ran this");
     await changeCode(code);
     await expect(code.locator.locator("[data-ran]")).toHaveCount(0);
     await code.run();

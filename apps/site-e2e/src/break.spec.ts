@@ -1,50 +1,69 @@
 /** Faults in the diagram behind Inspect. `scene.spec.ts` adds them in a scene. */
-import { expect, test } from "./course.ts";
+import { type Cell, type Course, expect, test } from "./course.ts";
 
 test.use({ isLight: true });
 
-// In this run, B has crashed, and A is right to suspect it.
-test("a reader loses a message in a recorded run after dropping the assumption that forbids it", async ({
+/** In this run, B has crashed, and A is right to suspect it. */
+async function selectEvent(course: Course): Promise<Cell> {
+  await course.open();
+  const cell = course.cell("slow-or-dead");
+  await cell.scene.openTools();
+  await cell.scene.event(9).click();
+  return cell;
+}
+
+test("a reader loses a message in a recorded run, which gives up the assumption that forbids it", async ({
   course,
 }) => {
-  await course.open();
-  const workbench = await course.cell("slow-or-dead").scene.inspect();
-  const picture = workbench.locator("figure").first();
-  await picture.locator("[data-event='9']:visible").click();
-  const lose = workbench.getByRole("button", { name: /^Lose / }).first();
-  await lose.click();
-  await expect(workbench.locator(".lc-refused")).toContainText("they lose no message");
-
-  await picture.getByRole("button", { name: "Try without “messages arrive”" }).click();
-  const fork = picture.getByRole("region", { name: "Your changed run" });
-  await expect(fork).toContainText("is lost");
-  await expect(fork.getByRole("status").first()).toContainText(/Up to .* both runs are the same/);
-  await expect(picture.locator(".lc-event.lc-is-gone").first()).toBeAttached();
-  await expect(fork.locator(".lc-faults")).toContainText("is lost");
+  const cell = await selectEvent(course);
+  const { scene } = cell;
+  await scene
+    .button(/^Lose /)
+    .first()
+    .click();
+  await expect(scene.changes).toContainText(/is lost.*Up to .* both runs are the same/);
+  await expect(scene.locator).toContainText("Beyond the model: messages get lost");
+  await expect(scene.locator.locator(".lc-faults")).toContainText("is lost");
+  await scene.button(/^Compare with/).click();
+  await expect(scene.locator.locator(".lc-event.lc-is-gone").first()).toBeAttached();
 
   // The cell's own sandbox answered this question, and it can still run the cell. The new run has the same edit.
-  await workbench.getByRole("button", { name: "Run", exact: true }).click();
-  await expect(workbench.locator("[data-status]").first()).toHaveText("up to date");
-  await expect(fork).toContainText("is lost");
+  await cell.run();
+  await expect(scene.changes).toContainText("is lost");
+});
+
+test("a refusal has the scene's words, and appears beside its button", async ({ course }) => {
+  await course.open("lessons/scenes/");
+  const cell = course.cell("networks");
+  await cell.write(
+    'import { simulate, synchronous, systemModel } from "lightcone/simulation"; simulate(relay, { nodes: 3, model: systemModel({ timing: synchronous({ deltaMs: 10 }) }) });',
+  );
+  await cell.run();
+  const { scene } = cell;
+  await scene.openTools();
+  await scene.event(3).click();
+  await scene.locator.getByLabel(/^Delay of News/).fill("500");
+  await scene.button(/^Delay News/).click();
+  await expect(scene.caption).toContainText("That is not possible.");
+  const refusal = scene.locator.locator(".lc-refused");
+  await expect(refusal).toHaveText((await scene.caption.textContent())!);
+  await expect(refusal).toBeInViewport({ ratio: 0.9 });
 });
 
 test("a reader turns a fault into code, and undoes it", async ({ course }) => {
-  await course.open();
-  const workbench = await course.cell("slow-or-dead").scene.inspect();
-  const picture = workbench.locator("figure").first();
-  const code = workbench.locator(".lc-light-input");
-  const button = (name: string | RegExp) => workbench.getByRole("button", { name }).first();
-  const fork = picture.getByRole("region", { name: "Your changed run" });
-  await picture.locator("[data-event='9']:visible").click();
-  await button(/^Lose /).click();
-  await button("Try without “messages arrive”").click();
-  await button("Turn into code").click();
-  await expect(fork).toHaveCount(0);
-  await expect(code).toHaveValue(/drop\(/);
-  await expect(picture.locator(".lc-faults")).toContainText("is lost");
-  await expect(picture.locator(".lc-fork-notes")).toBeFocused();
+  const { scene, locator } = await selectEvent(course);
+  const code = locator.locator(".lc-code");
+  await scene
+    .button(/^Lose /)
+    .first()
+    .click();
+  await scene.button("Turn into code").click();
+  await expect(scene.changes).toHaveCount(0);
+  await expect(code).toContainText("drop(");
+  await expect(scene.locator.locator(".lc-faults")).toContainText("is lost");
+  await expect(scene.locator.locator(".lc-fork-notes")).toBeFocused();
 
-  await button("Undo the code change").click();
-  await expect(fork).toContainText("is lost");
-  await expect(code).not.toHaveValue(/drop\(/);
+  await scene.button("Undo the code change").click();
+  await expect(scene.changes).toContainText("is lost");
+  await expect(code).not.toContainText("drop(");
 });

@@ -59,7 +59,6 @@ test("a copied cell runs in another site without storage, and takes its work to 
   await expectFit(page);
   await embed.getByRole("slider", { name: "GST" }).press("ArrowLeft");
   await expect(cell.locator.locator(".lc-output")).toContainText("GST at 425 ms");
-  // An embed has no room for the workbench, so the tools appear in place.
   await pressInFrame(cell.button("Inspect"));
   await expect(cell.locator.locator(".lc-stage")).toBeVisible();
   await expectFit(page);

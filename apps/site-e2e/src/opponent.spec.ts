@@ -40,10 +40,10 @@ test("a hint, the solution, a win, two defeats and a repair @quick", async ({ co
   await expect(game.caption).toHaveText("B never hears the news. That reaches the goal.");
   expect(addresses.join()).toContain("diagrams-opponent");
   await expect(markOf(game)).toHaveCount(0);
-  const workbench = await game.inspect();
-  await expect(workbench.getByRole("region", { name: "The changed run" })).toContainText("is lost");
-  await expect(workbench).not.toContainText(/your run/i);
-  await workbench.getByRole("button", { name: "Close the workbench" }).click();
+  await game.openTools();
+  await expect(game.changes).toContainText("The opponent’s moves: Lose a message.");
+  await expect(game.caption).toContainText("That reaches the goal.");
+  await game.button("Scene").click();
 
   await game.button("Play it yourself").click();
   await game.button("Lose a message").click();
@@ -60,8 +60,10 @@ test("a hint, the solution, a win, two defeats and a repair @quick", async ({ co
   await expect(rowOf(game)).toContainText("Without faults, B must hear the news.");
   await attack(code, "number = 0", "number = 3");
   await expect(rowOf(game)).toContainText(/Your repair held.*all of up to two moves.*The search finished/);
-  await open(course, "loss");
+  await page.reload();
   await expect(markOf(game)).toHaveText("✓ Repaired");
+  await edit(code, "number = 3", "number = 2");
+  await expect(markOf(game)).toHaveText("✓ Repaired earlier");
 });
 
 test("on a phone, the caption of an attack stays in view after the top of the scene has left it", async ({
@@ -107,6 +109,8 @@ test("on a small screen, an attack leads to the top of its play, or to the error
 
   await attack(cell, "= 55", "= ;");
   await expect(cell.failure.first()).toBeInViewport({ ratio: 0.9 });
+  await expect(game.caption).not.toContainText("The opponent wins.");
+  await expect(rowOf(game).getByRole("link")).toHaveCount(0);
   await game.button("Attack my code").click();
   await expect(cell.failure.first()).toBeInViewport({ ratio: 0.9 });
   await attack(cell, "= ;", "= 99");
@@ -175,7 +179,6 @@ test("Stop, an edit and a move end a search, and a broken edit begins none", asy
   arrive();
   await expect(movesOf(game)).toHaveCount(2);
   await game.inspect();
-  await page.getByRole("button", { name: "Close the workbench" }).click();
   await game.button("Play it yourself").click();
   await game.button("Hint").click();
   await expect(rowOf(game)).toContainText("one winning play begins with: Lose");

@@ -43,9 +43,9 @@ test("the run of an exception can be shrunk behind Inspect", async ({ course }) 
   const cell = course.cell("timeouts");
   await cell.write(`${imports}${protocol}\nsimulate(ticker, { ...alone, nodes: 3 })`);
   await cell.run(/^failed at line 3/);
-  const workbench = await cell.scene.inspect();
-  await workbench.getByRole("button", { name: "Shrink" }).click();
-  await expect(workbench.getByText(/Shrunk from \d+ to \d+ events/)).toBeVisible();
+  await cell.scene.openTools();
+  await cell.locator.getByRole("button", { name: "Shrink" }).click();
+  await expect(cell.locator.getByText(/Shrunk from \d+ to \d+ events/)).toBeVisible();
 });
 
 test("a failed check names a habit from Python", async ({ course }) => {

@@ -40,11 +40,12 @@ test.describe("in the light editor", () => {
 
   test("in a diagram, events show the state of their node by pointer and by keyboard", async ({ course }) => {
     await course.open();
-    const workbench = await course.cell("slow-or-dead").scene.inspect();
-    const picture = workbench.locator("figure").first();
+    const { scene } = course.cell("slow-or-dead");
+    await scene.inspect();
+    const picture = scene.locator;
     const events = picture.locator("svg:visible [data-event]");
     await events.nth(3).hover();
-    const inspector = workbench.locator(".lc-inspector");
+    const inspector = picture.locator(".lc-inspector");
     await expect(inspector).toContainText(/waitingFor/);
     await events.first().press("ArrowRight");
     await expect(picture.locator("svg:visible [data-event]:focus")).toHaveCount(1);
@@ -87,7 +88,8 @@ test.describe("in the light editor", () => {
     );
     await cell.run();
     await expect(cell.scene.drawings).toHaveAccessibleName(/Ping from A to B is lost/);
-    const picture = (await cell.scene.inspect()).locator("figure").first();
+    await cell.scene.openTools();
+    const picture = cell.scene.locator;
     await picture.getByText("Show as table").click();
     const table = picture.locator(".lc-as-table").getByRole("table");
     await expect(table).toContainText(/crash/i);

@@ -188,7 +188,6 @@ for (const [name, hand] of Object.entries(hands))
 
 test("a reader restarts a node, repairs a link and asks a node in a guided run, and turns it all into code", async ({
   course,
-  page,
 }) => {
   const scene = await open(course, "register", "first-run");
   await scene.button("Next").click();
@@ -212,36 +211,60 @@ test("a reader restarts a node, repairs a link and asks a node in a guided run, 
   await scene.touch(/^Node B/, /^Ask B: write/);
   await expect(scene.drawings).toHaveAccessibleName(/Guest: /);
 
-  const workbench = await scene.inspect();
-  await expect(workbench.locator(".lc-fork-head")).toContainText(/C crashes.*It no longer assumes/);
+  await scene.openTools();
+  await expect(scene.changes).toContainText("Your moves: Crash C; Restart C");
   // The page keeps the code only if it gives the fingerprint of the changed run.
-  await button(workbench, "Turn into code").click();
-  await expect(workbench.locator(".lc-faults")).toContainText("the link between A and C heals");
-  await expect(workbench.locator("[data-status]").first()).toHaveText(/up to date/);
-  await expect(button(workbench, "Undo the code change")).toBeVisible();
-  await button(page, "Close the workbench").click();
-  await expect(scene.button("Inspect")).toBeFocused();
+  await scene.button("Turn into code").click();
+  await expect(course.cell("register").status).toHaveText(/up to date/);
+  await expect(scene.locator.locator(".lc-faults")).toContainText("the link between A and C heals");
+  await expect(scene.button("Undo the code change")).toBeVisible();
   await expect(course.cell("register").locator.locator(".lc-code")).toContainText("requests:");
   await expect(scene.button("Start again")).toHaveCount(0);
 });
 
 for (const width of [360, 1280])
-  test(`Inspect opens the diagram at the scene's event: ${width} px`, async ({ course, page }) => {
+  test(`Inspect and the scene share their caption, their position and their buttons: ${width} px`, async ({
+    course,
+    page,
+  }) => {
     await page.setViewportSize({ width, height: 800 });
     const scene = await open(course, "relay");
     await scene.button("Next").click();
     await scene.button("Next").click();
-    const workbench = await scene.inspect();
-    const moment = workbench.locator(".lc-moment-head");
-    await expect(moment).toContainText("B received News");
-    await button(workbench, "Show as a scene").click();
-    await expect(button(workbench, "Inspect")).toBeFocused();
-    for (let step = 0; step < 3; step++) await button(workbench, "Next").click();
-    await button(workbench, "Inspect").click();
-    await expect(moment).toContainText("C received News");
-    await button(workbench, "Close the workbench").click();
+    await scene.inspect();
     await expect(scene.button("Inspect")).toBeFocused();
+    await expect(scene.moment).toContainText("B received News");
+    await expect(scene.caption).toHaveText(relayCaptions[2]!);
+    await expect(page.locator("dialog, #cell-relay .lc-code:visible")).toHaveCount(0);
+    await scene.button("Next").click();
+    await expect(scene.moment).toContainText("C received News");
+    await scene.event(3).click();
+    await scene.button("Scene").click();
+    await expect(scene.caption).toHaveText("A tells B.");
+    await expect(scene.drawings).toHaveAccessibleName(/News from A to B is on its way/);
   });
+
+test("a game goes on in Inspect and in the workbench, which the browser's Back closes @quick", async ({
+  course,
+  page,
+}) => {
+  const game = await open(course, "game");
+  await page.evaluate(() => (location.hash = "cell-game"));
+  const address = page.url();
+  await play(game, "Cut");
+  await game.inspect();
+  await play(game, "Ann writes", "Bob reads");
+  await expect(game.caption).toContainText("You win.");
+  await game.button("Inspect").press("w");
+  const workbench = page.getByRole("dialog", { name: "Workbench" });
+  await expect(workbench.locator(".lc-scene-caption")).toContainText("You win.");
+  await button(workbench, "Undo").click();
+  await page.goBack();
+  await expect(workbench).toHaveCount(0);
+  await expect(game.caption).toContainText("1 move left.");
+  await expect(game.moment).toBeVisible();
+  expect(page.url()).toBe(address);
+});
 
 /** Makes each move when the previous one has played out. */
 async function play(game: Scene, ...moves: readonly string[]): Promise<void> {
@@ -327,23 +350,15 @@ test("a move stays with its run, although the run beside it has the same fingerp
   await expect(scene.caption).toContainText(/^Twin: .*C is down/);
   await expect(scene.locator).toContainText("your moves in the other run were undone");
 
-  const workbench = await scene.inspect();
-  await expect(workbench.locator(".lc-inspected")).toContainText(
-    /Twin.*Your run: the run may go on until .*C crashes.*The original run,.*One/s,
-  );
-  await expect(workbench.locator(".lc-pane-state")).toContainText("crashed");
-  await expect(workbench.getByRole("region", { name: "Your changed run" })).toHaveCount(1);
-
-  // The links of the original run repeat no message.
-  await workbench.locator("figure.lc-space-time > .lc-viewer [data-event='4']:visible").first().click();
-  await expect(workbench.locator(".lc-inspector[data-selected]")).toHaveCSS("visibility", "hidden");
-  await workbench
-    .getByRole("button", { name: /^Deliver .*twice/ })
-    .first()
-    .click();
-  await expect(workbench.locator(".lc-refused")).toBeInViewport({ ratio: 0.9 });
-  await workbench.getByRole("button", { name: "Close the workbench" }).click();
+  await scene.openTools();
   await expect(scene.caption).toContainText(/^Twin: .*C is down/);
+  await expect(scene.moment).toContainText(/Twin.*crashed/s);
+  await expect(scene.changes).toContainText("Your moves in “Twin”: Crash C.");
+
+  await scene.event(3).last().click();
+  await scene.button("Deliver News to B twice").click();
+  await expect(scene.changes).toContainText("Crash C; News from A to B arrives twice.");
+  await expect(scene.locator).toContainText("Beyond the model: messages arrive twice");
 });
 
 test("a press before the scene's code has arrived is carried out", async ({ course, page }) => {
@@ -439,12 +454,16 @@ test.describe("without scripts", () => {
   });
 });
 
-test("axe finds no problem in served scenes, an open menu and a won game", async ({ course, page }) => {
+test("axe finds no problem in served scenes, an open menu, Inspect and a won game", async ({
+  course,
+  page,
+}) => {
   await course.open("lessons/scenes/");
   expect(await barriersInBothPalettes(page, "main")).toEqual([]);
   const game = course.cell("game").scene;
   await game.wake();
   await play(game, "Cut", "Ann writes", "Bob reads");
+  await course.cell("networks").scene.openTools();
   const { scene } = course.cell("relay");
   await scene.button(/^Node B/).click();
   await expect(scene.item("Crash B")).toBeVisible();

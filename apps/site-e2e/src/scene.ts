@@ -43,12 +43,25 @@ export class Scene {
     await expect(this.button(/^(?:Replay|Keep running)$/)).toBeVisible();
   }
 
-  /** Opens the workbench, where runs are diagrams with all tools, and returns it. */
-  async inspect(): Promise<Locator> {
+  /** Switches to Inspect. */
+  async inspect(): Promise<void> {
     await this.wake();
     await this.button("Inspect").click();
-    const workbench = this.locator.page().getByRole("dialog", { name: "Workbench" });
-    await expect(workbench.locator(".lc-stage").first()).toBeVisible();
-    return workbench;
+    await expect(this.moment).toBeVisible();
+  }
+
+  /** Switches to Inspect, and opens its other tools. */
+  async openTools(): Promise<void> {
+    await this.inspect();
+    await this.button("More tools").click();
+  }
+
+  /** In Inspect: the selected event with the states, an event in the diagram, and the comparison with the original run. */
+  get moment(): Locator {
+    return this.locator.getByRole("region", { name: "Selected moment" });
+  }
+  event = (index: number): Locator => this.locator.locator(`.lc-stage [data-event="${index}"]`);
+  get changes(): Locator {
+    return this.locator.getByRole("region", { name: "Changes" });
   }
 }

@@ -5,7 +5,7 @@ export const projector = { width: 1280, height: 720 };
 /** Presses a clicker's key until the last slide, and yields once for each address. */
 export async function* eachSlide(page: Page) {
   await page.locator(".lc-slide-bar").waitFor();
-  await page.waitForFunction(() => document.querySelector(".lc-still, .lc-scene-still") === null);
+  await page.waitForFunction(() => document.querySelector(".lc-scene-still") === null);
   do yield await page.evaluate(measure);
   while (await page.evaluate(advance));
   const number = await page.locator(".lc-slide-bar [role=status]").innerText();
@@ -23,7 +23,7 @@ async function advance(): Promise<boolean> {
 }
 
 /**
- * Runs in the page. `typePx` is the smallest type on the screen, apart from the time bar, exponents and indexes. A slide is bare if it
+ * Runs in the page. `typePx` is the smallest type on the screen, apart from exponents and indexes. A slide is bare if it
  * has only a heading, and opens no part.
  */
 async function measure() {
@@ -35,8 +35,7 @@ async function measure() {
   for (const element of lesson.querySelectorAll("[data-on-slide], [data-on-slide] *")) {
     if (![...element.childNodes].some((node) => node instanceof Text && node.data.trim() !== "")) continue;
     if (!element.checkVisibility({ visibilityProperty: true })) continue;
-    if (element.closest(".lc-time-bar, .lc-unseen, .lc-spoken, .katex-mathml, .mtight, .vlist-s, sub, sup"))
-      continue;
+    if (element.closest(".lc-unseen, .lc-spoken, .katex-mathml, .mtight, .vlist-s, sub, sup")) continue;
     const matrix = element instanceof SVGGraphicsElement ? element.getScreenCTM() : null;
     const typePx =
       parseFloat(getComputedStyle(element).fontSize) * (matrix ? Math.hypot(matrix.a, matrix.b) : scale);

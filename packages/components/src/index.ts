@@ -18,7 +18,6 @@ export {
   Slider,
   Toggle,
 } from "./inputs/inputs.tsx";
-export { SpaceTime, type SpaceTimeProps } from "./diagram/space-time.tsx";
 export { ShownView, type ShownViewProps } from "./diagram/shown/shown-view.tsx";
 export {
   Experiment,

@@ -110,3 +110,10 @@ export const theme = `
     --accent: light-dark(#443a9b, #b1abf2); --accent-ink: light-dark(#fdfcf9, #16151f);
     --danger: light-dark(#a3241d, #f0897e); --ok: light-dark(#1c6b43, #7fc79a); --warn: light-dark(#855700, #dcb162); }
   body { background: var(--paper); color: var(--ink); }`;
+
+/** Opens Inspect and its other tools in the only scene of a page, and selects the first event. */
+export async function inspect(page: Page): Promise<void> {
+  await page.getByRole("button", { name: "Inspect" }).click();
+  await page.getByRole("button", { name: "More tools" }).click();
+  for (const key of ["Home", "PageDown"]) await page.getByRole("slider", { name: "Time" }).press(key);
+}

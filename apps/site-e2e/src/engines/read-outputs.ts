@@ -19,7 +19,7 @@ export async function readOutputs(
  * attributes. A run moves a scene to another step, so a scene counts as it is printed: its messages and its captions.
  */
 function outputsOf(cells: string): Outputs | null {
-  const ignored = "button, details, .lc-time-bar, .lc-scene-player";
+  const ignored = "button, details, .lc-scene-player";
   const describe = (element: Element) =>
     [element.tagName, ...[...element.attributes].map(({ name, value }) => `${name}=${value}`).sort()].join(
       " ",

@@ -166,15 +166,16 @@ test.describe("a reader", () => {
   test("loses a message in a diagram, and saves the picture", async ({ tab }) => {
     await tab.saveData();
     await tab.press("slow-or-dead", "Inspect");
-    const workbench = ".lc-workbench";
-    await tab.click(`${workbench} [data-event='9']`);
-    await tab.click([`${workbench} button`, "Lose"]);
-    await tab.text(`${workbench} .lc-refused`).toContain("they lose no message");
-    await tab.click([`${workbench} button`, "Try without"]);
-    await tab.text(`${workbench} .lc-faults`).toContain("is lost");
-    await tab.count(`${workbench} .lc-event.lc-is-gone`).toBeGreaterThan(0);
+    await tab.press("slow-or-dead", "More tools");
+    const cell = "#cell-slow-or-dead";
+    await tab.click(`${cell} [data-event='9']`);
+    await tab.click([`${cell} button`, "Lose"]);
+    await tab.text(`${cell} .lc-scene-aside`).toContain("messages get lost");
+    await tab.click([`${cell} button`, "Compare with"]);
+    await tab.text(`${cell} .lc-faults`).toContain("is lost");
+    await tab.count(`${cell} .lc-event.lc-is-gone`).toBeGreaterThan(0);
 
-    const { name, text } = await offeredBy(tab, `${workbench} [aria-label='Save this execution']`, "Picture");
+    const { name, text } = await offeredBy(tab, `${cell} [aria-label='Save this execution']`, "Picture");
     expect(name).toBe("ping-5.svg");
     expect(text).toMatch(/<svg[^]+<\/svg>/);
   });

@@ -8,13 +8,13 @@ test("a reader points at a picture, and runs a lesson", async ({ tab }) => {
 
   await test.step("behind Inspect, a hover shows the event", async () => {
     await tab.press("slow-or-dead", "Inspect");
-    const point = await tab.pointOf(".lc-workbench [data-event='9']");
+    const point = await tab.pointOf("#cell-slow-or-dead [data-event='9']");
     await tab.driver.moveTo(point);
     await tab.text(".lc-inspector").toContain("waitingFor");
     await tab.driver.moveTo({ x: 40, y: point.y });
     await tab.count(".lc-inspector").toBe(0);
-    await tab.click("[aria-label='Close the workbench']");
-    await tab.count(".lc-workbench").toBe(0);
+    await tab.press("slow-or-dead", "Scene");
+    await tab.count(".lc-stage").toBe(0);
   });
 
   await test.step("all cells show what was recorded", () => expectRecordedOutputs(tab));

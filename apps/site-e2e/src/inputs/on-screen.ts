@@ -125,9 +125,7 @@ const contentOf = (cell: Locator): Promise<string> =>
   cell.locator(".lc-output").evaluate((output) => {
     const copy = output.cloneNode(true) as Element;
     copy
-      .querySelectorAll(
-        "button, details, .lc-time-bar, .lc-cursor, .lc-inspector, [role=status]:not(.lc-editors *)",
-      )
+      .querySelectorAll("button, details, [role=status]:not(.lc-editors *)")
       .forEach((part) => part.remove());
     const drawn = [...copy.querySelectorAll("svg path")].map((path) => path.getAttribute("d"));
     const bars = [...copy.querySelectorAll(".lc-plot-bar")].map((bar) => bar.getAttribute("height"));

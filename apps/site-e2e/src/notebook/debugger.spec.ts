@@ -34,8 +34,11 @@ async function start(page: Page, source: string) {
   await runLast(page);
 }
 
-/** Shows the diagram of the last scene: in the workbench or, for a run inside a result, in its place. */
-const inspect = (page: Page) => button(page, "Inspect").last().click();
+/** Opens Inspect in the last scene, with all tools. */
+async function inspect(page: Page) {
+  await button(page, "Inspect").last().click();
+  await button(page, "More tools").click();
+}
 
 async function fix(page: Page, source: string) {
   await button(page, "Edit").last().click();
@@ -102,7 +105,7 @@ judge({ "ticks stay few": () => overSeeds(store(9), options, { from: 3, count: 5
   await button(page, "Show the original run").click();
   await expect(button(page, "Show the shrunk run")).toBeVisible();
   await button(page, /^Crash [AB]/).click();
-  await expect(page.getByRole("region", { name: "Your changed run" })).toContainText("“few ticks” is false");
+  await expect(page.getByRole("region", { name: "Changes" })).toContainText("“few ticks” is false");
   await fix(page, source);
   await button(page, "Run that seed with this code").click();
   await expect(page.getByRole("region", { name: "Seed 3" })).toContainText("Nothing fails in this run.");
@@ -115,6 +118,7 @@ test("the selection outlasts the workbench, and goes into a saved picture", asyn
   );
   await expect(page.locator(".lc-scene-player")).toBeVisible();
   await button(page, "Open in the workbench").last().click();
+  await inspect(page);
   await page.locator('[data-event][aria-label*="c1 received Reply"]').first().press("Enter");
   await expect(page.getByRole("dialog").getByLabel("Follow this request")).toBeVisible();
   await button(page, "Close the workbench").click();
@@ -144,12 +148,13 @@ import { explore } from "lightcone/checkers";
 explore(store(3), { nodes: 2, model: systemModel({ timing: asynchronous(), failures: crashStop({ f: 1 }) }) });`,
   );
   await button(page, "Add faults in the simulator").click();
-  await button(page.locator(".lc-requested-run"), "Inspect").click();
+  await expect(page.locator(".lc-requested-run .lc-scene-player")).toBeVisible();
+  await inspect(page);
   await expect(panel(page)).toContainText("ticks from 2 to 3");
   await page.getByLabel("Find changes of a field").selectOption("A: ticks");
   await button(page, "Last change").click();
   await button(page, "Crash A").click();
-  await expect(page.getByRole("region", { name: "Your changed run" })).toContainText("violates no property");
+  await expect(page.getByRole("region", { name: "Changes" })).toContainText("violates no property");
 });
 
 test("a link carries the changes made in a scene", async ({ page, browser }) => {
@@ -166,6 +171,6 @@ test("a link carries the changes made in a scene", async ({ page, browser }) => 
   await expect(other.getByText("This execution is identical to the shared one.")).toBeVisible();
   await expect(new Scene(other.locator(".lc-scene")).drawings).toHaveAccessibleName(/B: crashed/);
   await inspect(other);
-  await expect(other.locator(".lc-fork-head")).toContainText(/Guest.*B crashes/);
+  await expect(other.locator(".lc-fork")).toContainText(/Guest.*B crashes/);
   await other.close();
 });

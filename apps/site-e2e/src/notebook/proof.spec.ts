@@ -60,13 +60,10 @@ for (const width of [390, 1280])
     await first.context().close();
 
     await press(scene.button("Inspect"));
-    const workbench = page.getByRole("dialog", { name: "Workbench" });
-    await expect(workbench.getByRole("region", { name: "Your changed run" })).toContainText(
-      "every node gets a turn",
-    );
-    await press(button(workbench, "Turn into code"));
-    await expect(workbench.locator(".lc-light-input")).toHaveValue(/drop\("A", "B"/);
-    await press(button(workbench, "Close the workbench"));
+    await press(scene.button("More tools"));
+    await expect(scene.changes).toContainText("every node gets a turn");
+    await press(scene.button("Turn into code"));
+    await expect(cell.locator.locator(".lc-light-input")).toHaveValue(/drop\("A", "B"/);
     await press(cell.button("Run"));
     await expect(cell.status).toHaveText("up to date");
     await expect(fingerprint).not.toHaveText(calm!);

@@ -32,7 +32,7 @@ test("a service is a scene that takes a fault, and an event leads to its await",
   await scene.button("Start again").click();
   await scene.button("Next").click();
   await scene.button("Next").click();
-  const workbench = await scene.inspect();
-  await button(workbench, /^Show the await in line 2 of /).click();
-  await expect(workbench.locator(".lc-light-input")).toHaveValue(get);
+  await scene.inspect();
+  await scene.button(/^Show the await in line 2 of /).click();
+  await expect(course.page.locator(".lc-light-input:focus")).toHaveValue(get);
 });

@@ -1,4 +1,4 @@
-import type { Page } from "@playwright/test";
+import type { Locator, Page } from "@playwright/test";
 import { barriersInBothPalettes } from "../barriers.ts";
 import { expect, test } from "../course.ts";
 import { longProtocol, longRun, longSweep } from "./long-protocol.ts";
@@ -17,6 +17,40 @@ async function importRing(page: Page, run = longRun): Promise<void> {
 
 const opener = (page: Page) => button(page.locator("#cell-run"), "Open in the workbench");
 
+/** A long diagram draws only the events near its visible part. */
+async function inspectFromStart(place: Locator): Promise<void> {
+  await button(place, "Inspect").click();
+  await place.locator(".lc-stage [data-event]").last().press("Home");
+}
+
+test.describe("with the light editor", () => {
+  test.use({ isLight: true });
+
+  for (const way of ["Back", "Close"])
+    test(`${way} closes the workbench, and keeps a notebook that was first saved in it`, async ({
+      course,
+      page,
+    }) => {
+      await course.open("lessons/scenes/");
+      await course.arrive("notebook/#my/template/protocol");
+      await button(page, "Open in the workbench").last().click();
+      const workbench = page.getByRole("dialog", { name: "Workbench" });
+      expect(page.url()).toContain("#my/template/");
+      await workbench.locator(".lc-light-input").fill("6 * 7;");
+      await button(workbench, "Run").click();
+      await page.waitForURL(/#my\/(?!template)/);
+      const address = page.url();
+      const returned = page.waitForEvent("framenavigated");
+      await (way === "Back" ? page.goBack() : button(workbench, "Close the workbench").click());
+      await returned;
+      await expect(workbench).toHaveCount(0);
+      await expect(page).toHaveURL(address);
+      await expect(page.getByRole("group", { name: "Value of the last expression" })).toHaveText("42");
+      await page.goBack();
+      await expect(page).toHaveURL(/lessons\/scenes/);
+    });
+});
+
 test.describe("at 1280 × 800", () => {
   test.use({ viewport: { width: 1280, height: 800 } });
 
@@ -31,6 +65,7 @@ test.describe("at 1280 × 800", () => {
     const line = (text: RegExp) => workbench.locator(".view-line", { hasText: text });
     await expect(workbench.getByRole("textbox", { name: "Code of run" })).toBeFocused();
     await page.keyboard.press("ControlOrMeta+Enter");
+    await inspectFromStart(workbench);
     await workbench.locator('.lc-stage [data-event="30"]').press("Enter");
     for (const part of [
       line(/Hop28\(/),
@@ -72,13 +107,12 @@ test.describe("at 1280 × 800", () => {
     page,
   }) => {
     await course.arrive("notebook/");
-    // The diagram of a run inside a result opens in the page, and not in the workbench.
     await importRing(page, longSweep);
     const ring = page.locator("#cell-ring");
     const run = page.locator("#cell-run");
     await button(run, "Run").click();
     await button(run, /^Open seed 1/).click();
-    await button(run, "Inspect").click();
+    await inspectFromStart(run);
     await run.locator('.lc-stage [data-event="50"]').press("Enter");
     await button(run, /in the code$/).click();
     await expect(ring.locator(".line", { hasText: "Hop48(" })).toBeInViewport();
@@ -107,9 +141,9 @@ test.describe("on a phone", () => {
     await button(workbench, "Run").tap();
     await button(workbench, "Import simulate from lightcone/simulation").tap();
     await button(workbench, "Run").tap();
+    await inspectFromStart(workbench);
     await workbench.locator('.lc-stage [data-event="7"]').tap();
-    await workbench.getByRole("tab", { name: "State" }).tap();
-    await button(workbench, "Step forward").tap();
+    await button(workbench, "Later event").tap();
     await expect(workbench.locator(".lc-moment-head")).toContainText("received Hop6");
     expect(await barriersInBothPalettes(page, ".lc-workbench")).toEqual([]);
     await workbench.getByRole("tab", { name: "Code" }).tap();

@@ -29,22 +29,19 @@ for (const [name, device] of Object.entries(devices))
       await cell.button("Run").tap();
       await expect(cell.status).toHaveText("up to date");
       await cell.button("Inspect").first().tap();
-      const workbench = page.getByRole("dialog", { name: "Workbench" });
-      const picture = workbench.locator("figure").first();
+      await cell.button("More tools").tap();
+      const picture = cell.scene.locator;
       await expect(picture.getByRole("button", { name: "Zoom in" })).toBeEnabled();
 
       await picture.locator("[data-event='9']:visible").tap();
-      await workbench.getByRole("tab", { name: "State" }).tap();
-      const lose = workbench.getByRole("button", { name: /^Lose / }).first();
+      const lose = picture.getByRole("button", { name: /^Lose / }).first();
       await expect(lose).toBeVisible();
       expect(await awkwardControls(page)).toEqual([]);
       await lose.tap();
-      await workbench.getByRole("tab", { name: "Result" }).tap();
-      await picture.getByRole("button", { name: "Try without “messages arrive”" }).tap();
-      await expect(picture.getByRole("region", { name: "Your changed run" })).toContainText("is lost");
+      await expect(cell.scene.changes).toContainText("is lost");
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(device.viewport.width);
 
-      const view = workbench.locator("figure").last().locator("[class^=lc-view-]:visible");
+      const view = picture.locator("[class^=lc-view-]:visible");
       const area = () => view.evaluate((each) => each.scrollWidth * each.scrollHeight);
       const before = await area();
       const at = await pointsOn(view);

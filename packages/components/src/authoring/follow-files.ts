@@ -1,8 +1,6 @@
 /** Changed code gives the page a new session. The author goes on there without a gap, because keys outside an editor are shortcuts. */
 import { useLayoutEffect, useReducer } from "react";
 import { flushSync } from "react-dom";
-import { copyValues } from "../diagram/fork/per-picture.ts";
-import { rememberedFaults } from "../diagram/fork/use-kept-faults.ts";
 import { changeBetween } from "../editor/undo-history.ts";
 import { cellAnchor } from "../page/anchors.ts";
 import { showLine } from "../page/show-line.ts";
@@ -45,9 +43,9 @@ export function FollowFiles(): null {
 }
 
 /** The scene of an unchanged cell repeats its moves, if it still shows the same run. */
-function keepMoves({ store: from }: CourseSession, { store: to }: CourseSession): void {
-  for (const [id, { original }] of Object.entries(to.get().cells))
-    if (from.get().cells[id]?.original === original) copyValues(rememberedFaults, from, to, id);
+function keepMoves(from: CourseSession, to: CourseSession): void {
+  for (const [id, { original }] of Object.entries(to.store.get().cells))
+    if (from.store.get().cells[id]?.original === original) to.plays.inherit(from.plays.ofCell(id));
 }
 
 function noteCarets({ store }: CourseSession): () => void {

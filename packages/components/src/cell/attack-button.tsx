@@ -1,7 +1,8 @@
-import { type GameAddress, requestSearch, useGames } from "../diagram/opponent/games.ts";
+import { useGames } from "../diagram/opponent/use-games.ts";
 import { showFailure, showSearch } from "../diagram/opponent/in-view.ts";
 import { useCells } from "../page/context.ts";
 import { isLocked } from "../session/accepted.ts";
+import { type GameAddress, requestSearch } from "../session/play/games.ts";
 import { isLesson } from "../session/session.ts";
 import { chainOf, runSetAside, shownOutput } from "../session/shown-output.ts";
 
@@ -16,8 +17,8 @@ export function AttackButton({ id, onGame }: AttackButtonProps) {
   const { session, state } = useCells(id);
   const placeOf = (cell: string) => session.cells().findIndex((one) => one.id === cell);
   const distanceTo = ({ cell }: GameAddress) => Math.abs(placeOf(cell) - placeOf(id));
-  const games = useGames(session.store)
-    .known.filter(({ cell }) => chainOf(state, cell).includes(id) && !isLocked(state, cell))
+  const games = useGames(session)
+    .filter(({ cell }) => chainOf(state, cell).includes(id) && !isLocked(state, cell))
     .sort((a, b) => distanceTo(a) - distanceTo(b));
   const game = games.find(({ repairCell }) => repairCell === id) ?? games[0];
   if (game === undefined) return null;

@@ -1,6 +1,6 @@
 import { memo, useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { AskPictureContext, ShownByContext, type AskPicture } from "../diagram/context.ts";
-import { addGames } from "../diagram/opponent/games.ts";
+import { addGames } from "../session/play/games.ts";
 import { SweepUnderWay } from "../diagram/shown/shown-view.tsx";
 import { useNotebook } from "../page/context.ts";
 import { isLocked } from "../session/accepted.ts";
@@ -42,7 +42,7 @@ export function CellOutput({ id, recorded }: CellOutputProps) {
     (shown, question) => session.ask(id, { shown, question }),
     [session, id],
   );
-  useEffect(() => addGames(session.store, id, outputs), [session, id, outputs]);
+  useEffect(() => addGames(session.plays, id, outputs), [session, id, outputs]);
   const hasPictures = outputs.some(({ kind }) => kind === "shown");
   const Hints = useLoaded(isOwnRun, async () => (await import("./language-help.tsx")).ChainHints);
   const hints = typeof Hints === "function" && isOwnRun && shownOutput(state, id).from === "run" && (

@@ -1,6 +1,6 @@
 "use client";
 import { useContext, useMemo, useRef, type ReactNode } from "react";
-import { SceneHostContext } from "../diagram/scene/context.ts";
+import { FoldedCodeContext } from "../diagram/scene/context.ts";
 import { prefetchDrawing } from "../diagram/drawing-code.ts";
 import { cellAnchor } from "../page/anchors.ts";
 import { AuthoringContext } from "../page/authoring.ts";
@@ -9,7 +9,7 @@ import type { CellResult } from "../result.ts";
 import { isEdited } from "../session/saved-work/cell-work.ts";
 import { words } from "../words.ts";
 import { runActions } from "./cell-actions.ts";
-import { useSceneHost, useWorkbenchDialog } from "./workbench-opener.tsx";
+import { useWorkbenchDialog } from "./workbench-opener.tsx";
 import { onCellKey, onCellKeyCapture } from "./cell-keys.ts";
 import { CellOutput } from "./cell-output.tsx";
 import { CellTools, useCellTools } from "./cell-tools.tsx";
@@ -18,7 +18,7 @@ import type { FoldedImports } from "./listing.tsx";
 import { Announcement } from "./status.tsx";
 import { usePreparation } from "./use-preparation.ts";
 import { useTextLanguage } from "../page/language.tsx";
-import { useGames } from "../diagram/opponent/games.ts";
+import { useGames } from "../diagram/opponent/use-games.ts";
 import { nearestFigure } from "../session/nearest-figure.ts";
 import { BorrowedResult, LendableResult } from "./borrowed-result.tsx";
 import { useBeside } from "./use-beside.ts";
@@ -70,9 +70,7 @@ export function Cell({ id, recorded, imports, isFolded, children, hasInputsBelow
     () => (hasFold ? { isOpen, toggle: () => setOpen(!isOpen) } : null),
     [hasFold, isOpen, setOpen],
   );
-  const result = useRef<HTMLDivElement>(null);
-  const host = useSceneHost(workbench, result, code);
-  const game = useGames(session.store).known.find((one) => one.repairCell === id && one.cell !== id);
+  const game = useGames(session).find((one) => one.repairCell === id && one.cell !== id);
   const figure =
     isSilent && cell.editing ? (game?.cell ?? nearestFigure(state, session.lesson, id)) : undefined;
   // An exercise puts its answer beside the verdict instead.
@@ -114,11 +112,11 @@ export function Cell({ id, recorded, imports, isFolded, children, hasInputsBelow
   );
   const areInputsLast = hasInputsBelow && !isBeside && workbench.Dialog === null;
   const output = (
-    <div className="lc-result" ref={result}>
+    <div className="lc-result">
       {!areInputsLast && inputs}
-      <SceneHostContext value={host}>
+      <FoldedCodeContext value={workbench.Dialog === null ? code : null}>
         <CellOutput id={id} recorded={recorded} />
-      </SceneHostContext>
+      </FoldedCodeContext>
       {areInputsLast && inputs}
       {isBeside && figure !== undefined && workbench.Dialog === null && <BorrowedResult cell={figure} />}
     </div>
@@ -170,7 +168,6 @@ export function Cell({ id, recorded, imports, isFolded, children, hasInputsBelow
           name={name}
           recorded={recorded}
           result={output}
-          startsAtResult={workbench.startsAtResult}
           onClose={workbench.close}
         />
       )}

@@ -7,7 +7,7 @@ import { ShownByContext } from "../diagram/context.ts";
 import { EarlierSeed } from "../diagram/debug/earlier-seed.tsx";
 import { EvidencePicture, failingRunOf, FailureScene, ShowEvidence } from "../diagram/debug/evidence.tsx";
 import { countOfFailures, type Finding, type Judgment } from "../session/judgment.ts";
-import { StatePaneContext } from "../page/state-pane.tsx";
+import { IsInPaneContext } from "../page/context.ts";
 import { readPrints, readThrown } from "../diagram/debug/finding-details.ts";
 
 type ChecklistProps = {
@@ -55,7 +55,7 @@ export function Checklist({ judgment, result, cell, verdict, advice }: Checklist
   const [isListOpen, setListOpen] = useState(false);
   const listId = useId();
   const root = useRef<HTMLDivElement>(null);
-  const isInPane = useContext(StatePaneContext) !== null;
+  const isInPane = useContext(IsInPaneContext);
   const drawable = findings.filter((one) => !one.passes && one.shows !== null);
   const shown = drawable.find(({ id }) => id === chosen) ?? drawable[0];
   const first = firstFailureOf(judgment);

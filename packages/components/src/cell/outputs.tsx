@@ -3,14 +3,15 @@ import { useContext, useMemo, type ReactNode } from "react";
 import {
   AskPictureContext,
   AskRunContext,
-  IsOfErrorContext,
+  OriginContext,
+  OutputsContext,
   PictureIndexContext,
-  type AskRun,
 } from "../diagram/context.ts";
 import { ShownView } from "../diagram/shown/shown-view.tsx";
 import { Scene } from "../diagram/scene/scene.tsx";
 import { SketchView } from "../diagram/sketch.tsx";
 import { countOfFailures, readJudgment } from "../session/judgment.ts";
+import type { AskRun } from "../session/play/player.ts";
 import type { Output, Shown } from "../result.ts";
 import { useLoaded } from "../use-loaded.ts";
 import { words } from "../words.ts";
@@ -33,10 +34,12 @@ export function Outputs({ outputs }: { readonly outputs: readonly Output[] }) {
   let pictures = 0;
   return (
     <PrintedLinesContext value={lines}>
-      {groups.map((group, place) => {
-        if (Array.isArray(group)) return <Console key={place} lines={group} />;
-        return <Single key={place} output={group} number={group.kind === "shown" ? pictures++ : 0} />;
-      })}
+      <OutputsContext value={outputs}>
+        {groups.map((group, place) => {
+          if (Array.isArray(group)) return <Console key={place} lines={group} />;
+          return <Single key={place} output={group} number={group.kind === "shown" ? pictures++ : 0} />;
+        })}
+      </OutputsContext>
     </PrintedLinesContext>
   );
 }
@@ -95,12 +98,12 @@ function Single({ output, number }: SingleProps) {
       return <Value text={output.text} />;
     case "shown":
       return (
-        <IsOfErrorContext value={output.isOfError === true}>
+        <OriginContext value={output.isOfError ? "error" : "cell"}>
           {output.prints && (
             <RunPrints title="Printed in this run" lines={ownLines(output)} omitted={output.prints.omitted} />
           )}
           <Picture shown={output.shown} caption={output.caption} number={number} />
-        </IsOfErrorContext>
+        </OriginContext>
       );
   }
 }

@@ -1,6 +1,5 @@
 /** The only part of the workbench that a page loads at its start. */
-import { type RefObject, useCallback, useContext, useEffect, useMemo, useRef, useState } from "react";
-import type { SceneHost } from "../diagram/scene/context.ts";
+import { useCallback, useContext, useEffect, useState } from "react";
 import { keepEarlyKeys, takeEarlyKeys } from "../shortcuts/early-keys.ts";
 import { EmbedContext } from "../page/embed-context.ts";
 import { useIsHydrated } from "../hydration.ts";
@@ -15,21 +14,13 @@ const prefetchDialog = () => void loadDialog().catch(() => {});
 export function useWorkbenchDialog() {
   const [loaded, setLoaded] = useState<{ WorkbenchDialog: typeof WorkbenchDialog } | "failed" | null>(null);
   const isEmbedded = useContext(EmbedContext);
-  const [startsAtResult, setStartsAtResult] = useState(false);
-  const load = useCallback(() => {
+  const open = useCallback(() => {
+    keepEarlyKeys();
     loadDialog().then(setLoaded, () => {
       takeEarlyKeys();
       setLoaded("failed");
     });
   }, []);
-  const open = useCallback(() => {
-    keepEarlyKeys();
-    load();
-  }, [load]);
-  const openResult = useCallback(() => {
-    setStartsAtResult(true);
-    load();
-  }, [load]);
   // The editor has taken the keys by now, unless it has no focus.
   useEffect(() => {
     if (loaded !== null) takeEarlyKeys();
@@ -40,43 +31,9 @@ export function useWorkbenchDialog() {
     hasFailed: loaded === "failed",
     /** Null in an embed, whose window is only as large as its cell. */
     open: isEmbedded ? null : open,
-    openResult: isEmbedded ? null : openResult,
-    startsAtResult,
-    close() {
-      setLoaded(null);
-      setStartsAtResult(false);
-    },
+    close: () => setLoaded(null),
   };
 }
-
-/** Lets the scenes of a cell open its workbench. When that closes, Inspect gets the focus back. */
-export function useSceneHost(
-  { Dialog, openResult }: ReturnType<typeof useWorkbenchDialog>,
-  cell: RefObject<HTMLElement | null>,
-  code: SceneHost["code"],
-): SceneHost {
-  const isInWorkbench = Dialog !== null;
-  const inspected = useRef(-1);
-  useEffect(() => {
-    if (isInWorkbench) return;
-    inspectButtons(cell.current)[inspected.current]?.focus();
-    inspected.current = -1;
-  }, [isInWorkbench, cell]);
-  return useMemo(() => {
-    const openWorkbench = () => {
-      inspected.current = Math.max(
-        0,
-        inspectButtons(cell.current).indexOf(document.activeElement as HTMLElement),
-      );
-      openResult!();
-    };
-    return { code: isInWorkbench ? null : code, isInWorkbench, openWorkbench: openResult && openWorkbench };
-  }, [code, isInWorkbench, openResult, cell]);
-}
-
-const inspectButtons = (cell: HTMLElement | null) => [
-  ...(cell?.querySelectorAll<HTMLElement>("[data-do=inspect]") ?? []),
-];
 
 export function WorkbenchButton({ onOpen }: { readonly onOpen: () => void }) {
   return (

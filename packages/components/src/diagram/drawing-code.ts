@@ -13,9 +13,9 @@ export function lazily<Code>(load: () => Promise<Code>): Lazily<Code> {
   return { now: () => loaded, load: async () => (loaded ??= await load()) };
 }
 
-/** The code of scenes, of diagrams with their tools, and of all other views. */
+/** The code of scenes, of Inspect, and of all other views. */
 export const scenes = lazily(() => import("./scene/live-scene.tsx"));
-export const drawing = lazily(() => import("./live.tsx"));
+export const inspection = lazily(() => import("./viewer/viewer.tsx"));
 export const views = lazily(() => import("./shown/views.tsx"));
 
 /**

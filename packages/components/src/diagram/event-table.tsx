@@ -2,14 +2,8 @@ import { cutSentence, table, type Execution } from "@lightcone/diagrams/executio
 import { memo } from "react";
 import { PagedTable } from "./paged-table.tsx";
 
-export type EventTableProps = {
-  readonly execution: Execution;
-  /** False in the served page: without scripts, only the first rows can be read. */
-  readonly isLive: boolean;
-};
-
 /** The events of a picture as a table. Sentences above it describe the partitions. */
-export const EventTable = memo(function EventTable({ execution, isLive }: EventTableProps) {
+export const EventTable = memo(function EventTable({ execution }: { readonly execution: Execution }) {
   const { columns } = table(execution, { count: 0 });
   return (
     <>
@@ -27,7 +21,7 @@ export const EventTable = memo(function EventTable({ execution, isLive }: EventT
         rowsFrom={(from, count) =>
           table(execution, { from, count }).rows.map(({ event, cells }) => ({ key: event, cells }))
         }
-        isLive={isLive}
+        isLive
       />
     </>
   );

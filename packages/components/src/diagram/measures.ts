@@ -6,14 +6,21 @@ import {
   type Execution,
 } from "@lightcone/diagrams/executions";
 
-/** The width of the layout in pixels. The style sheet scales the drawing to its place. */
-export const widths = { horizontal: 720, vertical: 330 } as const;
+/** `width` is that of the layout in pixels. The style sheet scales the drawing to its place. */
+export type Format = { readonly orientation: Orientation; readonly width: number };
+
+export const formats = {
+  page: { orientation: "horizontal", width: 720 },
+  pane: { orientation: "horizontal", width: 560 },
+  phone: { orientation: "vertical", width: 330 },
+} as const;
+
+/** The format whose labels are legible in a place of this width (CSS pixels). */
+export const formatFor = (width: number): Format =>
+  width < 500 ? formats.phone : width < 700 ? formats.pane : formats.page;
 
 /** A drawing whose time axis is longer than this scrolls in its own box (pixels of the drawing). */
-export const longest = { horizontal: 760, vertical: 1_600 } as const;
-
-/** The part of a long drawing in the served page: the visible part, and some more for readers without scripts. */
-export const served = { horizontal: 2_160, vertical: 1_600 } as const;
+export const longest = { horizontal: 760, vertical: 420 } as const;
 
 /** The part of a long drawing in its first paint: only what is visible. The surrounding part follows. */
 export const seenAtFirst = { horizontal: 760, vertical: 800 } as const;
@@ -21,22 +28,26 @@ export const seenAtFirst = { horizontal: 760, vertical: 800 } as const;
 /** The largest number of events and messages to draw one by one: more would be unreadable and slow. */
 export const most = 2_000;
 
-/** The height of a drawing on a slide. A guided run shares the slide with its caption and the states of its nodes. */
-const slideHeights = { plain: 280, guided: 230 } as const;
+/** The height of a drawing on a slide, which also has the caption and the bar. */
+const slideHeight = 230;
 
-export type View = { readonly zoom: number; readonly hidden: Hidden; readonly isOnSlide?: boolean };
+export type View = {
+  readonly zoom: number;
+  readonly hidden: Hidden;
+  readonly isOnSlide?: boolean;
+  readonly format?: Format;
+};
 
 export const plainView: View = { zoom: 1, hidden: { nodes: new Set(), types: new Set() } };
 
 export const layoutFor = (
   execution: Execution,
-  orientation: Orientation,
+  format: Format,
   { zoom, hidden, isOnSlide }: View = plainView,
 ): Layout =>
   layOut(execution, {
-    orientation,
-    width: widths[orientation],
+    ...format,
     zoom,
     hidden,
-    ...(isOnSlide && { slideHeight: execution.captions ? slideHeights.guided : slideHeights.plain }),
+    ...(isOnSlide && { slideHeight }),
   });

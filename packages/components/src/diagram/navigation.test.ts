@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { greeting } from "@lightcone/notebook-files/test/greeting";
-import { layoutFor, plainView } from "./measures.ts";
+import { formats, layoutFor, plainView } from "./measures.ts";
 import { neighbor, wayOfKey, type Way } from "./navigation.ts";
 
-const layout = layoutFor(greeting, "horizontal");
+const layout = layoutFor(greeting, formats.page);
 
 const every: readonly Way[] = ["earlier", "later", "first", "last", "previous-node", "next-node"];
 
@@ -30,12 +30,12 @@ describe("moving between events", () => {
   test("skips a node without events", () => {
     const events = greeting.events.filter(({ node }) => node !== 1);
     const envelopes = greeting.envelopes.map((envelope) => ({ ...envelope, deliveredBy: null }));
-    expect(neighbor(layoutFor({ ...greeting, events, envelopes }, "horizontal"), 0, "next-node")).toBe(1);
+    expect(neighbor(layoutFor({ ...greeting, events, envelopes }, formats.page), 0, "next-node")).toBe(1);
   });
 
   test("skips hidden nodes and events", () => {
     const hiding = (nodes: number[], types: string[]) =>
-      layoutFor(greeting, "horizontal", {
+      layoutFor(greeting, formats.page, {
         ...plainView,
         hidden: { nodes: new Set(nodes), types: new Set(types) },
       });

@@ -10,12 +10,12 @@ import {
   type Layout,
 } from "@lightcone/diagrams/executions";
 import { memo, type CSSProperties, type ReactNode, type Ref } from "react";
-import { StepMarks } from "./guide/step-marks.tsx";
-import { longest } from "./measures.ts";
+import { type Format, longest } from "./measures.ts";
 import { nodeOf } from "./nodes.tsx";
 
 export type StageProps = {
   readonly layout: Layout;
+  readonly format: Format;
   /** The part to draw. */
   readonly drawing: Drawing;
   /** Whether another picture will soon replace this one. */
@@ -33,10 +33,11 @@ export type StageProps = {
 
 /**
  * A drawing that fits its place or scrolls in it, with the names of the nodes always visible. All sizes are shares of
- * the whole drawing, so that the served page needs no script for its layout.
+ * the whole drawing, so that it scales with its place.
  */
 export function Stage({
   layout,
+  format,
   drawing,
   cone,
   differences = noDifferences,
@@ -48,7 +49,7 @@ export function Stage({
   const { orientation, width, height } = drawing;
   const { from, to } = drawing.window;
   const whole = wholeOf(layout).to;
-  const isLong = whole > longest[orientation];
+  const isLong = whole > (orientation === "horizontal" ? format.width + 40 : longest.vertical);
   const place =
     orientation === "horizontal"
       ? { left: `${(from / whole) * 100}%`, width: `${((to - from) / whole) * 100}%` }
@@ -58,7 +59,7 @@ export function Stage({
       className={`lc-view-${orientation}${isLong ? " lc-long" : ""}`}
       ref={scroller}
       {...(isLong ? scrolls : { tabIndex: -1 })}
-      style={{ "--drawn": width, "--tall": height } as CSSProperties}
+      style={{ "--drawn": width, "--fitting": format.width, "--tall": height } as CSSProperties}
     >
       <div className="lc-canvas">
         {isLong && <Header drawing={drawing} start={layout.frame.start} />}
@@ -66,7 +67,6 @@ export function Stage({
           {picture ?? <Picture {...{ drawing, cone, differences, isPassing }} />}
         </div>
         {children}
-        {picture === undefined && <StepMarks layout={layout} />}
       </div>
     </div>
   );

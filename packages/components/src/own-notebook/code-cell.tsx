@@ -14,8 +14,7 @@ import { prefetchDrawing } from "../diagram/drawing-code.ts";
 import { cellAnchor } from "../page/anchors.ts";
 import { useCells } from "../page/context.ts";
 import { words } from "../words.ts";
-import { SceneHostContext } from "../diagram/scene/context.ts";
-import { useSceneHost, useWorkbenchDialog, WorkbenchButton } from "../cell/workbench-opener.tsx";
+import { useWorkbenchDialog, WorkbenchButton } from "../cell/workbench-opener.tsx";
 import type { BlockProps } from "./block-props.ts";
 import { CellSettings } from "./cell-settings.tsx";
 import { compare, currentResult, fingerprintOf } from "../session/own-notebook/comparison.ts";
@@ -39,7 +38,6 @@ export function CodeCell({ entry, block, menu, append }: CodeCellProps) {
   const [hasSettings, setSettings] = useState(false);
   const focus = (selector: string) => section.current?.querySelector<HTMLElement>(selector)?.focus();
   const workbench = useWorkbenchDialog();
-  const host = useSceneHost(workbench, section, null);
   const isBeside = useBeside(section, cell.editing);
   const isRunning = cell.run.phase === "running";
   const actions: CellActions = {
@@ -64,9 +62,7 @@ export function CodeCell({ entry, block, menu, append }: CodeCellProps) {
         </div>
       )}
       <Fingerprint id={id} />
-      <SceneHostContext value={host}>
-        <CellOutput id={id} recorded={null} />
-      </SceneHostContext>
+      <CellOutput id={id} recorded={null} />
     </div>
   );
   return (
@@ -120,13 +116,7 @@ export function CodeCell({ entry, block, menu, append }: CodeCellProps) {
         <Announcement id={id} />
       </section>
       {workbench.Dialog !== null && (
-        <workbench.Dialog
-          cell={id}
-          name={name}
-          result={output}
-          startsAtResult={workbench.startsAtResult}
-          onClose={workbench.close}
-        />
+        <workbench.Dialog cell={id} name={name} result={output} onClose={workbench.close} />
       )}
     </>
   );

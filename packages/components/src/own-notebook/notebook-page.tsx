@@ -1,5 +1,6 @@
 "use client";
 import { useEffect, useState } from "react";
+import { hasBackClosedDialog } from "../page/use-back-to-close.ts";
 import type { Urls } from "../session/lesson.ts";
 import { storageTrouble } from "../session/saved-work.ts";
 import { inBrowser } from "../session/saved-work/places.ts";
@@ -38,8 +39,10 @@ export function NotebookPage({ urls, release }: NotebookPageProps) {
       setOpen((before) => ({ visit: (before?.visit ?? 0) + 1, opened, leftOut: [] }));
       scrollTo(0, 0);
     };
-    const onChange = () => void follow();
-    onChange();
+    // A notebook gets its address when it is first saved, which may happen in the workbench.
+    const onChange = ({ oldURL }: HashChangeEvent) =>
+      hasBackClosedDialog() ? history.replaceState(history.state, "", oldURL) : void follow();
+    void follow();
     addEventListener("hashchange", onChange);
     return () => {
       visits += 1;

@@ -1,6 +1,5 @@
 import type { PictureFaults } from "@lightcone/lessons/notebook";
-import { useEffect, useMemo, useState, type ContextType, type ReactNode } from "react";
-import { KeptFaultsContext } from "../diagram/context.ts";
+import { useEffect, useMemo, useState, type ReactNode } from "react";
 import { openEntryPoints } from "../entry-points/entry-points.ts";
 import { NotebookContext, type CellWords, type NotebookParts } from "../page/context.ts";
 import type { Urls } from "../session/lesson.ts";
@@ -10,6 +9,7 @@ import { createSourceView, SourceHost } from "../sources/source-view.tsx";
 import { hasSameFaults } from "../session/own-notebook/comparison.ts";
 import type { DraftStore } from "../session/own-notebook/draft-store.ts";
 import { createOwnSession, type OwnSessionParts } from "../session/own-notebook/own-session.ts";
+import type { SavedFaults } from "../session/play/plays.ts";
 import { OwnNotebookContext, type OwnNotebook } from "./context.ts";
 
 export type OwnNotebookProviderProps = Omit<OwnNotebook, "replayed"> &
@@ -18,25 +18,26 @@ export type OwnNotebookProviderProps = Omit<OwnNotebook, "replayed"> &
 /** Runs one notebook. Another notebook needs another `key`. */
 export function OwnNotebookProvider(props: OwnNotebookProviderProps) {
   const { draft, urls, save, release, shared, isForeign, shareCell, children } = props;
+  const [replayed, setReplayed] = useState<readonly PictureFaults[]>([]);
   const [parts] = useState((): NotebookParts => {
     const entryPoints = openEntryPoints(urls.entryPoints);
     const sources = createSourceView();
-    const session = createOwnSession(draft, { ...runnerParts(urls, entryPoints), save });
+    const session = createOwnSession(draft, {
+      ...runnerParts(urls, entryPoints),
+      save,
+      faults: faultsOf(draft, setReplayed),
+    });
     return { session, sources, project: projectOf(session, entryPoints, sources), about };
   });
   useEffect(() => parts.session.attach(), [parts]);
   useEffect(scrollToAnchors, []);
-  const [replayed, setReplayed] = useState<readonly PictureFaults[]>([]);
-  const [keptFaults] = useState(() => faultsOf(draft, setReplayed));
   const notebook = useMemo(
     () => ({ draft, release, shared, isForeign, replayed, shareCell }),
     [draft, release, shared, isForeign, replayed, shareCell],
   );
   return (
     <NotebookContext value={parts}>
-      <OwnNotebookContext value={notebook}>
-        <KeptFaultsContext value={keptFaults}>{children}</KeptFaultsContext>
-      </OwnNotebookContext>
+      <OwnNotebookContext value={notebook}>{children}</OwnNotebookContext>
       <SourceHost view={parts.sources} />
     </NotebookContext>
   );
@@ -52,10 +53,7 @@ const about: CellWords = {
 
 type Replace = (change: (before: readonly PictureFaults[]) => readonly PictureFaults[]) => void;
 
-function faultsOf(
-  draft: DraftStore,
-  setReplayed: Replace,
-): NonNullable<ContextType<typeof KeptFaultsContext>> {
+function faultsOf(draft: DraftStore, setReplayed: Replace): SavedFaults {
   const get = (cell: string, picture: number) =>
     draft.get().faults.find((kept) => kept.cell === cell && kept.picture === picture);
   return {
@@ -67,7 +65,12 @@ function faultsOf(
       ]);
       // A replay of the saved faults does not change the notebook.
       const kept = get(cell, picture);
-      const isReplay = kept && faults && kept.of === faults.of && hasSameFaults(kept, faults);
+      const isReplay =
+        kept &&
+        faults &&
+        kept.of === faults.of &&
+        (kept.run ?? faults.run) === faults.run &&
+        hasSameFaults(kept, faults);
       if (!isReplay) draft.setFaults(cell, picture, faults);
     },
   };

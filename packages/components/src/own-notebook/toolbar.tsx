@@ -1,5 +1,5 @@
 import type { ExportFormat } from "@lightcone/notebook-files/export";
-import { drawing, views } from "../diagram/drawing-code.ts";
+import { scenes, views } from "../diagram/drawing-code.ts";
 import { Menu } from "../menu.tsx";
 import { useCells } from "../page/context.ts";
 import { drawingPauseMs } from "../session/runner.ts";
@@ -87,7 +87,7 @@ export function Toolbar({ structure, status, onShare, onExport, onImport }: Tool
 
 /** Outputs are not saved, so a notebook that has just opened has none to print. */
 async function runAndPrint(session: CellSession): Promise<void> {
-  await Promise.allSettled([drawing.load(), views.load()]);
+  await Promise.allSettled([scenes.load(), views.load()]);
   await session.runAll();
   await new Promise((resolve) => setTimeout(resolve, drawingPauseMs));
   requestAnimationFrame(() => setTimeout(() => print())); // after the last output has been drawn

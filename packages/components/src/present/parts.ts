@@ -5,7 +5,7 @@ import { type Extent, paginate } from "./paginate.ts";
 /** These appear again on every part of their parent. */
 const repeated = `thead, figcaption, summary, .lc-controls, .lc-measure-name, .lc-origin, .lc-old-output, .lc-wrong,
   .lc-verdict:has(+ .lc-scene)`;
-const undivided = `p, tr, svg, .line, [data-line], .katex-display, .lc-figure, .lc-scene, .lc-viewer-picture, .lc-stage,
+const undivided = `p, tr, svg, .line, [data-line], .katex-display, .lc-figure, .lc-scene, .lc-stage,
   .lc-chart-view, .lc-editor, .lc-print, .lc-cycle`;
 
 /** A screen full of sentences is hard to read, so prose fills only this share of the room. */

@@ -9,6 +9,7 @@ import { createFollowing } from "./following.ts";
 import { earnedReceipt } from "./judgment.ts";
 import { withAnswers, type Lesson } from "./lesson.ts";
 import { initialState } from "./lesson-state.ts";
+import { createPlays } from "./play/plays.ts";
 import { recordedEnding, type RecordedChoice } from "./recorded-choices.ts";
 import { rehearsalOf } from "./rehearsal.ts";
 import { createRelations } from "./relations.ts";
@@ -103,6 +104,7 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
     slug: lesson.slug,
     course: lesson.course,
     store,
+    plays: createPlays(),
     cells: () => lesson.cells,
     edit: savedWork.type,
     save: savedWork.save,

@@ -3,6 +3,7 @@ import type { LessonCell } from "@lightcone/lessons";
 import type { InputValue } from "@lightcone/notebook/inputs";
 import type { Shown } from "../result.ts";
 import type { Lesson } from "./lesson.ts";
+import type { Plays } from "./play/plays.ts";
 import type { RecordedChoice } from "./recorded-choices.ts";
 import type { Ask, AskOptions, RunnerParts } from "./runner.ts";
 import type { InputOptions, SavedWork, SavedWorkParts } from "./saved-work.ts";
@@ -12,6 +13,8 @@ import type { Store } from "./store.ts";
 export type Session = {
   readonly slug: string;
   readonly store: Store;
+  /** What the reader and the opponent have done with the pictures of runs. */
+  readonly plays: Plays;
   /** The cells in the order of the page. The store has their current code. */
   cells(): readonly Pick<LessonCell, "id" | "title" | "source">[];
   /** The reader types in a cell. */

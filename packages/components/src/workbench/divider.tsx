@@ -1,14 +1,7 @@
 import { useLayoutEffect, useRef, useState, type KeyboardEvent, type PointerEvent } from "react";
 
-type DividerProps = {
-  /** The divider sets the custom property `--NAME-share` of its parent. */
-  readonly name: "code" | "result";
-  readonly label: string;
-  readonly orientation: "vertical" | "horizontal";
-  /** The share of the first pane, in percent, until the reader moves the divider. */
-  readonly usual: number;
-};
-
+/** The share of the code, in percent. */
+const usual = 52;
 const least = 20;
 const most = 80;
 const steps: Readonly<Record<string, number>> = {
@@ -20,22 +13,22 @@ const steps: Readonly<Record<string, number>> = {
   End: 100,
 };
 
-/** The shares that the reader has chosen. The next workbench starts with them. */
-const chosen = new Map<string, number>();
+/** The share that the reader has chosen. The next workbench starts with it. */
+let chosen = usual;
 
-/** The line between two panes. Dragging and arrow keys move it, and a double click puts it back. */
-export function Divider({ name, label, orientation, usual }: DividerProps) {
+/** The line between the code and the result. Dragging and arrow keys move it, and a double click puts it back. */
+export function Divider() {
   const line = useRef<HTMLDivElement>(null);
-  const [share, setShare] = useState(chosen.get(name) ?? usual);
+  const [share, setShare] = useState(chosen);
   useLayoutEffect(() => {
-    chosen.set(name, share);
-    line.current!.parentElement!.style.setProperty(`--${name}-share`, `${share}%`);
-  }, [name, share]);
+    chosen = share;
+    line.current!.parentElement!.style.setProperty("--code-share", `${share}%`);
+  }, [share]);
   const move = (to: number) => setShare(Math.min(most, Math.max(least, to)));
-  const drag = ({ currentTarget, pointerId, clientX, clientY }: PointerEvent) => {
+  const drag = ({ currentTarget, pointerId, clientX }: PointerEvent) => {
     if (!currentTarget.hasPointerCapture(pointerId)) return;
-    const { left, top, width, height } = currentTarget.parentElement!.getBoundingClientRect();
-    move(100 * (orientation === "vertical" ? (clientX - left) / width : (clientY - top) / height));
+    const { left, width } = currentTarget.parentElement!.getBoundingClientRect();
+    move((100 * (clientX - left)) / width);
   };
   const step = (event: KeyboardEvent) => {
     const by = steps[event.key];
@@ -49,8 +42,8 @@ export function Divider({ name, label, orientation, usual }: DividerProps) {
       className="lc-divider"
       role="separator"
       tabIndex={0}
-      aria-label={label}
-      aria-orientation={orientation}
+      aria-label="Width of the code"
+      aria-orientation="vertical"
       aria-valuemin={least}
       aria-valuemax={most}
       aria-valuenow={Math.round(share)}

@@ -1,7 +1,7 @@
 import { useId, useState, type KeyboardEvent } from "react";
 import { useMedia } from "../use-media.ts";
 
-const names = { task: "Task", code: "Code", result: "Result", state: "State" } as const;
+const names = { task: "Task", code: "Code", result: "Result" } as const;
 
 export type Pane = keyof typeof names;
 
@@ -9,18 +9,16 @@ export type Pane = keyof typeof names;
 const narrow = "(width < 56rem)";
 
 /** The tabs of a workbench. A narrow window shows one pane. A wide one shows the code, and the task or the result beside it. */
-export function usePanes(hasTask: boolean, hasState: boolean, first: Pane) {
+export function usePanes(hasTask: boolean, first: Pane) {
   const id = useId();
   const isNarrow = useMedia(narrow);
-  const [wanted, setFront] = useState(first);
-  const front = wanted === "state" && !hasState ? "result" : wanted;
+  const [front, setFront] = useState(first);
   const [side, setSide] = useState<Pane>(hasTask ? "task" : "result");
   const show = (pane: Pane) => {
     setFront(pane);
-    if (pane !== "code") setSide(pane === "task" ? "task" : "result");
+    if (pane !== "code") setSide(pane);
   };
-  const all: readonly Pane[] = hasState ? ["code", "result", "state"] : ["code", "result"];
-  const others: readonly Pane[] = isNarrow ? all : hasTask ? ["result"] : [];
+  const others: readonly Pane[] = isNarrow ? ["code", "result"] : hasTask ? ["result"] : [];
   const tabbed: readonly Pane[] = hasTask ? ["task", ...others] : others;
   const selected = isNarrow ? front : side;
 

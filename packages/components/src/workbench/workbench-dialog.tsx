@@ -8,10 +8,10 @@ import { useIsPrinting } from "../use-printing.ts";
 import { words } from "../words.ts";
 import { CellChoice } from "./code-pane.tsx";
 import { coverPage } from "../page/covered.ts";
+import { useBackToClose } from "../page/use-back-to-close.ts";
 import { Workbench, type WorkbenchProps } from "./workbench.tsx";
 
 type WorkbenchDialogProps = Pick<WorkbenchProps, "cell" | "task" | "result"> & {
-  readonly startsAtResult?: boolean;
   readonly name: string;
   readonly recorded?: CellResult | null;
   /** The check of an exercise. Without one, the main button runs the cell. */
@@ -25,7 +25,6 @@ export function WorkbenchDialog({
   name,
   result,
   recorded = null,
-  startsAtResult = false,
   check,
   onClose,
   ...rest
@@ -40,10 +39,10 @@ export function WorkbenchDialog({
     return coverPage();
   }, []);
   useLayoutEffect(() => {
-    // The own result must be back in the page as the dialog closes, because Inspect then takes the focus.
     if (shown !== cell) loans.make(dialog, [{ cell: shown, slot: null }]);
     return () => loans.end(dialog);
   }, [shown, cell]);
+  useBackToClose(dialog);
   const isPrinting = useIsPrinting();
   useEffect(() => {
     if (isPrinting) onClose(); // browsers print only one page of a dialog
@@ -71,7 +70,7 @@ export function WorkbenchDialog({
       <Workbench
         {...rest}
         cell={shown}
-        firstPane={startsAtResult ? "result" : state.cells[cell]?.editing ? "code" : undefined}
+        firstPane={state.cells[cell]?.editing ? "code" : undefined}
         title={<h2>{name}</h2>}
         action={check ?? run}
         onGame={check === undefined ? setChosen : undefined}

@@ -1,6 +1,6 @@
 "use client";
 import { handlerOf, type Execution } from "@lightcone/diagrams/executions";
-import { useCallback, useEffect, useMemo, useRef, useState, type MouseEvent, type ReactNode } from "react";
+import { useCallback, useEffect, useRef, useState, type MouseEvent, type ReactNode } from "react";
 import { AttackButton } from "../cell/attack-button.tsx";
 import { onCellKeyCapture } from "../cell/cell-keys.ts";
 import { RunButton } from "../cell/run-button.tsx";
@@ -8,7 +8,7 @@ import { useLineLinks } from "../page/show-line.ts";
 import { OnSelectContext } from "../diagram/selection.ts";
 import type { WantedPlace } from "../editor/editor.ts";
 import { cellAnchor } from "../page/anchors.ts";
-import { useNotebook } from "../page/context.ts";
+import { IsInPaneContext, useNotebook } from "../page/context.ts";
 import { isEdited } from "../session/saved-work/cell-work.ts";
 import { isOfCourse } from "../session/session.ts";
 import "../styles/workbench.css";
@@ -17,7 +17,6 @@ import { CodePane } from "./code-pane.tsx";
 import { Divider } from "./divider.tsx";
 import { isKeyboardOpen } from "../editor/light/above-keyboard.ts";
 import { CellTools, useCellTools } from "../cell/cell-tools.tsx";
-import { StatePaneContext } from "../page/state-pane.tsx";
 import { type Pane, usePanes } from "./use-panes.tsx";
 
 export type WorkbenchProps = {
@@ -38,7 +37,7 @@ export type WorkbenchProps = {
   readonly onGame?: ((cell: string) => void) | undefined;
 };
 
-/** Code, result and state side by side, or as tabs in a narrow window. It fills its parent, inside a notebook. */
+/** Code and result side by side, or as tabs in a narrow window. It fills its parent, inside a notebook. */
 export function Workbench({
   cell,
   title,
@@ -54,10 +53,7 @@ export function Workbench({
   const root = useRef<HTMLDivElement>(null);
   const [code, setCode] = useState<{ cell: string; wanted: WantedPlace | null }>({ cell, wanted: null });
   const edited = code.cell in state.cells ? code.cell : cell; // another tab may delete a cell
-  const [element, setElement] = useState<HTMLElement | null>(null);
-  const [pictures, setPictures] = useState<readonly string[]>([]);
-  const statePane = useMemo(() => ({ element, pictures, setPictures }), [element, pictures]);
-  const { tabs, pane, side, show } = usePanes(task !== undefined, pictures.length > 0, firstPane);
+  const { tabs, pane, side, show } = usePanes(task !== undefined, firstPane);
   const [shownTask, setShownTask] = useState(taskKey);
   if (shownTask !== taskKey) {
     setShownTask(taskKey);
@@ -118,7 +114,7 @@ export function Workbench({
         )}
         {tools}
       </div>
-      <div className="lc-panes" data-side={side} data-has-state={pictures.length > 0}>
+      <div className="lc-panes" data-side={side}>
         {tabs}
         <div {...pane("code")}>
           <CodePane
@@ -129,7 +125,7 @@ export function Workbench({
           />
           {isOfCourse(session) && <SavedWorkBar key={edited} cell={edited} />}
         </div>
-        <Divider name="code" label="Width of the code" orientation="vertical" usual={52} />
+        <Divider />
         {task !== undefined && (
           <div key={taskKey} {...pane("task")}>
             {task}
@@ -137,15 +133,8 @@ export function Workbench({
         )}
         <div ref={resultPane} {...pane("result")}>
           <OnSelectContext value={revealHandler}>
-            <StatePaneContext value={statePane}>{result}</StatePaneContext>
+            <IsInPaneContext value>{result}</IsInPaneContext>
           </OnSelectContext>
-        </div>
-        <Divider name="result" label="Height of the result" orientation="horizontal" usual={60} />
-        <div {...pane("state")}>
-          <div className="lc-space-time" translate="no" ref={setElement} />
-          <p className="lc-remark lc-state-hint">
-            Select an event in a picture to see its handler, its messages and the state of every node.
-          </p>
         </div>
       </div>
     </div>

@@ -37,6 +37,7 @@ export async function askGreeting(question: ForkQuestion | SeedsQuestion): Promi
     added: edits.length > 1 ? [3] : [],
     changed: { before: [], after: [] },
     indistinguishableTo: ["C"],
+    weakening: { failures: null, loss: true, duplication: false },
   };
   return { type: "fork", data };
 }

@@ -43,6 +43,7 @@ const name = z.string().max(limits.name);
 const faults = z.object({
   cell: name,
   picture: z.int().min(0),
+  run: z.int().min(0).optional(),
   edits: z
     .array(z.object({ at: z.int().min(-1), edit: z.unknown(), words: z.string().max(limits.label) }))
     .max(limits.items),

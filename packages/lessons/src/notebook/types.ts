@@ -21,11 +21,13 @@ export type NotebookDocument = {
   readonly blocks: readonly Block[];
 };
 
-/** The faults that a reader added to a picture under "Break it". */
+/** The faults that a reader added to a picture. */
 export type PictureFaults = {
   readonly cell: string;
   /** The picture's index among those of its cell, starting at 0. */
   readonly picture: number;
+  /** The index of the changed run among those side by side. Without it, that is the first one with the fingerprint `of`. */
+  readonly run?: number | undefined;
   /** Each fault follows the event `at`; `words` describe it. The sandbox checks `edit`. */
   readonly edits: readonly { readonly at: number; readonly edit: unknown; readonly words: string }[];
   /** The assumptions of the model that the reader gave up. */

@@ -7,7 +7,6 @@ import { AskRunContext } from "../context.ts";
 import { RunPrints } from "../prints/console.tsx";
 import { linesOf, PrintedLinesContext } from "../prints/event-links.tsx";
 import { ShownView } from "../shown/shown-view.tsx";
-import { type Opening, OpeningContext } from "./debug-context.ts";
 import { InnerRun } from "./inner-run.tsx";
 import { SimulateCounterexample } from "./simulate-counterexample.tsx";
 
@@ -33,10 +32,6 @@ export function FailureScene({ finding, verdict, advice, tools }: FailureScenePr
   const execution = failingRunOf(finding)!;
   const headline = account?.headline ?? says ?? "This check fails.";
   const event = account?.event ?? shows?.event ?? failingEventIn(execution);
-  const opening = useMemo(
-    (): Opening => ({ event, failure: { says: headline, event }, isEvidence: true }),
-    [event, headline],
-  );
   const prints = readPrints(finding.prints);
   const lines = linesOf(prints, execution);
   const history = account?.checked ?? (shows?.type === "history" ? shows.data : null);
@@ -62,13 +57,12 @@ export function FailureScene({ finding, verdict, advice, tools }: FailureScenePr
       <AskRunContext value={hasRun ? ask : null}>
         <InnerRun of={{ finding: id }}>
           <PrintedLinesContext value={lines}>
-            <OpeningContext value={opening}>
-              <Scene
-                execution={execution}
-                failure={{ event, says: sentence, headline, advice: help }}
-                tools={tools}
-              />
-            </OpeningContext>
+            <Scene
+              execution={execution}
+              failure={{ event, says: sentence, headline, advice: help }}
+              shrinking="done"
+              tools={tools}
+            />
           </PrintedLinesContext>
         </InnerRun>
       </AskRunContext>

@@ -1,33 +1,15 @@
 import type { RunAddress } from "@lightcone/diagrams/executions";
 import { type ReactNode, useContext } from "react";
-import { type AskRun, AskRunContext, IsInnerRunContext, KeptFaultsContext } from "../context.ts";
-
-type InnerRunProps = {
-  /** Null for the run that the surrounding picture is about. */
-  readonly of: RunAddress | null;
-  /** The picture's `skipped`, if it is an excerpt. */
-  readonly skipped?: number | undefined;
-  readonly children: ReactNode;
-};
+import type { AskRun } from "../../session/play/player.ts";
+import { AskRunContext, OriginContext } from "../context.ts";
 
 /** Directs the questions of the pictures inside it to one of the runs behind a result. Their faults are not saved. */
-export function InnerRun({ of, skipped, children }: InnerRunProps) {
+export function InnerRun({ of, children }: { readonly of: RunAddress; readonly children: ReactNode }) {
   const outer = useContext(AskRunContext);
-  const kept = useContext(KeptFaultsContext);
-  const isInner = useContext(IsInnerRunContext) || of !== null;
-  const ask: AskRun | null =
-    outer &&
-    ((question) =>
-      outer({
-        ...question,
-        ...(skipped !== undefined && { skipped }),
-        ...(of && { of: { ...of, ...question.of } }),
-      }));
+  const ask: AskRun | null = outer && ((question) => outer({ ...question, of: { ...of, ...question.of } }));
   return (
     <AskRunContext value={ask}>
-      <IsInnerRunContext value={isInner}>
-        <KeptFaultsContext value={isInner ? null : kept}>{children}</KeptFaultsContext>
-      </IsInnerRunContext>
+      <OriginContext value="inner">{children}</OriginContext>
     </AskRunContext>
   );
 }

@@ -1,6 +1,6 @@
 // @module-tag deep
 import { expect, test } from "vitest";
-import { setStage, theme } from "../../../test/stage.ts";
+import { inspect, setStage, theme } from "../../../test/stage.ts";
 import { words } from "../../words.ts";
 
 test("on a phone, a run opens with only the request that it follows", async ({ onTestFinished }) => {
@@ -19,21 +19,21 @@ test("a viewer that throws leaves the page alone, and the next run is drawn", as
   onTestFinished(() => stage.close());
   const page = await (await stage.reader({})).newPage();
   await page.goto("/?what=failing");
+  await page.getByRole("button", { name: "Inspect" }).click();
   await page.getByText(words.cannotDraw).waitFor();
   await page.getByRole("button", { name: "Run again" }).click();
+  await inspect(page);
   await page.locator(".lc-cursor").waitFor({ state: "attached" });
   expect(await page.getByText(words.cannotDraw).count()).toBe(0);
 });
 
-test("a picture can scroll to its violation twice", async ({ onTestFinished }) => {
+test("Inspect leads to a violation", async ({ onTestFinished }) => {
   const stage = await setStage(theme, "pictures.tsx");
   onTestFinished(() => stage.close());
   const page = await (await stage.reader({})).newPage();
-  // Only newer browsers return a promise.
-  await page.addInitScript("Element.prototype.scrollIntoView = async () => {};");
   await page.goto("/?what=violated");
+  await inspect(page);
   await page.getByRole("button", { name: "Go to the violation" }).click();
-  await page.locator(".lc-cursor").waitFor({ state: "attached" });
-  await page.getByRole("button", { name: "Go to the violation" }).click();
-  expect(await page.locator(".lc-cursor").count()).toBe(1);
+  expect(await page.locator(".lc-moment-head").textContent()).toContain("“all is well” is false");
+  expect(await page.locator(".lc-scene-caption").textContent()).toContain("Violated: “all is well”");
 });

@@ -4,10 +4,9 @@ import {
   readOpenedRun,
   type Refusal,
 } from "@lightcone/diagrams/executions";
-import { useContext, useEffect, useEffectEvent, useRef, useState, useSyncExternalStore } from "react";
-import { AskRunContext, ShownByContext } from "../context.ts";
-import { Scene } from "../scene/scene.tsx";
-import { type Opening, OpeningContext } from "./debug-context.ts";
+import { useContext, useEffect, useEffectEvent, useId, useRef, useState, useSyncExternalStore } from "react";
+import { AskRunContext, PictureIndexContext, ShownByContext } from "../context.ts";
+import { Scene, type SceneProps } from "../scene/scene.tsx";
 import { InnerRun } from "./inner-run.tsx";
 import { NotebookContext } from "../../page/context.ts";
 import { runIn } from "../../session/lesson-state.ts";
@@ -25,21 +24,22 @@ type RequestedRunProps = {
 };
 
 type Answered = Pick<RequestedRunProps, "request" | "result"> & {
-  readonly answer: (OpenedRun & Opening) | Refusal;
+  readonly answer: (OpenedRun & Pick<SceneProps, "shrinking" | "followed">) | Refusal;
 };
 
 /** Opens a run behind a result, such as one seed of a sweep. */
 export function RequestedRun({ request, result, says, onClose }: RequestedRunProps) {
   const ask = useContext(AskRunContext);
   const isRunning = useIsRunning();
+  const name = usePlayName();
   const [last, setLast] = useState<Answered | null>(null);
   const { title, of = {}, at } = request;
   const load = useEffectEvent(async (): Promise<Answered["answer"]> => {
     const run = readOpenedRun(await ask!({ kind: "open", of, ...(at && { at }) }));
     if (run.kind === "refused" || at === undefined || !("request" in at)) return run;
     return says === undefined
-      ? { ...run, request: at.request }
-      : { ...run, failure: { says, event: run.event }, isFromHistory: true };
+      ? { ...run, followed: { request: at.request, event: run.event } }
+      : { ...run, failure: { says, event: run.event }, shrinking: "impossible" };
   });
   useEffect(() => {
     if (isRunning) return;
@@ -75,9 +75,13 @@ export function RequestedRun({ request, result, says, onClose }: RequestedRunPro
       </div>
       {answer?.kind === "opened" && (
         <InnerRun of={of}>
-          <OpeningContext value={answer}>
-            <Scene execution={answer.execution} failure={answer.failure ?? undefined} />
-          </OpeningContext>
+          <Scene
+            execution={answer.execution}
+            failure={answer.failure ?? undefined}
+            shrinking={answer.shrinking}
+            followed={answer.followed}
+            name={name}
+          />
         </InnerRun>
       )}
     </section>
@@ -90,6 +94,16 @@ function outcome(answer: OpenedRun | Refusal, seed: number | undefined): string 
   return answer.failure === null
     ? "Nothing fails in this run."
     : "This run fails. It stays open when you run changed code.";
+}
+
+/** The name of a play that lasts until the run is closed, also while new code replaces the run. */
+function usePlayName(): string {
+  const name = useId();
+  const plays = useContext(NotebookContext)?.session.plays;
+  const cell = useContext(ShownByContext)?.cell ?? "";
+  const picture = useContext(PictureIndexContext);
+  useEffect(() => () => plays?.forget({ cell, picture, name }), [plays, cell, picture, name]);
+  return name;
 }
 
 /** Whether the cell of this picture is running. Its pictures cannot be asked until it has ended. */

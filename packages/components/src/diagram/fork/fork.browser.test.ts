@@ -2,7 +2,7 @@
 import type { BrowserContextOptions, Page } from "@playwright/test";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { barriers } from "../../../test/barriers.ts";
-import { showNew, setStage, type Stage, theme } from "../../../test/stage.ts";
+import { inspect, showNew, setStage, type Stage, theme } from "../../../test/stage.ts";
 
 let stage: Stage;
 let desktop: Page;
@@ -19,51 +19,41 @@ async function open(what = "disturbed", device?: BrowserContextOptions) {
   page = device === undefined ? desktop : await (await stage.reader(device)).newPage();
   if (device === undefined) await showNew(page, what);
   else await page.goto(`/?what=${what}`);
-  await page.locator("figure svg").first().waitFor();
+  await inspect(page);
 }
 
-const original = (number: number) => page.locator(`.lc-stage [data-event="${number}"]`).first();
+const event = (number: number) => page.locator(`.lc-stage [data-event="${number}"]`).first();
 const button = (name: string | RegExp) => page.getByRole("button", { name });
-const fork = () => page.getByRole("region", { name: "Your changed run" });
-const giveUp = () => button("Try without “messages arrive”");
+const fork = () => page.getByRole("region", { name: "Changes" });
 
-test("a reader loses a message against the model, and the changed run appears next to the original", async () => {
+test("a reader loses a message against the model, and the player shows the changed run", async () => {
   await open();
-  await original(3).click();
+  await event(3).click();
   await button("Lose Hello from A").click();
-  await giveUp().waitFor();
-  await expect
-    .poll(() => page.locator(".lc-refused").textContent())
-    .toContain("The model's links lose no message.");
-  await expect.poll(() => fork().count()).toBe(0);
-  await giveUp().click();
-  await fork().waitFor();
-  await expect.poll(() => fork().textContent()).toContain("Hello from A to B is lost.");
-  await expect
-    .poll(() => fork().getByRole("status").first().textContent())
-    .toBe(
-      "Up to 0 ms both runs are the same. Then 2 events of the original are gone. To C the two runs look the same. It now breaks “everybody is greeted”. ",
-    );
-  await expect.poll(() => page.locator(".lc-event.lc-is-gone").count()).toBe(2);
-  await expect.poll(() => fork().locator("[data-event]").count()).toBe(5);
+  expect(await fork().textContent()).toContain("Your moves: Hello from A to B is lost.");
+  expect(await fork().getByRole("status").textContent()).toBe(
+    "Up to 0 ms both runs are the same. Then 2 events of the original are gone. To C the two runs look the same. It now breaks “everybody is greeted”.",
+  );
+  expect(await page.locator(".lc-scene-aside").textContent()).toBe("Beyond the model: messages get lost");
+  const events = () => page.locator(".lc-stage [data-event]").count();
+  await expect.poll(events).toBe(5);
 
-  // The fork is an ordinary run: it has faults, a time cursor, states and a table, and the reader can change it
-  // further.
-  await fork().getByRole("button", { name: "Go to 30 ms: C crashes" }).click();
-  await fork().getByRole("button", { name: "Restart C" }).click();
-  await button("Undo the last change").waitFor();
-  await expect.poll(() => fork().locator(".lc-is-added").count()).toBe(1);
-  await button("Undo the last change").click();
-  await expect.poll(() => fork().locator(".lc-is-added").count()).toBe(0);
-  await page.getByText("Show your run as table").click();
-  await expect.poll(() => fork().locator(".lc-as-table tbody tr").count()).toBe(5);
-  await button("Discard your run").click();
-  expect([await fork().count(), await page.locator(".lc-is-gone").count()]).toEqual([0, 0]);
+  await button("Go to 30 ms: C crashes").click();
+  await button("Restart C").click();
+  await expect.poll(() => page.locator(".lc-is-added").count()).toBe(1);
+  await button("Undo").click();
+  await expect.poll(() => page.locator(".lc-is-added").count()).toBe(0);
+  await page.getByText("Show as table").click();
+  await expect.poll(() => page.locator(".lc-as-table tbody tr").count()).toBe(5);
+  await button("Compare with the original run").click();
+  await expect.poll(() => page.locator(".lc-overlay .lc-event.lc-is-gone").count()).toBe(2);
+  await button("Start again").click();
+  expect([await fork().count(), await events()]).toEqual([0, 7]);
 });
 
 test("everything works by keyboard, and the focus stays in place", { tags: "deep" }, async () => {
   await open();
-  await original(3).focus();
+  await event(3).focus();
   await page.keyboard.press("Enter");
   const focusOn = async (name: string) => {
     const wanted = button(name);
@@ -79,19 +69,14 @@ test("everything works by keyboard, and the focus stays in place", { tags: "deep
   await page.keyboard.type("45");
   await page.keyboard.press("Shift+Tab");
   await page.keyboard.press("Enter");
-  await giveUp().waitFor();
-  await expect
-    .poll(() => page.evaluate(() => document.activeElement?.getAttribute("aria-label")))
-    .toBe("Delay Hello from A: 45 ms");
-  await focusOn("Try without “messages arrive”");
-  await page.keyboard.press("Enter");
   await fork().waitFor();
+  await expect.poll(() => page.locator(".lc-tools :focus").count()).toBe(1);
   await expect.poll(() => fork().textContent()).toContain("Hello from A to B takes 45 ms.");
 });
 
 test("a picture without a run offers no changes", { tags: "deep" }, async () => {
   await open("short");
-  await original(3).click();
+  await event(3).click();
   await page.getByRole("region", { name: "Selected moment" }).waitFor();
   await expect.poll(() => page.getByRole("group", { name: "Break it" }).count()).toBe(0);
 });
@@ -114,24 +99,22 @@ test.each(sights)(
       reducedMotion: "reduce",
     });
     const press = (target: ReturnType<typeof button>) => (isPhone ? target.tap() : target.click());
-    await press(original(3));
+    await press(event(3));
     await press(button("Crash B"));
-    await giveUp().waitFor();
     const found = () => barriers(page);
     await expect.poll(found).toEqual([]);
-    await press(giveUp());
     await fork().waitFor();
 
     await press(button("Find the point of no return"));
     await expect
-      .poll(() => fork().locator(".lc-no-return p").textContent())
+      .poll(() => page.locator(".lc-no-return p").textContent())
       .toMatch(/^The point of no return is event 4: .* 4 of 40 other seeds .* after it, 38 of 40\.$/);
-    expect(await fork().locator(".lc-landmark").textContent()).toBe("point of no return");
+    expect(await page.locator(".lc-landmark").textContent()).toBe("point of no return");
     await expect
-      .poll(() => fork().getByRole("slider").getAttribute("aria-valuetext"))
+      .poll(() => page.getByRole("slider").getAttribute("aria-valuetext"))
       .toBe("20 ms, event 4 of 5");
 
-    await press(button("Overlay both runs"));
+    await press(button("Compare with the original run"));
     const overlay = page.getByRole("group", { name: "Two runs in one picture" });
     expect(await overlay.textContent()).toContain("C cannot distinguish the two runs: all its 2 steps");
     await overlay.getByLabel("As seen by").selectOption("B");
@@ -144,7 +127,5 @@ test.each(sights)(
     );
     await expect.poll(found).toEqual([]);
     expect(await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)).toBe(false);
-    const animation = await fork().evaluate((section) => getComputedStyle(section).animationName);
-    expect(animation).toBe("none");
   },
 );

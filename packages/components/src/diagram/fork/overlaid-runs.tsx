@@ -2,13 +2,12 @@ import {
   comparison,
   draw,
   type Execution,
-  type Orientation,
   overlaid,
   overlaySvg,
   sharedViewSentence,
 } from "@lightcone/diagrams/executions";
 import { type KeyboardEvent, type ReactNode, useMemo, useState } from "react";
-import { most } from "../measures.ts";
+import { type Format, most } from "../measures.ts";
 import { nodeOf } from "../nodes.tsx";
 import { Stage } from "../stage.tsx";
 import { IconButton } from "../viewer/icon-button.tsx";
@@ -23,20 +22,20 @@ export type OverlaidRunsProps = {
   /** Two runs with at least one common node. */
   readonly first: NamedRun;
   readonly second: NamedRun;
-  readonly orientation: Orientation;
+  readonly format: Format;
   /** More controls. */
   readonly children?: ReactNode;
 };
 
 /** Two runs in one picture, with the part that looks the same to a node that the reader chooses. */
-export function OverlaidRuns({ first, second, orientation, children }: OverlaidRunsProps) {
+export function OverlaidRuns({ first, second, format, children }: OverlaidRunsProps) {
   const a = first.execution;
   const b = second.execution;
   const both = useMemo(() => overlaid(a, b, [first.name, second.name]), [a, b, first.name, second.name]);
   const views = useMemo(() => viewsOf(a, b), [a, b]);
   const [chosen, choose] = useState<string | null>(null);
   const { node } = views.find((view) => view.node === chosen) ?? longest(views);
-  const { layout, drawn, scroller, zoomBy, fit, canZoom } = useViewport(both.execution, orientation);
+  const { layout, drawn, scroller, zoomBy, fit, canZoom } = useViewport(both.execution, format);
   const drawing = useMemo(() => draw(layout, { window: drawn, most }), [layout, drawn]);
   const picture = useMemo(
     () => nodeOf(overlaySvg(both, layout, drawing, node)),
@@ -75,7 +74,7 @@ export function OverlaidRuns({ first, second, orientation, children }: OverlaidR
         <Key look="band">the shared view of {node}</Key>
       </ul>
       <div className="lc-views" onKeyDown={onKeyDown}>
-        <Stage {...{ layout, drawing, picture, scroller }} cone={null} />
+        <Stage {...{ layout, drawing, picture, scroller }} format={format} cone={null} />
         {drawing.dense !== null && <Dense dense={drawing.dense} onZoom={() => zoomBy(4)} />}
       </div>
     </div>

@@ -1,30 +1,31 @@
-import type { Execution, Orientation } from "@lightcone/diagrams/executions";
-import { useContext, useEffect, useState } from "react";
-import { PictureIndexContext } from "../context.ts";
+import { useContext, useState } from "react";
+import type { Output } from "../../result.ts";
+import type { Play } from "../../session/play/play.ts";
+import { executionIn, originalScene, sceneOf } from "../../session/play/scene.ts";
+import { OutputsContext } from "../context.ts";
+import type { Format } from "../measures.ts";
 import { type NamedRun, OverlaidRuns } from "./overlaid-runs.tsx";
-import { perPicture } from "./per-picture.ts";
 
-export type OverlayButtonProps = {
-  readonly text: string;
-  readonly run: NamedRun;
-  /** The runs that the reader can lay over it. */
-  readonly others: readonly NamedRun[];
-  readonly orientation: Orientation;
-};
+type OverlayButtonProps = { readonly play: Play; readonly panel: number; readonly format: Format };
 
-/** Opens one picture of two runs.  */
-export function OverlayButton({ text, run, others, orientation }: OverlayButtonProps) {
+/** Opens one picture of this run and another one that has some of its nodes. */
+export function OverlayButton({ play, panel, format }: OverlayButtonProps) {
+  const { execution } = sceneOf(play).positions[panel]!;
+  const others = runsAround(play, panel, useContext(OutputsContext)).filter(
+    (run) =>
+      run.execution !== execution && run.execution.nodes.some((node) => execution.nodes.includes(node)),
+  );
   const [isOpen, setOpen] = useState(false);
   const [chosen, choose] = useState<string | null>(null);
   const other = others.find(({ name }) => name === chosen) ?? others[0];
   if (other === undefined) return null;
   return (
-    <div className="lc-overlay" data-open={isOpen}>
+    <div className="lc-overlay">
       <button type="button" className="lc-button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-        {text}
+        Compare with {others.length === 1 ? other.name : "another run"}
       </button>
       {isOpen && (
-        <OverlaidRuns first={run} second={other} orientation={orientation}>
+        <OverlaidRuns first={other} second={{ name: "this run", execution }} format={format}>
           {others.length > 1 && (
             <label>
               Other run{" "}
@@ -41,22 +42,17 @@ export function OverlayButton({ text, run, others, orientation }: OverlayButtonP
   );
 }
 
-const useExecutions = perPicture<Execution>();
-
-/** Offers to overlay a picture with the other pictures of its cell that have one of its nodes. */
-export function OverlayWithPictures(props: {
-  readonly execution: Execution;
-  readonly orientation: Orientation;
-}) {
-  const { execution, orientation } = props;
-  const own = useContext(PictureIndexContext);
-  const { all, set } = useExecutions();
-  useEffect(() => set(execution), [set, execution]);
-  useEffect(() => () => set(undefined), [set]);
-  const others = [...all]
-    .filter(([picture, { nodes }]) => picture !== own && nodes.some((node) => execution.nodes.includes(node)))
-    .sort(([a], [b]) => a - b)
-    .map(([picture, other]) => ({ name: `picture ${picture + 1}`, execution: other }));
-  const run = { name: "this picture", execution };
-  return <OverlayButton text="Overlay another run" {...{ run, others, orientation }} />;
+/** The run without its moves, the runs beside it, and the other pictures of its cell. */
+function runsAround(play: Play, panel: number, outputs: readonly Output[]): NamedRun[] {
+  const pictures = outputs
+    .filter((output) => output.kind === "shown")
+    .flatMap(({ shown: { type, data } }, index) => {
+      const execution = type === "execution" && data !== play.picture.data ? executionIn(Object(data)) : null;
+      return execution === null ? [] : [{ name: `picture ${index + 1}`, execution }];
+    });
+  return [
+    { name: "the original run", execution: originalScene(play).positions[panel]!.execution },
+    ...sceneOf(play).panels.map(({ name, staging }) => ({ name: `“${name}”`, execution: staging.execution })),
+    ...pictures,
+  ];
 }

@@ -7,16 +7,16 @@ import { PictureIndexContext, ShownByContext } from "../context.ts";
 type Pictures<Value> = { all: ReadonlyMap<number, Value>; readonly listeners: Set<() => void> };
 
 /** By the store of a notebook, and then by cell. */
-export type Notebooks<Value> = WeakMap<object, Map<string, Pictures<Value>>>;
+type Notebooks<Value> = WeakMap<object, Map<string, Pictures<Value>>>;
 
-export type PerPicture<Value> = {
-  readonly all: ReadonlyMap<number, Value>;
+type PerPicture<Value> = {
   readonly own: Value | undefined;
   readonly set: (value: Value | undefined) => void;
 };
 
 /** Creates a hook that keeps one value for each picture, for as long as its notebook is open. */
-export function perPicture<Value>(notebooks: Notebooks<Value> = new WeakMap()): () => PerPicture<Value> {
+export function perPicture<Value>(): () => PerPicture<Value> {
+  const notebooks: Notebooks<Value> = new WeakMap();
   return function usePerPicture() {
     const [alone] = useState({});
     const store = useContext(NotebookContext)?.session.store;
@@ -27,14 +27,8 @@ export function perPicture<Value>(notebooks: Notebooks<Value> = new WeakMap()): 
       return accessTo(picturesIn(notebooks, notebook, cell ?? ""), picture);
     }, [alone, store, cell, picture]);
     const all = useSyncExternalStore(subscribe, get, get);
-    return { all, own: all.get(picture), set };
+    return { own: all.get(picture), set };
   };
-}
-
-/** Gives the pictures of a cell the values that they had in another notebook. */
-export function copyValues<Value>(notebooks: Notebooks<Value>, from: object, to: object, cell: string): void {
-  for (const [picture, value] of picturesIn(notebooks, from, cell).all)
-    accessTo(picturesIn(notebooks, to, cell), picture).set(value);
 }
 
 function picturesIn<Value>(notebooks: Notebooks<Value>, notebook: object, cell: string): Pictures<Value> {

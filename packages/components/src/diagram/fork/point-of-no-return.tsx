@@ -1,92 +1,66 @@
 import {
   type Execution,
   findPointOfNoReturn,
-  type ForkEdit,
   forkQuestion,
   indexIn,
   pointSentence,
 } from "@lightcone/diagrams/executions";
-import { useContext, useEffect, useRef, useState } from "react";
-import { AskRunContext } from "../context.ts";
-import type { Landmark } from "../viewer/landmark.tsx";
-import { Viewer, type ViewerProps } from "../viewer/viewer.tsx";
-
-type Changes = { readonly edits: readonly ForkEdit[]; readonly without: readonly string[] };
+import { useEffect, useRef, useState } from "react";
+import { sceneOf } from "../../session/play/scene.ts";
+import type { PlayProps } from "../scene/use-play.ts";
 
 type Search = {
-  /** Identifies the run and its drawn part. */
-  readonly of: string;
-  readonly isRunning: boolean;
+  readonly of: Execution;
   readonly text: string;
-  readonly landmark: Landmark | null;
+  readonly isRunning?: boolean;
+  readonly event?: number | null;
 };
 
-export type SearchingViewerProps = Omit<ViewerProps, "landmark" | "children"> & {
-  /** The changes that lead from the cell's run to this one. */
-  readonly changes: Changes;
-};
+export type PointSearch = ReturnType<typeof usePointOfNoReturn>;
 
-/** A viewer that, if its run violates a property, searches for the point of no return on request. */
-export function SearchingViewer({ changes, ...viewer }: SearchingViewerProps) {
-  const { execution } = viewer;
-  const of = `${execution.fingerprint} ${execution.skipped}`;
-  const ask = useContext(AskRunContext);
+/** Searches one run of a play for its point of no return, and goes there. */
+export function usePointOfNoReturn(
+  { play, player }: PlayProps,
+  panel: number,
+  goTo: (event: number) => void,
+) {
+  const { execution } = sceneOf(play).positions[panel]!;
   const [last, setSearch] = useState<Search | null>(null);
-  const { isRunning = false, text = "", landmark = null } = last?.of === of ? last : {};
-  const latest = useRef(0);
-  useEffect(
-    () => () => {
-      latest.current++;
-      setSearch(null);
-    },
-    [of],
-  );
+  const { isRunning = false, text = "", event = null } = last?.of === execution ? last : {};
+  const stopper = useRef<AbortController>(null);
+  useEffect(() => () => stopper.current?.abort(), [execution]);
 
-  const search = async () => {
-    const request = ++latest.current;
-    const idle = { of, isRunning: false, landmark: null };
-    if (isRunning) return setSearch({ ...idle, text: "You stopped the search." });
-    setSearch({ ...idle, isRunning: true, text: "Continuing this run with other seeds…" });
-    const point = await findPointOfNoReturn(
-      execution,
-      forkQuestion(changes.edits, changes.without),
-      (question) =>
-        request === latest.current ? ask!(question) : Promise.resolve({ type: "stopped", data: null }),
+  async function search() {
+    stopper.current = new AbortController();
+    const { signal } = stopper.current;
+    signal.addEventListener("abort", () => setSearch(null));
+    setSearch({ of: execution, isRunning: true, text: "Continuing this run with other seeds…" });
+    const { edits = [], without = [] } = play.changes?.panel === panel ? play.changes : {};
+    const point = await findPointOfNoReturn(execution, forkQuestion(edits, without), (question) =>
+      signal.aborted ? Promise.resolve({ type: "stopped", data: null }) : player.askRun(panel, question),
     );
-    if (request !== latest.current) return;
+    if (signal.aborted) return;
     if (point.kind === "refused")
-      return setSearch({ ...idle, text: `The search has no result. ${point.message}` });
-    const event = point.kind === "found" ? indexIn(execution, point.event) : null;
-    const found = event === null ? null : { event, label: "point of no return" };
-    setSearch({ ...idle, text: pointSentence(execution, point), landmark: found });
-  };
-  const goThere = () => setSearch({ of, isRunning, text, landmark: { ...landmark! } });
-  return (
-    <Viewer {...viewer} landmark={landmark}>
-      {ask !== null && (
-        <NoReturn execution={execution} text={text} onClick={landmark ? goThere : () => void search()}>
-          {isRunning ? "Stop the search" : landmark ? "Go to the point of no return" : undefined}
-        </NoReturn>
-      )}
-    </Viewer>
-  );
+      return setSearch({ of: execution, text: `The search has no result. ${point.message}` });
+    const found = point.kind === "found" ? indexIn(execution, point.event) : null;
+    setSearch({ of: execution, text: pointSentence(execution, point), event: found });
+    if (found !== null) goTo(found);
+  }
+  function stop() {
+    stopper.current!.abort();
+    setSearch({ of: execution, text: "You stopped the search." });
+  }
+  if (isRunning) return { text, event, label: "Stop the search", act: stop };
+  if (event !== null) return { text, event, label: "Go to the point of no return", act: () => goTo(event) };
+  return { text, event, label: "Find the point of no return", act: () => void search() };
 }
 
-type NoReturnProps = {
-  readonly execution: Execution;
-  readonly text?: string;
-  /** Missing in the served page, where the button only reserves its space. */
-  readonly onClick?: () => void;
-  readonly children?: string | undefined;
-};
-
 /** The button of the search, and its result. */
-export const NoReturn = ({ execution, text, onClick, children }: NoReturnProps) =>
-  execution.violations.length > 0 && (
-    <div className="lc-no-return">
-      <button type="button" className="lc-button" disabled={onClick === undefined} onClick={onClick}>
-        {children ?? "Find the point of no return"}
-      </button>
-      <p aria-live="polite">{text}</p>
-    </div>
-  );
+export const NoReturn = ({ search: { label, act, text } }: { readonly search: PointSearch }) => (
+  <div className="lc-no-return">
+    <button type="button" className="lc-button" onClick={act}>
+      {label}
+    </button>
+    <p aria-live="polite">{text}</p>
+  </div>
+);

@@ -1,22 +1,25 @@
 import { type FaultCode, faultCode } from "@lightcone/diagrams/executions";
 import { useContext, useRef, useSyncExternalStore } from "react";
 import { NotebookContext } from "../../page/context.ts";
+import { originalScene } from "../../session/play/scene.ts";
 import { runsCells } from "../../session/session.ts";
-import { IsInnerRunContext, PictureIndexContext, ShownByContext } from "../context.ts";
+import { PictureIndexContext, ShownByContext } from "../context.ts";
 import { perPicture } from "./per-picture.ts";
-import type { Forking } from "./use-fork.ts";
+import type { PlayProps } from "../scene/use-play.ts";
 
 /** What the page says after "Turn into code". */
-export type CodeNote = {
+type CodeNote = {
   readonly text: string;
   /** Code that the reader must place by hand. */
   readonly code?: string;
+  /** That code applies only while the play has the run with this fingerprint. */
+  readonly fingerprint?: string;
   readonly undo?: () => void;
   /** The note applies only while the cell has this source. */
   readonly source?: string;
 };
 
-export type IntoCode = {
+type IntoCode = {
   readonly note: CodeNote | null;
   /** Puts the faults into the cell and runs it, or else offers the code for copying. */
   readonly turn: () => void;
@@ -25,24 +28,26 @@ export type IntoCode = {
 
 const useNote = perPicture<CodeNote>();
 
-/** Turns the faults of a fork into code. `of` is the fingerprint of the original run. */
-export function useIntoCode({ fork, edits, without, discard, restore }: Forking, of: string): IntoCode {
+/** Turns the faults of a play into code. */
+export function useIntoCode({ play, player }: PlayProps): IntoCode {
   const session = useContext(NotebookContext)?.session;
   const cell = useContext(ShownByContext)?.cell;
   const picture = useContext(PictureIndexContext);
   const { own: note, set: tell } = useNote();
-  const isInner = useContext(IsInnerRunContext);
   const isWorking = useRef(false);
   const applies = () =>
     note?.source === undefined || note.source === session?.store.get().cells[cell ?? ""]?.source;
   const isShown = useSyncExternalStore(session?.store.subscribe ?? never, applies, applies);
 
   async function turn() {
-    if (fork === null) return;
+    if (play.changes === null) return;
+    const { fork, edits, panel } = play.changes;
+    const { name, staging } = originalScene(play).panels[panel]!;
     const code = faultCode(edits, fork.weakening);
     if (code === null) return tell({ text: "The page cannot write these faults as code. Add them again." });
-    const offer = (why: string) => tell({ text: `${why} ${byHand}`, code: standalone(code) });
-    if (isInner)
+    const offer = (why: string) =>
+      tell({ text: `${why} ${byHand}`, code: standalone(code), fingerprint: fork.execution.fingerprint });
+    if (play.picture.origin === "inner" || play.part?.of || name !== "")
       return offer("The cell has no line for this run, so first write one with simulate or shrink.");
     if (session === undefined || cell === undefined) return offer("This picture belongs to no cell.");
     if (!runsCells(session)) return offer("The page cannot find the line that shows this run.");
@@ -56,12 +61,14 @@ export function useIntoCode({ fork, edits, without, discard, restore }: Forking,
     const { before, after } = rewrite;
     const { fingerprint } = fork.execution;
     const takeBack = () =>
-      writer.runWith(place, before, of).then(() => restore({ edits, without, of, fingerprint }));
+      writer
+        .runWith(place, before, staging.execution.fingerprint)
+        .then(() => play.kept && player.dispatch({ type: "restored", kept: play.kept }));
     const undo = () => {
       void takeBack();
       tell({ text: "The cell has its earlier code again.", source: before });
     };
-    discard();
+    player.press({ kind: "reset" });
     const checked = writer.runWith(place, after, fingerprint);
     tell({ text: "Your changes are now in the code of this cell.", source: after, undo });
     if (await checked) return writer.showAdded(place, rewrite);
@@ -70,7 +77,10 @@ export function useIntoCode({ fork, edits, without, discard, restore }: Forking,
   }
 
   return {
-    note: isShown ? (note ?? null) : null,
+    note:
+      isShown && [undefined, play.changes?.fork.execution.fingerprint].includes(note?.fingerprint)
+        ? (note ?? null)
+        : null,
     turn() {
       if (isWorking.current) return;
       isWorking.current = true;

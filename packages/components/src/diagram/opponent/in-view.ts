@@ -1,7 +1,10 @@
 /** On a phone, a game is taller than the screen. This scrolls to the part of it that answers the reader's request. */
 import { type RefObject, useEffect, useRef } from "react";
 import { scrollIntoView } from "../../page/scroll.ts";
-import type { FoundPlay } from "./search.ts";
+import type { Game } from "../../session/play/game.ts";
+import type { Purpose } from "../../session/play/games.ts";
+import type { Player } from "../../session/play/player.ts";
+import type { FoundPlay } from "../../session/play/search.ts";
 
 /** A workbench covers the page, and has its own output. */
 const outputOf = (cell: string) =>
@@ -24,6 +27,10 @@ export function showFailure(...cells: readonly string[]): void {
   requestAnimationFrame(() =>
     scrollIntoView(cells.map((cell) => outputOf(cell)?.querySelector(".lc-failure")).find(Boolean)),
   );
+}
+
+export function startSearch(player: Player, game: Game | null, purpose: Purpose): void {
+  void player.search(purpose).then(({ hasFailed }) => hasFailed && showFailure(game!.address.cell));
 }
 
 /** Uncovers the top of a scene once for each play of the opponent, unless the reader has gone elsewhere. */

@@ -1,44 +1,40 @@
 /** The row below a game: a hint, a search or its verdict, or the invitation to the second round. */
-import { type DOMAttributes, useContext, useEffect, useEffectEvent } from "react";
+import type { DOMAttributes } from "react";
 import { cellAnchor, exerciseAnchor } from "../../page/anchors.ts";
+import { useIsCovered } from "../../page/covered.ts";
 import { showLine } from "../../page/show-line.ts";
-import { SceneHostContext } from "../scene/context.ts";
-import type { Game } from "./use-game.ts";
-import type { Opponent } from "./use-opponent.ts";
-import type { Verdict } from "./verdict.ts";
+import { type Game, hasEarnedWin, markOf, showsTheorem } from "../../session/play/game.ts";
+import type { Purpose } from "../../session/play/games.ts";
+import type { Verdict } from "../../session/play/verdict.ts";
+import type { PlayProps } from "../scene/use-play.ts";
+import { startSearch } from "./in-view.ts";
 
-type RowProps = Pick<DOMAttributes<HTMLElement>, "onFocusCapture"> & {
-  readonly game: Game;
-  readonly search: Opponent["search"];
-  /** Whether the scene has arrived at the reader's own win. */
-  readonly hasWon: boolean;
-};
+type RowProps = PlayProps &
+  Pick<DOMAttributes<HTMLElement>, "onFocusCapture"> & {
+    readonly game: Game;
+    /** Of the search that is under way; null if there is none. */
+    readonly purpose: Purpose | null;
+  };
 
-export function OpponentRow({ game, search, hasWon, onFocusCapture }: RowProps) {
-  const { purpose, result, status } = search;
-  const win = useEffectEvent(() => {
-    if (!game.isWon) game.achieve("won");
-    search.setResult(undefined);
-  });
-  useEffect(() => {
-    if (hasWon) win();
-  }, [hasWon]);
-
+export function OpponentRow(props: RowProps) {
+  const { play, game, purpose, onFocusCapture } = props;
+  const { result } = play;
+  const status = play.search?.status ?? "";
   const { repair } = game.goal;
-  const { repairCell } = game.address;
+  const repairCell = repair?.cell ?? game.address.cell;
   // An embed has only one cell of its lesson, and a workbench covers the others.
-  const isCovered = useContext(SceneHostContext)?.isInWorkbench;
+  const isCovered = useIsCovered();
   const isInPage = (id: string) => !isCovered && document.getElementById(id) !== null;
   const place = repair?.exercise === undefined ? cellAnchor(repairCell) : exerciseAnchor(repair.exercise);
-  const hasRound = repair !== undefined && !game.isRepaired && isInPage(place);
-  const invites = hasRound && purpose === null && result === undefined && (hasWon || game.isWon);
-  const proof = result?.purpose === "attack" && result.kind !== undefined ? repair?.proof : undefined;
+  const hasRound = repair !== undefined && !game.wasRepaired && isInPage(place);
+  const invites = hasRound && purpose === null && result === null && (hasEarnedWin(play, game) || game.isWon);
+  const proof = purpose === null && showsTheorem(play, game) ? repair?.proof : undefined;
   const edit = () => {
     game.session.open(repairCell);
     showLine(repairCell, 1);
   };
 
-  const action = actionOf(game, search);
+  const action = actionOf(props);
   const verdict: Verdict | undefined =
     purpose !== null
       ? {
@@ -88,12 +84,14 @@ export function OpponentRow({ game, search, hasWon, onFocusCapture }: RowProps) 
 }
 
 /** One button has all of these jobs, so that it keeps the focus. */
-function actionOf({ goal, isEdited, isCurrent }: Game, { purpose, result, start, stop }: Opponent["search"]) {
-  if (purpose !== null) return { text: "Stop", run: stop };
-  if (result?.kind === "hint") return { text: "Show the solution", run: () => start("solution") };
-  if (goal.attack === false) return null;
-  const isAnswered = isCurrent && result?.purpose === "attack" && result.kind !== undefined;
-  return isEdited && !isAnswered ? { text: "Attack my code", run: () => start("attack") } : null;
+function actionOf({ play: { result }, player, game, purpose }: RowProps) {
+  if (purpose !== null) return { text: "Stop", run: player.stopSearch };
+  if (result?.kind === "hint")
+    return { text: "Show the solution", run: () => startSearch(player, game, "solution") };
+  const isAnswered =
+    game.isCurrent && result?.purpose === "attack" && ["play", "survived"].includes(result.kind);
+  if (game.goal.attack === false || !game.isEdited || isAnswered) return null;
+  return { text: "Attack my code", run: () => startSearch(player, game, "attack") };
 }
 
 const Sentences = ({ headline, tone, text, details }: Verdict) => (
@@ -106,11 +104,14 @@ const Sentences = ({ headline, tone, text, details }: Verdict) => (
 );
 
 /** What the reader has achieved in this game, also on earlier visits. */
-export const Achieved = ({ game: { isWon, isRepaired, edits } }: { readonly game: Game }) =>
-  (isWon || isRepaired) && (
-    <span className="lc-achievement">
-      <span aria-hidden="true">✓ </span>
-      {isRepaired ? "Repaired" : "Won"}
-      {isRepaired && edits === "" && " earlier"}
-    </span>
+export function Achieved({ play, game }: Pick<RowProps, "play" | "game">) {
+  const mark = markOf(play, game);
+  return (
+    mark && (
+      <span className="lc-achievement">
+        <span aria-hidden="true">✓ </span>
+        {mark}
+      </span>
+    )
   );
+}

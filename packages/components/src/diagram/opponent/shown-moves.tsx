@@ -1,5 +1,5 @@
 import { describeMoves } from "@lightcone/diagrams/game";
-import type { FoundPlay } from "./search.ts";
+import type { FoundPlay } from "../../session/play/search.ts";
 import { withFormulas } from "../../page/formulas.tsx";
 
 type ShownMovesProps = {

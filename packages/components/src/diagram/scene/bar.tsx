@@ -1,17 +1,18 @@
+import type { Staging } from "@lightcone/diagrams/scene";
 import { type KeyboardEvent, type ReactNode, useContext } from "react";
-import { SceneHostContext } from "./context.ts";
+import type { StepButton } from "../../session/play/play.ts";
+import { FoldedCodeContext } from "./context.ts";
 import { withFormulas } from "../../page/formulas.tsx";
 
-/** The controls of a scene. An author's moves are named by their places. */
+/** The controls of the player, which `onControl` in `live-scene.tsx` carries out. An author's moves are named by their indexes. */
 export type Control =
-  | "back"
-  | "next"
-  | "play"
-  | "pause"
-  | "replay"
+  | StepButton
   | "go on"
   | "undo"
   | "reset"
+  | "hint"
+  | "code"
+  | "view"
   | "inspect"
   | `move ${number}`;
 
@@ -20,12 +21,12 @@ export type BarProps = {
   readonly steps: number;
   readonly moves: readonly { readonly label: string; readonly reason: string | null }[];
   readonly isGame: boolean;
-  /** Whether the scene shows the space-time diagram, rather than the states. */
-  readonly isTimeline: boolean;
+  readonly view: Staging["view"] | "inspect";
   readonly isPlaying?: boolean;
   /** Whether the scene is meant to play, rather than to be stepped through. */
   readonly runsOn: boolean;
   readonly isChanged?: boolean;
+  readonly canUndo?: boolean;
   /** Whether the run can go on beyond its end. */
   readonly canGoOn?: boolean;
   readonly hasHint?: boolean;
@@ -34,7 +35,7 @@ export type BarProps = {
   readonly shownMoves?: ReactNode;
   readonly tools?: ReactNode;
   /** Missing in the served page, where the scene notes a press for later. */
-  readonly onControl?: (control: Control | "hint" | "view") => void;
+  readonly onControl?: (control: Control) => void;
 };
 
 type Look = {
@@ -56,16 +57,23 @@ const texts = {
   "go on": "Keep running",
 };
 
+const otherViews = {
+  states: { text: "Space-time", label: "Show the space-time diagram" },
+  "space-time": { text: "States", label: "Show the states" },
+  inspect: { text: "Scene", label: undefined },
+};
+
 export function Bar(props: BarProps) {
   const {
     step,
     steps,
     moves,
     isGame,
-    isTimeline,
+    view,
     isPlaying = false,
     runsOn,
     isChanged = false,
+    canUndo = false,
     canGoOn = false,
     hasHint = false,
     isShown = false,
@@ -73,7 +81,8 @@ export function Bar(props: BarProps) {
     tools,
     onControl,
   } = props;
-  const code = useContext(SceneHostContext)?.code ?? null;
+  const code = useContext(FoldedCodeContext);
+  const otherView = otherViews[view === "inspect" || view === "space-time" ? view : "states"];
   const isLast = step === steps - 1;
   const hasMoves = moves.length > 0;
   const isLong = runsOn || steps > FEW_STEPS;
@@ -82,10 +91,10 @@ export function Bar(props: BarProps) {
   const onTheWay = isStepped ? "next" : "play";
   // In a game, Next never turns into another button, which a quick reader would press by mistake.
   const main = isGame && isStepped ? "next" : isPlaying ? "pause" : isLast ? atEnd : onTheWay;
-  const hasOwnNext = isGame ? !isStepped : isLong && !isChanged;
+  const hasOwnNext = isGame || view === "inspect" ? !isStepped : isLong && !isChanged;
   // A disabled button is passed on too: it may be possible after the presses that are waiting, or the scene says why not.
   const button = (
-    control: Control | "hint",
+    control: Control,
     text: string,
     { isMain, isDisabled, reason, key = control }: Look = {},
   ) => (
@@ -109,7 +118,7 @@ export function Bar(props: BarProps) {
     onControl?.(control);
   };
   return (
-    <div className="lc-scene-bar" data-is-game={isGame || hasMoves || undefined}>
+    <div className="lc-scene-bar" data-is-game={isGame || hasMoves || canUndo || undefined}>
       {shownMoves}
       {hasMoves && !isShown && (
         <div className="lc-scene-moves" role="group" aria-label="Your moves">
@@ -128,7 +137,7 @@ export function Bar(props: BarProps) {
             key: "main",
           })}
         {!isGame && next}
-        {isChanged && isGame && !isShown && button("undo", "Undo")}
+        {canUndo && button("undo", "Undo")}
         {(isChanged || (isGame && isStepped && step > 0)) &&
           button("reset", isShown ? "Play it yourself" : "Start again")}
         {steps > 1 && !isChanged && <Progress step={step} steps={steps} />}
@@ -136,15 +145,6 @@ export function Bar(props: BarProps) {
       <div className="lc-scene-tools">
         {tools}
         {hasHint && button("hint", "Hint")}
-        <button
-          type="button"
-          className="lc-button lc-scene-switch"
-          data-do="view"
-          aria-label={isTimeline ? "Show the states" : "Show the space-time diagram"}
-          onClick={onControl && (() => onControl("view"))}
-        >
-          {isTimeline ? "States" : "Space-time"}
-        </button>
         {code !== null && (
           <button
             type="button"
@@ -156,7 +156,24 @@ export function Bar(props: BarProps) {
             Code
           </button>
         )}
-        {button("inspect", "Inspect")}
+        <button
+          type="button"
+          className="lc-button lc-scene-switch"
+          data-do="view"
+          aria-label={otherView.label}
+          onClick={onControl && (() => onControl("view"))}
+        >
+          {otherView.text}
+        </button>
+        <button
+          type="button"
+          className="lc-button"
+          data-do="inspect"
+          aria-pressed={view === "inspect"}
+          onClick={onControl && (() => onControl("inspect"))}
+        >
+          Inspect
+        </button>
       </div>
     </div>
   );

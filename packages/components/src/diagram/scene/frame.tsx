@@ -52,7 +52,7 @@ function roomFor(story: SharedStory, isOpenEnded: boolean): string {
   return longest;
 }
 
-export type OnPaperProps = {
+type OnPaperProps = {
   readonly panels: readonly Panel[];
   readonly story: SharedStory;
   readonly failing: number | null;
@@ -72,9 +72,3 @@ export function stopsOf({ steps, opening }: SharedStory, isUnplayedGame: boolean
   const isTold = opening === 0 && steps.length <= 24;
   return steps.length > 1 && (isTold || steps.length <= 8) ? steps.length : 0;
 }
-
-export const isGame = (panels: readonly Panel[]): boolean =>
-  panels.some(({ staging: { execution } }) => execution.appearance?.goal ?? execution.appearance?.moves);
-
-export const plays = (panels: readonly Panel[]): boolean =>
-  panels.some(({ staging }) => staging.execution.appearance?.plays);

@@ -1,26 +1,31 @@
 import type { Staging } from "@lightcone/diagrams/scene";
 import { exerciseOfTest } from "@lightcone/notebook/exercises";
 import { useContext } from "react";
+import { panelOfKept } from "../../session/play/requests.ts";
+import { sceneOf } from "../../session/play/scene.ts";
 import { ShownByContext } from "../context.ts";
-import type { Forking } from "../fork/use-fork.ts";
 import { RunOutput } from "./run-output.tsx";
-
-type NotesProps = { readonly forking: Forking; readonly stagings: readonly Staging[] };
+import type { PlayProps } from "./use-play.ts";
 
 /** What a scene says below its frame: the output of a changed run, mistakes in its options, and saved faults that belong to an earlier run. */
-export function Notes({ forking: { fork, offered, refused, accept, discard }, stagings }: NotesProps) {
+export function Notes({ play, player }: PlayProps) {
+  const { changes, request, refusal, part, kept } = play;
+  const isUntouched = changes === null && request === null && refusal === null && part === null;
+  const offered = player.savesFaults && isUntouched && panelOfKept(play) === -1 ? kept : null;
   const shownBy = useContext(ShownByContext);
   const exercise = shownBy && exerciseOfTest(shownBy.cell);
   const answer = exercise ? shownBy.cells().find(({ id }) => id === exercise) : undefined;
-  const mistakes = new Set(stagings.flatMap((staging) => mistakesIn(staging, answer?.source)));
-  const button = (text: string, action: () => void) => (
-    <button type="button" className="lc-button" onClick={action}>
+  const mistakes = new Set(
+    sceneOf(play).panels.flatMap(({ staging }) => mistakesIn(staging, answer?.source)),
+  );
+  const button = (text: string, kind: "transfer" | "reset") => (
+    <button type="button" className="lc-button" onClick={() => player.press({ kind })}>
       {text}
     </button>
   );
   return (
     <>
-      {fork !== null && <RunOutput fork={fork} />}
+      {changes !== null && <RunOutput fork={changes.fork} />}
       {[...mistakes].map((mistake) => (
         <p key={mistake} className="lc-scene-note lc-sc-bad-news">
           {mistake.slice(0, 600)}
@@ -30,11 +35,11 @@ export function Notes({ forking: { fork, offered, refused, accept, discard }, st
         <p className="lc-scene-note">
           <b>This run has changed since these faults were added:</b>{" "}
           {offered.edits.map(({ words }) => words).join("; ")}.{" "}
-          {button("Apply the faults to this run", accept)}
-          {button("Discard the faults", discard)}
+          {button("Apply the faults to this run", "transfer")}
+          {button("Discard the faults", "reset")}
         </p>
       )}
-      {refused?.isKept && <p className="lc-scene-note">{button("Discard the faults", discard)}</p>}
+      {refusal?.isOfKeptFaults && <p className="lc-scene-note">{button("Discard the faults", "reset")}</p>}
     </>
   );
 }

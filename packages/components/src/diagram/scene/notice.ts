@@ -1,14 +1,13 @@
 /** What a scene says about the reader's last change, in place of a step's caption. */
 import type { Weakening } from "@lightcone/diagrams/executions";
-import type { Forking } from "../fork/use-fork.ts";
+import type { PlayRefusal } from "../../session/play/play.ts";
 
 /** The reason of a refusal, without the simulator's advice on how to change the code. */
-export function refusalWords({ refused }: Forking): string | null {
-  if (refused === null) return null;
+export function refusalWords(refused: PlayRefusal): string {
   const reason = refused.reason ?? refused.message;
-  if (!refused.isKept && refused.code === "stalled")
+  if (!refused.isOfKeptFaults && refused.code === "stalled")
     return `${reason} Look for an endless loop in the code that this move runs.`;
-  return `${refused.isKept ? "The saved faults cannot be applied." : "That is not possible."} ${reason}`;
+  return `${refused.isOfKeptFaults ? "The saved faults cannot be applied." : "That is not possible."} ${reason}`;
 }
 
 /** The assumptions that a changed run has given up; null if it keeps to the model. */

@@ -4,14 +4,68 @@ import {
   floorOf,
   hasClock,
   type Moment,
+  momentAt,
   momentWords,
   type Size,
+  sizeOf,
   type Staging,
 } from "@lightcone/diagrams/scene";
 import { memo, useMemo } from "react";
+import { useIsPresenting } from "../../presenting.ts";
+import { menuOf } from "../../session/play/moves.ts";
+import type { Play, Press } from "../../session/play/play.ts";
+import { originalScene, panelAtCursor, sceneOf } from "../../session/play/scene.ts";
 import { nodeOf } from "../nodes.tsx";
 import { Targets, type TargetsProps } from "./targets.tsx";
 import { withFormulas } from "../../page/formulas.tsx";
+
+export function mainViewOf(play: Play, panel: number): Staging["view"] {
+  const { view, stateView } = sceneOf(play).panels[panel]!.staging;
+  if (!play.view.isSwitched) return view;
+  return view === "space-time" ? stateView : "space-time";
+}
+
+type PanelsProps = {
+  readonly play: Play;
+  readonly width: number;
+  /** Null if the reader cannot change the runs. */
+  readonly touching: Pick<TargetsProps, "isMoving" | "early" | "onMenu"> | null;
+  readonly onPress: (press: Press) => void;
+};
+
+/** The runs of a play at its cursor, side by side. */
+export function Panels({ play, width, touching, onPress }: PanelsProps) {
+  const scene = sceneOf(play);
+  const originals = originalScene(play).panels.map(({ staging }) => staging);
+  const { columns, ...size } = sizeOf(originals, width, useIsPresenting());
+  return (
+    <div className="lc-sc-panels" data-columns={columns}>
+      {scene.panels.map(({ name, staging }, panel) => {
+        const { now, emphasis } = panelAtCursor(scene, play.cursor, panel);
+        const moment = momentAt(staging, now, { ...emphasis, failing: scene.failing });
+        const cuts = moment.links.filter(({ isCut }) => isCut).map(({ a, b }) => `${a}-${b}`);
+        return (
+          <Panel
+            key={panel}
+            name={name}
+            staging={staging}
+            view={mainViewOf(play, panel)}
+            moment={moment}
+            stateKey={[now.event, emphasis.since, emphasis.subject, ...cuts].join()}
+            {...size}
+            touching={
+              touching && {
+                ...touching,
+                menuOf: (target) => menuOf(play, panel, target),
+                onChoose: (target, item) => onPress({ kind: "menu", panel, target, name: item }),
+              }
+            }
+          />
+        );
+      })}
+    </div>
+  );
+}
 
 type PanelProps = Size & {
   readonly name: string;
@@ -25,7 +79,7 @@ type PanelProps = Size & {
 };
 
 /** The drawing of one run at one moment. */
-export function Panel({ name, staging, view, moment, stateKey, width, height, touching }: PanelProps) {
+function Panel({ name, staging, view, moment, stateKey, width, height, touching }: PanelProps) {
   const floor = useMemo(() => floorOf(staging, { width, height }, view), [staging, width, height, view]);
   const { marks, targets } = floor.front(moment);
   return (

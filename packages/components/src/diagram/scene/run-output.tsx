@@ -3,9 +3,10 @@ import { useContext } from "react";
 import { useLoaded } from "../../use-loaded.ts";
 import { ShownByContext } from "../context.ts";
 import { RunPrints } from "../prints/console.tsx";
+import { linesOf } from "../prints/event-links.tsx";
 
 /** Where the code has thrown after the reader's moves, and what it has printed. The caption has the error's message. */
-export function RunOutput({ fork: { exception, prints } }: { readonly fork: Fork }) {
+export function RunOutput({ fork: { execution, exception, prints } }: { readonly fork: Fork }) {
   const cell = useContext(ShownByContext)?.cell;
   const isLocated = exception !== undefined && cell !== undefined;
   const Exception = useLoaded(isLocated, async () => (await import("../../cell/exception.tsx")).Exception);
@@ -16,7 +17,7 @@ export function RunOutput({ fork: { exception, prints } }: { readonly fork: Fork
         <Exception callers={exception.callers} during={exception.during} cell={cell} isBrief />
       )}
       {prints !== undefined && (
-        <RunPrints title="Printed in this run" lines={prints.lines} omitted={prints.omitted} />
+        <RunPrints title="Printed in this run" lines={linesOf(prints, execution)} omitted={prints.omitted} />
       )}
     </div>
   );

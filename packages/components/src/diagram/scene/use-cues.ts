@@ -2,8 +2,11 @@
 import { type RefObject, useEffect, useEffectEvent, useState } from "react";
 import { flushSync } from "react-dom";
 import { isPresenting } from "../../presenting.ts";
+import { destinationOf } from "../../session/play/cursor.ts";
+import type { Play, Press } from "../../session/play/play.ts";
+import { sceneOf } from "../../session/play/scene.ts";
 import { liveEvent, playedEvent, playEvent, stepEvent } from "./context.ts";
-import { type Playhead, prefersStill } from "./use-playhead.ts";
+import { prefersStill } from "./use-animation.ts";
 
 /** A scene that nobody sees must not run on. */
 export function useIsSeen(figure: RefObject<HTMLElement | null>): boolean {
@@ -16,34 +19,29 @@ export function useIsSeen(figure: RefObject<HTMLElement | null>): boolean {
   return isSeen;
 }
 
-type Cues = {
-  readonly steps: number;
-  readonly playsByItself: boolean;
-  /** Carries out what the reader did before the code arrived, and says whether there was anything. */
-  readonly catchUp: () => boolean;
-};
-
+/** `catchUp` carries out what the reader did before the code arrived, and says whether there was anything. */
 export function useCues(
   figure: RefObject<HTMLElement | null>,
-  playhead: Playhead,
-  { steps, playsByItself, catchUp }: Cues,
+  play: Play,
+  press: (press: Press) => void,
+  catchUp: () => boolean,
 ) {
-  const [isAutomatic, setAutomatic] = useState(false);
-  if (isAutomatic && !playhead.isPlaying) setAutomatic(false);
-  const play = useEffectEvent(() => {
+  const { cursor } = play;
+  const { story, runsOn } = sceneOf(play);
+  const steps = story.steps.length;
+  const replay = useEffectEvent(() => {
     figure.current!.removeAttribute("data-play");
-    playhead.replay();
+    press({ kind: "replay" });
   });
   const begin = useEffectEvent(() => {
     if (catchUp()) return;
-    if (figure.current!.hasAttribute("data-play")) play();
-    else if (playsByItself && !prefersStill() && !isPresenting()) {
-      playhead.replay();
-      setAutomatic(true);
-    }
+    // The play may have begun in another place, such as the workbench.
+    const isUntouched = cursor.step === story.opening && play.kept === null && !play.view.isInspecting;
+    if (figure.current!.hasAttribute("data-play")) replay();
+    else if (runsOn && isUntouched && !prefersStill() && !isPresenting()) press({ kind: "autoplay" });
   });
   const show = useEffectEvent((step: number) =>
-    step === playhead.destination + 1 ? playhead.next() : playhead.goTo(step),
+    press(step === destinationOf(cursor) + 1 ? { kind: "next" } : { kind: "step", step }),
   );
   useEffect(() => {
     const ended = new AbortController();
@@ -53,19 +51,18 @@ export function useCues(
       // React would render later than after a click, and a quick second key would repeat the step.
       queueMicrotask(() => flushSync(() => show((request as CustomEvent<number>).detail)));
     };
-    figure.current!.addEventListener(playEvent, () => play(), { signal });
+    figure.current!.addEventListener(playEvent, () => replay(), { signal });
     figure.current!.addEventListener(stepEvent, onStep, { signal });
     begin();
     figure.current!.dispatchEvent(new Event(liveEvent, { bubbles: true }));
     return () => ended.abort();
   }, [figure]);
 
-  const isAtEnd = playhead.place.step === steps - 1;
+  const isAtEnd = cursor.step === steps - 1;
   const [hasLeftEnd, setHasLeftEnd] = useState(false);
   if (!isAtEnd && !hasLeftEnd) setHasLeftEnd(true);
   useEffect(() => {
     if (isAtEnd && (hasLeftEnd || steps === 1))
       figure.current!.dispatchEvent(new Event(playedEvent, { bubbles: true }));
   }, [figure, isAtEnd, hasLeftEnd, steps]);
-  return { isAutomatic };
 }

@@ -1,63 +1,78 @@
-import { causesOf, type Execution, firstFailure, indexIn } from "@lightcone/diagrams/executions";
-import { useContext, useMemo, useState } from "react";
-import { IsOfErrorContext } from "../context.ts";
-import type { Debugging } from "../debug/debug-context.ts";
+import { causesOf, firstFailure, indexIn } from "@lightcone/diagrams/executions";
+import { useMemo } from "react";
+import type { Play } from "../../session/play/play.ts";
+import { sceneOf } from "../../session/play/scene.ts";
+import type { PlayProps } from "../scene/use-play.ts";
+import type { OpenPart } from "./other-parts.tsx";
 
-export type FailureBarProps = {
-  readonly execution: Execution;
-  readonly debugging?: Debugging | null;
-  readonly selected?: number | null;
-  /** Missing in the served page, where the button only reserves its space. */
-  readonly onGo?: (event: number) => void;
+type FailureBarProps = PlayProps & {
+  readonly panel: number;
+  readonly selected: number;
+  readonly onGo: (event: number) => void;
+  readonly open: OpenPart;
 };
 
-/** Says what is wrong with a run, and leads there. The causes appear once the reader has asked for the violation. */
-export function FailureBar({ execution, debugging, selected, onGo }: FailureBarProps) {
-  const [wasAsked, setAsked] = useState(false);
-  const isOfError = useContext(IsOfErrorContext);
-  const opening = debugging?.opening ?? null;
-  const failure = opening?.failure ?? firstFailure(execution);
+const versions = {
+  shrunk: { there: "Shrink", back: "Show the original run" },
+  original: { there: "Show the original run", back: "Show the shrunk run" },
+};
+
+/** The failure that a check has found. The frame already has the sentence about the picture's own run. */
+function checkedFailure({ picture: { failingEvent }, part, changes }: Play, panel: number) {
+  if (changes?.panel === panel) return null;
+  if (failingEvent !== undefined && !part?.of) return { event: failingEvent, says: null };
+  return part?.panel === panel ? part.failure : null;
+}
+
+/** Says what is wrong with a run, leads there, and replaces the run by its shrunk or its original version. */
+export function FailureBar({ play, player, panel, selected, onGo, open }: FailureBarProps) {
+  const { positions, isGame } = sceneOf(play);
+  const { execution } = positions[panel]!;
+  const failure = checkedFailure(play, panel) ?? firstFailure(execution);
   const event = failure && indexIn(execution, failure.event);
-  const isOpen = wasAsked || opening !== null;
   const causes = useMemo(
     () =>
-      isOpen && event !== null
-        ? causesOf(execution, event).filter((cause) => cause.event >= (execution.carried ?? 0))
-        : [],
-    [isOpen, execution, event],
+      event === null
+        ? []
+        : causesOf(execution, event).filter((cause) => cause.event >= (execution.carried ?? 0)),
+    [execution, event],
   );
-  if (failure === null)
-    return (
-      <p aria-live="polite" className="lc-debug-status">
-        {debugging?.status}
-      </p>
-    );
-  const go = () => {
-    setAsked(true);
-    if (event === null) debugging?.open?.({ event: failure.event });
-    else onGo!(event);
-  };
+  if (failure === null) return null;
+  const { shrinking } = play.picture;
+  const size = shrinking === "done" ? "original" : "shrunk";
+  const isReplaced = play.part?.panel === panel && play.part.of !== null;
   return (
     <div className="lc-failure-bar">
       <div className="lc-debug-row">
-        {!opening?.isEvidence && <p>{failure.says}</p>}
-        <button type="button" className="lc-button" disabled={onGo === undefined} onClick={go}>
+        {failure.says !== null && <p>{failure.says}</p>}
+        <button
+          type="button"
+          className="lc-button"
+          onClick={() => (event === null ? open?.({ event: failure.event }) : onGo(event))}
+        >
           Go to the violation
         </button>
-        {(isOpen || isOfError) && debugging?.actions}
-        <span aria-live="polite">{debugging?.status}</span>
+        {open !== null && shrinking !== "impossible" && !isGame && (
+          <button
+            type="button"
+            className="lc-button"
+            onClick={() => player.press({ kind: "open", panel, of: isReplaced ? null : { size } })}
+          >
+            {isReplaced ? versions[size].back : versions[size].there}
+          </button>
+        )}
+        <span aria-live="polite">{play.request?.kind === "open" && "Opening the run…"}</span>
       </div>
       {causes.length > 0 && (
-        // A check's scene has told these events already, and the list would push the diagram out of view.
-        <details className="lc-story lc-causes" open={wasAsked || !opening?.isEvidence}>
+        <details className="lc-story lc-causes">
           <summary>Events that led to it</summary>
           <ol>
-            {causes.map((cause, place) => (
-              <li key={place}>
+            {causes.map((cause, index) => (
+              <li key={index}>
                 <button
                   type="button"
                   aria-current={cause.event === selected}
-                  onClick={() => onGo!(cause.event)}
+                  onClick={() => onGo(cause.event)}
                 >
                   {cause.text}
                 </button>

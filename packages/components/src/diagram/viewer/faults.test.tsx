@@ -11,5 +11,5 @@ it.each([
     envelopes: [{ message: 0 }],
     appearance: { labels: [label] },
   };
-  expect(renderToStaticMarkup(<Faults execution={execution} onGo={null} />)).toContain(expected);
+  expect(renderToStaticMarkup(<Faults execution={execution} />)).toContain(expected);
 });

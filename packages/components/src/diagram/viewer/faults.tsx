@@ -2,8 +2,7 @@ import { duration, stoppedSentence, type Execution } from "@lightcone/diagrams/e
 
 export type FaultsProps = {
   readonly execution: Execution;
-  /** Moves to an event; null in the served page. */
-  readonly onGo: ((event: number, envelope?: number) => void) | null;
+  readonly onGo: (event: number, envelope?: number) => void;
 };
 
 /** Says that a run was cut short, and what to change. */
@@ -41,18 +40,14 @@ export function Faults({ execution, onGo }: FaultsProps) {
       <ol>
         {faults.slice(0, most).map(({ words, at, event, envelope }, place) => (
           <li key={place}>
-            {onGo === null ? (
-              <span>{duration(at)}</span>
-            ) : (
-              <button
-                type="button"
-                className="lc-button"
-                aria-label={`Go to ${duration(at)}: ${labeled(execution, envelope, words)}`}
-                onClick={() => onGo(event, envelope ?? undefined)}
-              >
-                {duration(at)}
-              </button>
-            )}{" "}
+            <button
+              type="button"
+              className="lc-button"
+              aria-label={`Go to ${duration(at)}: ${labeled(execution, envelope, words)}`}
+              onClick={() => onGo(event, envelope ?? undefined)}
+            >
+              {duration(at)}
+            </button>{" "}
             {labeled(execution, envelope, words)}
           </li>
         ))}

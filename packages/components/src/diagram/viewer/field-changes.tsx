@@ -1,13 +1,16 @@
-import { changeOf, fieldsIn, latestBy, type StateField } from "@lightcone/diagrams/executions";
+import { changeOf, fieldsIn, latestBy, type Layout, type StateField } from "@lightcone/diagrams/executions";
 import { useState } from "react";
-import type { Debugging } from "../debug/debug-context.ts";
-import { useViewer } from "./viewer-context.ts";
+import type { OpenPart } from "./other-parts.tsx";
 
-type FieldChangesProps = { readonly event: number; readonly open: Debugging["open"] };
+type FieldChangesProps = {
+  readonly event: number;
+  readonly layout: Layout;
+  readonly onGo: (event: number) => void;
+  readonly open: OpenPart;
+};
 
 /** Moves the cursor between the events that change one field of one node. */
-export function FieldChanges({ event, open }: FieldChangesProps) {
-  const { layout, goTo } = useViewer();
+export function FieldChanges({ layout, event, onGo, open }: FieldChangesProps) {
   const { execution } = layout;
   const { nodes, events, states, skipped, total } = execution;
   const [chosen, choose] = useState<(StateField & { readonly label: string }) | null>(null);
@@ -32,7 +35,7 @@ export function FieldChanges({ event, open }: FieldChangesProps) {
     const goesOn =
       open !== null && (way === 1 ? (skipped ?? 0) + events.length < total : skipped !== undefined);
     const go = () => {
-      if (found !== null) goTo(found);
+      if (found !== null) onGo(found);
       else if (goesOn) open({ node, path, way, from: event + (skipped ?? 0) });
     };
     return (

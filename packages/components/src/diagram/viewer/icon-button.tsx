@@ -1,11 +1,8 @@
 const paths = {
-  back: "M12.5 3.5 L6 8 L12.5 12.5 Z M4 3.5 V12.5",
-  play: "M4.5 3 L13 8 L4.5 13 Z",
-  pause: "M5 3.5 V12.5 M11 3.5 V12.5",
-  step: "M3.5 3.5 L10 8 L3.5 12.5 Z M12 3.5 V12.5",
+  earlier: "M10 3.5 L5.5 8 L10 12.5",
+  later: "M6 3.5 L10.5 8 L6 12.5",
   in: "M3 8 H13 M8 3 V13",
   out: "M3 8 H13",
-  close: "M4 4 L12 12 M12 4 L4 12",
 } as const;
 
 export type IconButtonProps = {

@@ -2,7 +2,7 @@ import type { Layout } from "@lightcone/diagrams/executions";
 import { Around } from "./overlay.tsx";
 
 /** An event that the picture points out. */
-export type Landmark = { readonly event: number; readonly label: string };
+type Landmark = { readonly event: number; readonly label: string };
 
 /** Half the side of the frame around the event, and the space that the label needs (pixels). */
 const half = 13;

@@ -1,95 +1,131 @@
-import { counted } from "@lightcone/base";
 import {
-  type Cone,
   duration,
-  type Execution,
+  type Fork,
   type Handler,
   handlerOf,
   type Layout,
   lettersAt,
   sentence,
 } from "@lightcone/diagrams/executions";
-import { type ReactNode, useContext, useLayoutEffect, useRef } from "react";
-import type { Jump } from "../jump.ts";
-import { RunPrints } from "../prints/console.tsx";
-import { PrintedLinesContext } from "../prints/event-links.tsx";
+import type { Instant } from "@lightcone/diagrams/scene";
+import { type ReactNode, useContext, useLayoutEffect, useMemo, useRef } from "react";
+import { withFormulas } from "../../page/formulas.tsx";
+import { showLine } from "../../page/show-line.ts";
+import { useLoaded } from "../../use-loaded.ts";
+import { ShownByContext } from "../context.ts";
+import { Console } from "../prints/console.tsx";
+import { linesOf, PrintedLinesContext } from "../prints/event-links.tsx";
+import { MissingAssumptions, Stopped } from "./faults.tsx";
 import { IconButton } from "./icon-button.tsx";
 import { MessageView } from "./message-view.tsx";
-import type { Moment } from "./moment.ts";
+import { stepped } from "./moment.ts";
+import { World } from "./world.tsx";
 
 export type MomentPanelProps = {
-  /** The accessible name of the panel. */
-  readonly name: string;
+  /** The name of the run, which is empty if it is the only one. */
+  readonly run: string;
   readonly layout: Layout;
-  readonly cursor: Moment;
-  /** The message that the reader selected, possibly from another event. */
+  readonly now: Instant;
+  /** The message that the reader has opened. */
   readonly message: number | null;
-  readonly cone: Cone | null;
-  readonly jump: Jump | null;
-  readonly onGo: (event: number) => void;
-  readonly onMessage: (envelope: number | null) => void;
-  readonly onCone: () => void;
-  readonly onClose: () => void;
-  /** More ways to find events from this one. */
-  readonly searches: ReactNode;
-  /** The changes that the reader can make to the run here. */
-  readonly children?: ReactNode;
+  /** A changed run brings its own prints. */
+  readonly fork: Fork | null;
+  /** False while the caption tells a screen reader what happens. */
+  readonly isAnnounced: boolean;
+  readonly onGo: (event: number, envelope?: number | null) => void;
 };
 
-/** Everything at the time cursor: the last event and its messages. */
-export function MomentPanel({
-  name,
-  layout,
-  cursor,
-  message,
-  cone,
-  searches,
-  children,
-  ...on
-}: MomentPanelProps) {
+/** The event at the cursor, its messages and prints, and the states after it. */
+export function MomentPanel({ run, layout, now, message, fork, isAnnounced, onGo }: MomentPanelProps) {
   const { execution } = layout;
-  const { event } = cursor;
-  const panel = useGrowingHeight();
-  const { received, sent } = event === null ? { received: null, sent: [] } : lettersAt(execution, event);
+  const { event } = now;
+  const box = useGrowingHeight();
+  const { received, sent } = lettersAt(execution, event);
   const messages = [...new Set([...(received === null ? [] : [received]), ...sent])];
-  const picked = message ?? received;
+  const printed = useContext(PrintedLinesContext);
+  const lines = (fork === null ? printed : linesOf(fork.prints, execution))
+    .filter(
+      (line) => line.fingerprint === execution.fingerprint && line.event === event + (execution.skipped ?? 0),
+    )
+    .map(({ level, text }) => ({ level, text }));
+  const earlier = stepped(layout, now, -1);
+  const later = stepped(layout, now, 1);
   return (
-    <section ref={panel} className="lc-moment-panel" aria-label={name}>
-      <div className="lc-moment-head">
-        <p>{momentSentence(layout, cursor)}</p>
-        <IconButton label="Close" icon="close" onClick={on.onClose} />
-      </div>
-      {event !== null && (
-        <p className="lc-moment-deeds">
-          <HandlerLink handler={handlerOf(execution, event)} jump={on.jump} />
-          <label>
-            <input type="checkbox" checked={cone !== null} onChange={on.onCone} /> Light cone
-            {cone !== null && `: ${coneText(cone)}`}
-          </label>
-          {searches}
-        </p>
-      )}
-      {event !== null && <EventPrints execution={execution} event={event} />}
-      {(messages.length > 0 || picked !== null) && (
-        <MessageView execution={execution} {...{ messages, received, picked, event }} {...on} />
-      )}
-      {children}
+    <section ref={box} className="lc-moment-panel" aria-label="Selected moment">
+      <dl>
+        {run !== "" && <Row name="Run">{withFormulas(run)}</Row>}
+        <Row name="Event">
+          <div className="lc-moment-head">
+            <div>
+              <p aria-live={isAnnounced ? "polite" : "off"}>{momentSentence(layout, now)}</p>
+              <HandlerLink handler={handlerOf(execution, event)} />
+            </div>
+            <IconButton
+              label="Earlier event"
+              icon="earlier"
+              isDisabled={!earlier}
+              onClick={() => onGo(earlier!.event)}
+            />
+            <IconButton
+              label="Later event"
+              icon="later"
+              isDisabled={!later}
+              onClick={() => onGo(later!.event)}
+            />
+          </div>
+        </Row>
+        {(messages.length > 0 || message !== null) && (
+          <Row name="Messages">
+            <MessageView
+              execution={execution}
+              messages={messages}
+              received={received}
+              picked={message}
+              event={event}
+              onMessage={(envelope) => onGo(event, envelope)}
+              onGo={onGo}
+            />
+          </Row>
+        )}
+        {lines.length > 0 && (
+          <Row name="Prints">
+            <Console label="Printed in this event" lines={lines} />
+          </Row>
+        )}
+        <Row name="States">
+          <World layout={layout} event={event} />
+        </Row>
+      </dl>
+      <Stopped execution={execution} />
+      <MissingAssumptions execution={execution} />
     </section>
   );
 }
 
-function momentSentence({ execution }: Layout, { micros, event }: Moment): string {
-  const now = duration(Math.round(micros));
-  if (event === null) return `At ${now}, nothing has happened yet.`;
-  const { at } = execution.events[event]!;
-  return micros - at < 1
-    ? sentence(execution, event)
-    : `Time: ${now}. Last event: ${sentence(execution, event)}`;
+const Row = ({ name, children }: { readonly name: string; readonly children: ReactNode }) => (
+  <div>
+    <dt>{name}</dt>
+    <dd>{children}</dd>
+  </div>
+);
+
+function momentSentence({ execution }: Layout, { micros, event }: Instant): string {
+  const text = sentence(execution, event);
+  return micros - execution.events[event]!.at < 1
+    ? text
+    : `Time: ${duration(Math.round(micros))}. Last event: ${text}`;
 }
 
-function HandlerLink({ handler, jump }: { readonly handler: Handler | null; readonly jump: Jump | null }) {
+function HandlerLink({ handler }: { readonly handler: Handler | null }) {
+  const shownBy = useContext(ShownByContext);
+  const code = useLoaded(shownBy !== null, loadJump);
+  const jump = useMemo(
+    () =>
+      shownBy && code && code !== "failed" ? code.jumpAmong(shownBy.cells, shownBy.cell, showLine) : null,
+    [shownBy, code],
+  );
   if (handler === null) return null;
-  const go = jump?.(handler) ?? null;
+  const go = jump?.(handler);
   const name =
     handler[0] === "await" ? (
       <>
@@ -99,37 +135,25 @@ function HandlerLink({ handler, jump }: { readonly handler: Handler | null; read
       <code>{handler.join(".")}</code>
     );
   return (
-    <span>
-      {go === null ? (
-        <>Handled by {name}</>
-      ) : (
+    <p className="lc-handler">
+      {go ? (
         <button type="button" className="lc-button" onClick={go}>
           Show {name} in the code
         </button>
+      ) : (
+        <>Handled by {name}</>
       )}
-    </span>
+    </p>
   );
 }
 
-const coneText = ({ past, future }: Cone) =>
-  `${counted(past.size - 1, "event")} could have caused it, and it could have caused ${counted(future.size - 1, "event")}`;
+const loadJump = () => import("../jump.ts");
 
-/** A box that grows with its content but never shrinks, so that the page below does not jump. */
+/** A box that grows with its content but never shrinks, so that the tools below do not jump. */
 function useGrowingHeight() {
   const box = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
-    const { style, offsetHeight } = box.current!;
-    style.minHeight = `${offsetHeight}px`;
+    box.current!.style.minHeight = `${box.current!.offsetHeight}px`;
   });
   return box;
-}
-
-/** The lines that were printed in one event of a picture. */
-function EventPrints({ execution, event }: { readonly execution: Execution; readonly event: number }) {
-  const lines = useContext(PrintedLinesContext)
-    .filter(
-      (line) => line.fingerprint === execution.fingerprint && line.event === event + (execution.skipped ?? 0),
-    )
-    .map(({ level, text }) => ({ level, text }));
-  return lines.length > 0 && <RunPrints title="Printed in this event" lines={lines} omitted={0} />;
 }

@@ -1,7 +1,9 @@
-import type { Execution } from "@lightcone/diagrams/executions";
-import type { Debugging } from "../debug/debug-context.ts";
+import type { EventAddress, Execution } from "@lightcone/diagrams/executions";
 
-type OtherPartsProps = { readonly execution: Execution; readonly open: Debugging["open"] };
+/** Draws another part of a long run; null if the run is changed, or if only its picture exists. */
+export type OpenPart = ((at: EventAddress) => void) | null;
+
+type OtherPartsProps = { readonly execution: Execution; readonly open: OpenPart };
 
 /** Leads to the parts of a long run that its picture leaves out. */
 export function OtherParts({

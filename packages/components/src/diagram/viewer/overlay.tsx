@@ -1,20 +1,21 @@
 import { nodeClass, travelersAt, wholeOf, type Layout } from "@lightcone/diagrams/executions";
+import type { Instant } from "@lightcone/diagrams/scene";
 import { memo, type ReactNode } from "react";
-import { positionOfMoment, type Moment } from "./moment.ts";
+import { positionOfMoment } from "./moment.ts";
 
 /** The time cursor over a drawing: a line, dots for messages in transit, and a ring around the latest event. */
 export const Overlay = memo(function Overlay({
   layout,
   cursor,
+  hasRing,
 }: {
   readonly layout: Layout;
-  readonly cursor: Moment;
+  readonly cursor: Instant;
+  readonly hasRing: boolean;
 }) {
   const { orientation, width, axis } = layout.frame;
   const isHorizontal = orientation === "horizontal";
   const along = positionOfMoment(layout, cursor);
-  const event = cursor.event;
-  const spot = event === null || !layout.shows.event(event) ? null : event;
   return (
     <Around layout={layout} along={along} className="lc-cursor">
       {isHorizontal ? (
@@ -25,7 +26,7 @@ export const Overlay = memo(function Overlay({
       {travelersAt(layout, along).map(({ envelope, from: sender, at }) => (
         <circle key={envelope} className={`lc-traveler ${nodeClass(sender)}`} cx={at.x} cy={at.y} r={4} />
       ))}
-      {spot !== null && <Ring layout={layout} event={spot} />}
+      {hasRing && layout.shows.event(cursor.event) && <Ring layout={layout} event={cursor.event} />}
     </Around>
   );
 });

@@ -1,7 +1,7 @@
 /** A reader saves pictures and their data as files. */
 import type { Page } from "@playwright/test";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { showNew, setStage, type Stage, theme } from "../../../test/stage.ts";
+import { inspect, showNew, setStage, type Stage, theme } from "../../../test/stage.ts";
 
 let stage: Stage;
 let page: Page;
@@ -34,6 +34,7 @@ async function save(what: string, item: string | RegExp) {
 
 test("an execution is saved as a picture, as data, and as a log for ShiViz", async () => {
   await open("short");
+  await inspect(page);
   const [svgName, svg] = await save("execution", "Picture (SVG)");
   expect([svgName, svg.startsWith("<svg")]).toEqual(["greeting-1.svg", true]);
   const [, json] = await save("execution", "Data (JSON)");

@@ -39,7 +39,7 @@ export function StoryNote({
         className="lc-button"
         onClick={({ currentTarget }) => {
           // This button disappears.
-          currentTarget.closest(".lc-viewer")!.querySelector<HTMLElement>(".lc-filter > summary")!.focus();
+          currentTarget.closest(".lc-viewer")!.querySelector<HTMLElement>(".lc-views > *")!.focus();
           onHide(nothingHidden);
         }}
       >

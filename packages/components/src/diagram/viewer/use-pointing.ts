@@ -31,30 +31,16 @@ export type PointingParts = {
   readonly drawing: Drawing;
   readonly stage: RefObject<HTMLElement | null>;
   readonly scroller: RefObject<HTMLElement | null>;
-  /** An event that had the focus in the served picture and keeps it. */
-  readonly wasFocused: number | null;
-  /** An event that the pointer was over in the served picture. */
-  readonly wasHovered: number | null;
 };
 
-export function usePointing({ drawing, stage, scroller, wasFocused, wasHovered }: PointingParts): Pointing {
-  const [hovered, setHovered] = useState<number | null>(wasHovered);
-  const [focused, setFocused] = useState<number | null>(wasFocused);
+export function usePointing({ drawing, stage, scroller }: PointingParts): Pointing {
+  const [hovered, setHovered] = useState<number | null>(null);
+  const [focused, setFocused] = useState<number | null>(null);
   // Browsers do not report that a scrolled or zoomed event is no longer under the pointer.
   const isDrawn = (event: number | null) => drawing.events.some((mark) => mark.event === event);
   const chosen = isDrawn(hovered) ? hovered : isDrawn(focused) ? focused : null;
 
-  // The pointer never entered the live picture, so the browser may not report that it leaves.
-  useLayoutEffect(() => {
-    if (wasHovered === null) return;
-    const onMove = ({ target }: Event) => {
-      if (!stage.current?.contains(target as Node)) setHovered(null);
-    };
-    addEventListener("pointermove", onMove);
-    return () => removeEventListener("pointermove", onMove);
-  }, [stage, wasHovered]);
-
-  const wanted = useRef(wasFocused);
+  const wanted = useRef<number>(null);
   useLayoutEffect(() => {
     if (wanted.current === null) return;
     const mark = stage.current!.querySelector<SVGElement>(`[data-event="${wanted.current}"]`);

@@ -6,12 +6,11 @@ import {
   type Execution,
   type Hidden,
   type Layout,
-  type Orientation,
   type Stretch,
 } from "@lightcone/diagrams/executions";
 import { useEffect, useLayoutEffect, useRef, useState, type RefObject } from "react";
 import { useIsPresenting } from "../../presenting.ts";
-import { layoutFor, longest, plainView, seenAtFirst, served, type View } from "../measures.ts";
+import { type Format, layoutFor, longest, plainView, seenAtFirst, type View } from "../measures.ts";
 
 /** The visible part of an execution: zoom, hidden nodes and messages, and the drawn part. */
 export type Viewport = {
@@ -48,15 +47,21 @@ type State = {
  */
 const restMs = 500;
 
-export function useViewport(execution: Execution, orientation: Orientation): Viewport {
+/** `hiddenAtFirst` can choose what a new run leaves out. */
+export function useViewport(
+  execution: Execution,
+  format: Format,
+  hiddenAtFirst?: () => Hidden | null,
+): Viewport {
+  const { orientation } = format;
   const scroller = useRef<HTMLDivElement>(null);
   const isOnSlide = useIsPresenting();
-  const [state, setState] = useState(() => firstState(execution, orientation, isOnSlide));
+  const [state, setState] = useState(() => firstState(execution, format, isOnSlide, hiddenAtFirst?.()));
   const isStale =
     state.layout.execution !== execution ||
-    state.layout.frame.orientation !== orientation ||
+    state.view.format !== format ||
     state.view.isOnSlide !== isOnSlide;
-  const current = isStale ? followingState(state, execution, orientation, isOnSlide) : state;
+  const current = isStale ? followingState(state, execution, format, isOnSlide, hiddenAtFirst?.()) : state;
   if (isStale) setState(current);
   const { view, layout, drawn, isPassing } = current;
 
@@ -107,7 +112,7 @@ export function useViewport(execution: Execution, orientation: Orientation): Vie
   /** Changes the view. The content at `anchor` (pixels of the drawing) stays where it is on the screen. */
   const change = (next: View, anchor: number) => {
     const seen = seenIn(scroller.current!, layout);
-    const changed = layoutFor(execution, orientation, next);
+    const changed = layoutFor(execution, format, next);
     const from = Math.max(0, anchored(layout, changed, seen.from, anchor));
     pending.current = from;
     const moved = { from, to: from + (seen.to - seen.from) };
@@ -154,9 +159,10 @@ export function useViewport(execution: Execution, orientation: Orientation): Vie
   };
 }
 
-function firstState(execution: Execution, orientation: Orientation, isOnSlide: boolean): State {
-  const view = { ...plainView, isOnSlide };
-  const layout = layoutFor(execution, orientation, view);
+function firstState(execution: Execution, format: Format, isOnSlide: boolean, hidden?: Hidden | null): State {
+  const view = { ...plainView, ...(hidden && { hidden }), isOnSlide, format };
+  const { orientation } = format;
+  const layout = layoutFor(execution, format, view);
   const whole = wholeOf(layout);
   const seen = { from: 0, to: Math.min(whole.to, seenAtFirst[orientation]) };
   const drawn = whole.to > longest[orientation] ? seen : whole;
@@ -168,25 +174,26 @@ const isWithin = (seen: Stretch, drawn: Stretch, whole: Stretch): boolean =>
   seen.from >= drawn.from && Math.min(seen.to, whole.to) <= drawn.to;
 
 /**
- * Another run of the same nodes keeps the view of the run before. Any other run, or a new orientation, starts with
+ * Another run of the same nodes keeps the view of the run before. Any other run, or a new format, starts with
  * the default view.
  */
 function followingState(
   { view, layout, seen }: State,
   execution: Execution,
-  orientation: Orientation,
+  format: Format,
   isOnSlide: boolean,
+  hidden?: Hidden | null,
 ): State {
-  const { frame, execution: before } = layout;
+  const { execution: before } = layout;
   const isAlike =
     view.isOnSlide === isOnSlide &&
-    frame.orientation === orientation &&
+    view.format === format &&
     before.protocol === execution.protocol &&
     before.nodes.join("\n") === execution.nodes.join("\n");
-  if (!isAlike) return firstState(execution, orientation, isOnSlide);
+  if (!isAlike || hidden) return firstState(execution, format, isOnSlide, hidden);
   // The story of a failure consists of the events of one run.
   const kept = view.hidden.allButEvents ? { ...view, hidden: plainView.hidden } : view;
-  const next = layoutFor(execution, orientation, kept);
+  const next = layoutFor(execution, format, kept);
   return { view: kept, layout: next, drawn: within(seen, next), seen, isPassing: true };
 }
 
@@ -198,13 +205,6 @@ function within({ from, to }: Stretch, layout: Layout): Stretch {
   const whole = wholeOf(layout);
   if (whole.to <= longest[layout.frame.orientation]) return whole;
   return { from: Math.min(Math.floor(from), whole.to), to: Math.min(Math.ceil(to), whole.to) };
-}
-
-/** The part in the served page: the start of a long run, or all of a short one. */
-export function firstDrawn(layout: Layout): Stretch {
-  const { orientation } = layout.frame;
-  const whole = wholeOf(layout);
-  return whole.to <= longest[orientation] ? whole : { from: 0, to: Math.min(whole.to, served[orientation]) };
 }
 
 function drawnAround(layout: Layout, seen: Stretch): Stretch {

@@ -2,7 +2,7 @@
 import type { BrowserContextOptions, Page } from "@playwright/test";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { barriers } from "../../../test/barriers.ts";
-import { showNew, setStage, type Stage, theme } from "../../../test/stage.ts";
+import { inspect, showNew, setStage, type Stage, theme } from "../../../test/stage.ts";
 
 let stage: Stage;
 let desktop: Page;
@@ -29,15 +29,20 @@ async function open(
   await page.setViewportSize({ width, height: 800 });
   await page.emulateMedia({ colorScheme, reducedMotion });
   await showNew(page, what);
-  await page.locator("figure svg, .lc-headline").first().waitFor();
+  await ready(what);
 }
 
 /** Shows a picture on another device. */
 async function openOn(device: BrowserContextOptions, what: string) {
   page = await (await stage.reader(device)).newPage();
   await page.goto(`/?what=${what}`);
-  await page.locator("figure svg, .lc-headline").first().waitFor();
+  await ready(what);
 }
+
+const ready = (what: string) =>
+  ["short", "long", "changing"].includes(what)
+    ? inspect(page)
+    : page.locator("figure svg, .lc-headline").first().waitFor();
 
 const event = (number: number) => page.locator(`.lc-stage [data-event="${number}"]`);
 const button = (name: string) => page.getByRole("button", { name, exact: true });
@@ -107,13 +112,14 @@ describe("a long picture", () => {
       await expect
         .poll(async () => Math.round(x - ((await event(20).boundingBox())!.x + box.width / 2)))
         .toBeGreaterThan(140);
-      await expect.poll(() => panel().count()).toBe(0);
+      expect(await now()).toBe("0 ms, event 1 of 3002");
     },
   );
 
   test("zooms with two fingers", { tags: "deep" }, async () => {
     await openOn({ hasTouch: true, viewport: { width: 360, height: 740 } }, "long");
     const view = page.locator(".lc-view-vertical");
+    await view.scrollIntoViewIfNeeded();
     const { x, y, width } = (await view.boundingBox())!;
     const devtools = await page.context().newCDPSession(page);
     const fingers = (type: "touchStart" | "touchMove" | "touchEnd", apart: number) =>
@@ -147,33 +153,38 @@ describe("the time cursor", () => {
     await open("short");
     await event(3).click();
     await expect.poll(() => panel().textContent()).toContain("At 10 ms, node B received Hello from A");
-    await button("Step forward").click();
+    await button("Later event").click();
     await expect.poll(now).toBe("20 ms, event 6 of 7");
     await slider().focus();
     await press("ArrowRight");
     await expect.poll(now).toBe("25 ms, event 5 of 7");
-    const told = page.locator("p.lc-unseen[role=status]");
+    const told = panel().locator("[aria-live=polite]");
     await expect.poll(() => told.textContent()).toContain("node A received Answer from B");
     await event(6).focus();
     await press("Enter");
     await expect.poll(now).toBe("30 ms, event 7 of 7");
-    await expect.poll(() => button("Step forward").getAttribute("aria-disabled")).toBe("true");
-    await button("Close").click();
+    await expect.poll(() => button("Later event").getAttribute("aria-disabled")).toBe("true");
+    await button("Scene").click();
     await expect.poll(() => panel().count()).toBe(0);
   });
 
-  test(
-    "has a card at the bottom of a phone's screen until its panel is visible",
-    { tags: "deep" },
-    async () => {
-      await openOn({ hasTouch: true, isMobile: true, viewport: { width: 360, height: 400 } }, "short");
-      await event(3).tap();
-      const card = page.locator(".lc-inspector");
-      await expect.poll(() => card.isVisible()).toBe(true);
-      await panel().evaluate((element) => element.scrollIntoView());
-      await expect.poll(() => card.isVisible()).toBe(false);
-    },
-  );
+  test("is on a phone's screen together with the sentence of its event", { tags: "deep" }, async () => {
+    await openOn({ hasTouch: true, isMobile: true, viewport: { width: 360, height: 740 } }, "long");
+    await event(3).tap();
+    await expect.poll(now).toBe("20 ms, event 4 of 3002");
+    const top = (await page.locator(".lc-stage").boundingBox())!.y;
+    const { y, height } = (await page.locator(".lc-moment-head").boundingBox())!;
+    expect(y + height - top).toBeLessThan(740);
+  });
+
+  test("keeps the light cone of its event, and counts the events in it", { tags: "deep" }, async () => {
+    await open("short");
+    await event(3).click();
+    await page.getByLabel("Light cone").check();
+    expect(await page.locator(".lc-moment-deeds").textContent()).toContain(
+      "2 events could have caused it, and it could have caused",
+    );
+  });
 
   test("moves to the sender of a lost message that the reader opens", { tags: "deep" }, async () => {
     await open("short");
@@ -231,7 +242,7 @@ test(
     await open("changing");
     await button("Zoom in").click();
     await slider().focus();
-    await press("ArrowRight", "ArrowRight", "ArrowRight", "ArrowRight");
+    await press("ArrowRight", "ArrowRight", "ArrowRight");
     await expect.poll(now).toBe("20 ms, event 4 of 302");
     const width = () => page.locator(".lc-canvas").evaluate((canvas) => canvas.clientWidth);
     const before = await width();
@@ -241,20 +252,20 @@ test(
     await slider().focus();
     await press("PageUp", "PageUp");
     await button("Run shorter").click();
-    await expect.poll(now).toBe("no time selected");
+    await expect.poll(now).toMatch(/event 12 of 12$/);
     await expect.poll(() => page.locator(".lc-stage [data-event]").count()).toBeGreaterThan(3);
   },
 );
 
 // This test must be the last: it leaves a clock on the page that runs six times as fast.
 test(
-  "an execution plays to its end; with reduced motion, it jumps from event to event",
+  "an execution plays to its end; with reduced motion, it jumps from step to step",
   { tags: "deep" },
   async () => {
     await open("short", { reducedMotion: "reduce" });
-    await button("Play").click();
-    await expect.poll(now).toBe("0 ms, event 1 of 7");
-    await expect.poll(now).toBe("0 ms, event 2 of 7");
+    await event(6).click();
+    await button("Replay").click();
+    await expect.poll(now).toBe("10 ms, event 4 of 7");
     await button("Pause").click();
     await open("short");
     await page.evaluate(() => {
@@ -263,10 +274,10 @@ test(
       performance.now = () => now() * 6;
       globalThis.requestAnimationFrame = (next) => frame((time) => next(time * 6));
     });
-    await event(4).click();
-    await expect.poll(now).toBe("25 ms, event 5 of 7");
-    await button("Play").click();
+    await event(6).click();
+    await button("Replay").click();
+    await button("Pause").waitFor();
     await expect.poll(now).toBe("30 ms, event 7 of 7");
-    await button("Play").waitFor();
+    await button("Replay").waitFor();
   },
 );

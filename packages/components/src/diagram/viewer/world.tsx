@@ -2,21 +2,16 @@ import { latestBy, statePicture, type Layout, type Value } from "@lightcone/diag
 import { memo, useState } from "react";
 import { nodeOf } from "../nodes.tsx";
 
-export type WorldProps = { readonly layout: Layout; readonly event: number | null };
+type WorldProps = { readonly layout: Layout; readonly event: number };
 
-/** The state of every node after an event, with its changes marked; without an event, at the violation or the end. */
+/** The state of every node after an event, with its changes marked. */
 export const World = memo(function World({ layout, event }: WorldProps) {
   const picture = statePicture(layout, event);
-  return (
-    <>
-      {picture !== null && nodeOf(picture)}
-      {event !== null && <FullStates layout={layout} event={event} />}
-    </>
-  );
+  return picture && nodeOf(picture);
 });
 
 /** A view leaves things out, and a bug may be among them. */
-function FullStates({ layout, event }: WorldProps & { readonly event: number }) {
+export function FullStates({ layout, event }: WorldProps) {
   const [isOpen, setOpen] = useState(false);
   const { nodes, states, events } = layout.execution;
   const textOf = (last: number | null, node: number) =>

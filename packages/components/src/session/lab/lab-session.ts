@@ -1,5 +1,6 @@
 import { checkingOrder, labAnswer, labSlug } from "@lightcone/notebook/exercises";
 import { initialState, type Run } from "../lesson-state.ts";
+import { createPlays } from "../play/plays.ts";
 import { createRunner } from "../runner.ts";
 import { createSavedWork, storageTrouble } from "../saved-work.ts";
 import type { CourseSession, SessionParts } from "../session.ts";
@@ -53,6 +54,7 @@ export function createLabSession(lab: LabData, parts: SessionParts): LabSession 
     slug,
     course: lab.course,
     store,
+    plays: createPlays(),
     savedWork,
     cells: () => cells,
     edit: savedWork.type,

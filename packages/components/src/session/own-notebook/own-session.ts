@@ -9,6 +9,7 @@ import { needsNow } from "../chain.ts";
 import { sourcesSeenBy } from "../environment.ts";
 import { initialState } from "../lesson-state.ts";
 import { outdatedCells } from "../outdated-cells.ts";
+import { createPlays, type SavedFaults } from "../play/plays.ts";
 import { createRunner, type RunnerParts } from "../runner.ts";
 import type { CellSession } from "../session.ts";
 import { createStore } from "../store.ts";
@@ -19,6 +20,7 @@ import type { DraftStore } from "./draft-store.ts";
 export type OwnSessionParts = RunnerParts & {
   /** Saves the notebook now. */
   readonly save: () => void;
+  readonly faults?: SavedFaults;
   readonly later?: Later;
 };
 
@@ -109,6 +111,7 @@ export function createOwnSession(draft: DraftStore, parts: OwnSessionParts): Cel
   return {
     slug: "notebook",
     store,
+    plays: createPlays(parts.faults),
     cells: () => cells,
     edit: (cell, source) =>
       change((block) => (block.kind === "code" && block.id === cell ? { ...block, source } : null)),

@@ -83,8 +83,9 @@ function isOwnNotebook(value: unknown): value is Content["notebook"] {
 type Faults = Content["faults"][number];
 
 function isFaults(value: unknown): value is Faults {
-  const { cell, picture, edits, without, of, fingerprint } = (value ?? {}) as Partial<Faults>;
+  const { cell, picture, run = 0, edits, without, of, fingerprint } = (value ?? {}) as Partial<Faults>;
   if (!Array.isArray(edits) || !Array.isArray(without) || typeof picture !== "number") return false;
+  if (!Number.isInteger(run) || run < 0) return false;
   const words = (edits as Faults["edits"]).map((edit) => edit?.words);
   return [cell, of, fingerprint, ...without, ...words].every((text) => typeof text === "string");
 }

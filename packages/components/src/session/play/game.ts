@@ -1,0 +1,120 @@
+/** A game in its page: its goal, its inputs, and the code that produced it. */
+import { goalOf, type StoredGoal } from "@lightcone/diagrams/game";
+import { hashOf } from "@lightcone/notebook/exercises";
+import { inputCell, inputId, inputNameOf } from "@lightcone/notebook/inputs";
+import type { CellSource } from "../../result.ts";
+import { isLocked } from "../accepted.ts";
+import { valueOf } from "../inputs.ts";
+import { drawnRun, type LessonState } from "../lesson-state.ts";
+import { type Achievement, achievementId } from "../saved-work/game-progress.ts";
+import { type CellSession, isLesson, runsCells, type Session } from "../session.ts";
+import { drawnOutput, editsSeenBy, shownOutput } from "../shown-output.ts";
+import { sharedGoal } from "./games.ts";
+import type { Play } from "./play.ts";
+import type { PlayAddress } from "./plays.ts";
+import { isAtWin, isPlayedByOpponent, originalScene } from "./scene.ts";
+
+export type Game = ReturnType<typeof gameIn>;
+
+/** Null for a play that has no goal, that explains a failure, or whose cell cannot run. */
+export function gameOf(session: Session, state: LessonState, address: PlayAddress, play: Play): Game | null {
+  const { isGame, positions } = originalScene(play);
+  const goal = isGame && play.picture.origin === "cell" ? sharedGoal(positions.map(goalOf)) : undefined;
+  if (!goal || !runsCells(session) || !state.cells[address.cell] || isLocked(state, address.cell))
+    return null;
+  return gameIn(session, state, address, play, goal);
+}
+
+function gameIn(
+  session: CellSession,
+  state: LessonState,
+  address: PlayAddress,
+  play: Play,
+  goal: StoredGoal,
+) {
+  const { cell, picture } = address;
+  const inputs = (goal.inputs ?? []).flatMap((name) => state.inputs[inputId(name)] ?? []);
+  const { from, isCurrent } = drawnOutput(state, cell);
+  const { run } = state.cells[cell]!;
+  const drawn = drawnRun(run);
+  const chain = from === "run" && drawn.phase === "ended" ? drawn.chain : [];
+  const changed = chain
+    .filter((ran) => !isLesson(session) || !isOfLesson(state, ran))
+    .filter(({ id }) => !inputs.some(({ name }) => inputId(name) === id));
+  // Other inputs may choose another goal or another protocol, so each of their settings is a game of its own.
+  const others = changed.filter(({ id }) => inputNameOf(id) !== null).map(({ source }) => source);
+  const variant = others.length === 0 ? `${picture}` : `${picture}.${hashOf(others.join())}`;
+  const idOf = (achievement: Achievement) => achievementId(achievement, cell, variant);
+  const isOfRun =
+    drawn.phase === "ended" &&
+    drawn.result.outputs.some((output) => output.kind === "shown" && output.shown.data === play.picture.data);
+  const isBehind = isOfRun !== (from === "run");
+  const error =
+    run.phase === "ended" && run.kept && shownOutput(state, cell).from === "run" ? run.result.error : null;
+  const ownCode = editsSeenBy(state, cell);
+  const codeHash = hashOf(JSON.stringify(ownCode.map(({ source }) => source).sort()));
+  const repaired = state.done[idOf("repaired")];
+  const exercise = goal.repair?.exercise;
+  const isSolved = exercise !== undefined && Object.hasOwn(state.done, exercise);
+  const usesOnlyAnswer = ownCode.length === 1 && ownCode[0]!.id === exercise;
+  return {
+    session,
+    address,
+    goal,
+    variant,
+    /** The indexes of the runs that have a goal. */
+    runs: originalScene(play).positions.flatMap((position, index) => (goalOf(position) ? [index] : [])),
+    /** The inputs with which it is played, and their values on the screen. */
+    inputs,
+    setting: Object.fromEntries(
+      inputs.map((input) => [input.name, valueOf(input, state.answers[inputId(input.name)])]),
+    ),
+    /** Whether the opponent has chosen the value of an input. */
+    hasShownInputs: chain.some(({ id }) => session.isInputShown(inputNameOf(id) ?? "")),
+    /** How the code of the scene differs from the lesson's, apart from the game's inputs. It is empty if it does not. */
+    edits: changed.map(({ source }) => source).join("\n"),
+    /** Whether the code on the screen is the reader's, as all code of a notebook is. */
+    isEdited: !isLesson(session) || ownCode.length > 0,
+    /** Whether the scene belongs to the code and the inputs on the screen. */
+    isCurrent: isCurrent && run.phase !== "running" && !isBehind,
+    /** Whether the cell has a newer picture than the play. */
+    isBehind,
+    hasFailed: error !== null && error.kind !== "stopped",
+    codeHash,
+    isWon: idOf("won") in state.done,
+    /** Whether any code has earned the mark, and whether the code on the screen has. Released marks do not name their code. */
+    wasRepaired: repaired !== undefined || isSolved,
+    isRepaired: Object(repaired?.receipt).codeHash === codeHash || (isSolved && usesOnlyAnswer),
+  };
+}
+
+/** Whether the reader has arrived at a win by their moves, or with the game's inputs. */
+export const hasEarnedWin = (play: Play, game: Game): boolean =>
+  isAtWin(play) && !game.isBehind && (play.changes !== null || (game.isCurrent && !game.isEdited));
+
+/** The mark to show, unless it would contradict the play on the screen. */
+export function markOf(play: Play, { isWon, isRepaired, wasRepaired }: Game) {
+  if (isPlayedByOpponent(play) && play.result?.purpose === "attack") return null;
+  if (wasRepaired && !isAtWin(play)) return isRepaired ? "Repaired" : "Repaired earlier";
+  return isWon ? "Won" : null;
+}
+
+/** Whether an attack has judged the idea of the code on the screen. An exception or a typo says nothing about the theorem. */
+export const showsTheorem = ({ result }: Play, { isCurrent }: Game): boolean =>
+  isCurrent &&
+  result?.purpose === "attack" &&
+  ["won", "idle", "survived"].includes((result.found ?? result).kind);
+
+/** Only a lesson saves marks. */
+export function awardMark({ session, address, variant, codeHash }: Game, mark: Achievement): void {
+  if (!isLesson(session)) return;
+  session.savedWork.complete(
+    achievementId(mark, address.cell, variant),
+    mark === "repaired" ? { codeHash } : null,
+  );
+}
+
+function isOfLesson({ inputs, references, cells }: LessonState, { id, source }: CellSource): boolean {
+  const input = inputs[id];
+  return source === (input ? inputCell(input).source : (references[id]?.solution ?? cells[id]?.original));
+}

@@ -1,0 +1,159 @@
+/** Runs the searches of a play, keeps their results only for the code that they are about, and awards the marks. */
+import { describeMoves } from "@lightcone/diagrams/game";
+import { isLesson, runsCells } from "../session.ts";
+import { awardMark, type Game, gameOf, hasEarnedWin } from "./game.ts";
+import { type Purpose, requestSearch, searchRequestFor } from "./games.ts";
+import type { CellStatus, GameVersion, Play, Search, SearchResult } from "./play.ts";
+import type { PlayerParts } from "./player.ts";
+import type { Action } from "./reduce.ts";
+import { isPlayedByOpponent } from "./scene.ts";
+import { type Finding, isSameSetting, searchGame } from "./search.ts";
+import { doubtAbout, verdictOn } from "./verdict.ts";
+
+export function createOpponent({ plays, address, session }: PlayerParts, dispatch: (action: Action) => void) {
+  const setResult = (result: SearchResult | null) => dispatch({ type: "searched", search: null, result });
+
+  function currentGame(): Game | null {
+    const play = plays.get(address);
+    return play && session ? gameOf(session, session.store.get(), address, play) : null;
+  }
+
+  function statusOf(play: Play, game: Game | null): CellStatus {
+    const isAttacked = (searchRequestFor(plays, address) ?? play.search)?.purpose === "attack";
+    // A claim lasts until the picture with the reader's own inputs has arrived.
+    const hasOtherInputs = game !== null && (game.hasShownInputs || (play.cell.isClaimed && !game.isCurrent));
+    return {
+      isRunning: session?.store.get().cells[address.cell]?.run.phase === "running" || game?.isBehind === true,
+      hasFailed: game?.hasFailed === true,
+      isClaimed: isAttacked || hasOtherInputs || play.result?.found !== undefined,
+    };
+  }
+
+  /** Takes the first step that is due. Each step changes the play or the page, which calls this function again. */
+  function followPage(): void {
+    const play = plays.get(address);
+    if (play === undefined) return;
+    const { search, result } = play;
+    const game = currentGame();
+    const cell = statusOf(play, game);
+    const request = searchRequestFor(plays, address);
+    if (JSON.stringify(cell) !== JSON.stringify(play.cell)) dispatch({ type: "cell changed", cell });
+    else if (search !== null && !(game?.isCurrent && isAbout(game, search))) endSearch(search);
+    else if (result !== null && !isAbout(game, { edits: result.edits, setting: result.found?.setting ?? {} }))
+      setResult(null);
+    else if (request?.isReady && !game?.isBehind) void runSearch(game, request.purpose);
+    else if (result?.found && !result.isStaged && game?.isCurrent) dispatch({ type: "staged" });
+    else if (game !== null && hasEarnedWin(play, game)) {
+      if (!game.isWon) awardMark(game, "won");
+      if (result !== null && ["hint", "survived", "stopped"].includes(result.kind)) setResult(null);
+    }
+  }
+
+  function endSearch({ purpose, edits }: Pick<Search, "purpose" | "edits">): void {
+    const verdict = { headline: "The search was stopped before it had a result." };
+    setResult({ kind: "stopped", purpose, edits, verdict });
+  }
+
+  function stop(): void {
+    const request = searchRequestFor(plays, address);
+    const purpose = (request ?? plays.get(address)?.search)?.purpose;
+    if (request !== null && session && runsCells(session)) {
+      plays.setSearchRequest(null);
+      session.stopRun(address.cell);
+    }
+    if (purpose !== undefined) endSearch({ purpose, edits: currentGame()?.edits ?? "" });
+  }
+
+  async function runSearch(game: Game | null, purpose: Purpose): Promise<void> {
+    plays.setSearchRequest(null);
+    setResult(null); // this also ends an earlier search
+    if (game === null) return;
+    const { edits, setting } = game;
+    const stopper = new AbortController();
+    const { signal } = stopper;
+    const unsubscribe = plays.subscribe(() => plays.get(address)?.search || stopper.abort());
+    const report = (status: string) => {
+      if (!signal.aborted)
+        dispatch({ type: "searched", search: { purpose, edits, setting, status }, result: null });
+    };
+    report("");
+    const finding = await searchGame({
+      ask: (question, options) =>
+        game.session.ask(address.cell, { shown: address.picture, question }, { ...options, signal }),
+      runs: game.runs,
+      inputs: game.inputs,
+      current: setting,
+      solution: game.goal.solution,
+      isAttack: purpose === "attack",
+      // Edited code may not need all moves of the author's solution.
+      prefersSolution: purpose === "hint" ? !hasOwnEdits(game) : purpose === "solution" && !game.isEdited,
+      onStatus: report,
+    });
+    followPage(); // the code may have changed while no view was attached
+    unsubscribe();
+    if (signal.aborted) return;
+    setResult(null);
+    setResult(conclude(game, purpose, finding));
+  }
+
+  return {
+    followPage,
+    followRequest(): void {
+      if (searchRequestFor(plays, address) !== null) followPage();
+    },
+    stop,
+    /** Resolves when the search can begin, or when the run that it needs has failed. */
+    async search(purpose: Purpose): Promise<{ readonly hasFailed: boolean }> {
+      const game = currentGame();
+      if (game === null) return { hasFailed: false };
+      stop();
+      const isWritten =
+        purpose === "hint" && game.goal.hint !== undefined && game.edits === "" && !game.isEdited;
+      if (!isWritten) return requestSearch(game.session, address, purpose);
+      setResult(writtenHint(game));
+      return { hasFailed: false };
+    },
+    /** Gives the inputs that the opponent has set the reader's values again. */
+    restoreInputs(): void {
+      const game = currentGame();
+      if (game === null || !isPlayedByOpponent(plays.get(address)!)) return;
+      for (const { name } of game.inputs)
+        if (game.session.isInputShown(name)) game.session.restoreInput(name);
+    },
+  };
+}
+
+const isAbout = (game: Game | null, { edits, setting }: GameVersion) =>
+  edits === game?.edits && isSameSetting(setting, game.setting);
+
+/** A notebook cannot tell the reader's code from the author's. */
+const hasOwnEdits = ({ session, isEdited }: Game) => isLesson(session) && isEdited;
+
+const writtenHint = ({ goal, edits }: Game): SearchResult => ({
+  purpose: "hint",
+  kind: "hint",
+  edits,
+  verdict: { headline: "Hint:", text: goal.hint },
+});
+
+/** Saves a repair, or gives the inputs the values of a play. */
+function conclude(game: Game, purpose: Purpose, finding: Finding): SearchResult {
+  const { session, goal, edits } = game;
+  const result = { purpose, edits, verdict: verdictOn(finding, purpose, game) };
+  if (finding.kind === "failed") return { ...result, kind: "failed" };
+  if (finding.kind === "survived") {
+    if (purpose === "attack" && doubtAbout(finding, goal) === null) awardMark(game, "repaired");
+    return { ...result, kind: "survived" };
+  }
+  if (purpose === "hint" && finding.kind === "won") {
+    // Other inputs, or the edits in a notebook, leave the author's idea intact if its solution still wins.
+    const isAuthors =
+      goal.solution !== undefined &&
+      describeMoves(finding.script).join() === describeMoves(goal.solution).join();
+    const isHintTrue = isAuthors && goal.hint !== undefined && !hasOwnEdits(game);
+    return isHintTrue ? writtenHint(game) : { ...result, kind: "hint" };
+  }
+  for (const [name, value] of Object.entries(finding.setting))
+    if (value !== game.setting[name]) session.setInput(name, value, { isShown: true });
+  return { ...result, kind: "play", found: finding };
+}

@@ -1,0 +1,118 @@
+/** What each press does to a play. A press that needs the sandbox leaves a request, which `requests.ts` completes. */
+import type { ForkEdit } from "@lightcone/diagrams/executions";
+import { keepsModel, type Offer, turnsAfter, waitingIn } from "@lightcone/diagrams/game";
+import { afterButton, atStep } from "./cursor.ts";
+import { buttonsOf, instantOfStep, menuOf } from "./moves.ts";
+import type { Play, PlayedTurn, Press } from "./play.ts";
+import { movesOf, requestKept, startAgain, withRequest, withTurns } from "./requests.ts";
+import { isPlayedByOpponent, panelAtCursor, sceneOf } from "./scene.ts";
+
+export const isMove = ({ kind }: Press): boolean => ["button", "menu", "go on", "fault"].includes(kind);
+
+const notices = {
+  impossible: "That move is no longer possible.",
+  rewound: "The scene went back for your move. To move later, first choose a step with Pause or Next.",
+  switched: "You can change one run at a time, so your moves in the other run were undone.",
+  changed: "That event belongs to the run without these moves. Start again to see it.",
+};
+
+export function applyPress(before: Play, press: Press): Play {
+  const play = { ...before, notice: null, refusal: before.refusal?.isOfKeptFaults ? before.refusal : null };
+  const { story, positions, isGame } = sceneOf(play);
+  switch (press.kind) {
+    case "button":
+      return applyMove(play, press, 0, buttonsOf(play)[press.index]);
+    case "menu": {
+      const item = menuOf(play, press.panel, press.target).find(({ name }) => name === press.name);
+      return applyMove(play, press, press.panel, item);
+    }
+    case "go on": {
+      const panel = play.changes?.panel ?? 0;
+      return applyMove(play, press, panel, waitingIn(positions[panel]!));
+    }
+    case "fault":
+      return addFault(play, press.panel, press.edit);
+    case "undo":
+      return undo(play);
+    case "reset":
+      return startAgain(play);
+    case "transfer":
+      return requestKept(play, "transfer");
+    case "open":
+      return play.changes === null ? withRequest(play, press) : { ...play, notice: notices.changed };
+    case "step":
+      return { ...play, cursor: atStep(story, press.step) };
+    default: {
+      // In a game, Back and Next count from the end of a move's consequences, however far they have played.
+      const skips = isGame && play.cursor.motion === "aftermath" && ["back", "next"].includes(press.kind);
+      return {
+        ...play,
+        cursor: afterButton(story, skips ? atStep(story, Infinity) : play.cursor, press.kind),
+      };
+    }
+  }
+}
+
+const switchNotice = ({ changes }: Play, panel: number) =>
+  changes !== null && changes.panel !== panel ? notices.switched : null;
+
+function applyMove(play: Play, press: Press, panel: number, move: Offer | null | undefined): Play {
+  if (!move || isPlayedByOpponent(play)) return { ...play, notice: notices.impossible };
+  if (move.reason !== null) return { ...play, notice: `${move.label}: ${move.reason}` };
+  const scene = sceneOf(play);
+  const position = scene.positions[panel]!;
+  const { now } = move;
+  const isRewound =
+    move.edits.length > 0 && now.micros < instantOfStep(scene, panel, play.cursor.step).micros;
+  const notice = switchNotice(play, panel) ?? (isRewound ? notices.rewound : null);
+  const moves = movesOf(panel, turnsAfter(position, move));
+  // A reliable link would only delay the messages across a cut.
+  const needsLoss =
+    move.edits.some(({ edit }) => edit.kind === "partition") &&
+    !keepsModel(position) &&
+    !moves.without.includes("messages arrive");
+  const weaker = needsLoss && { without: [...moves.without, "messages arrive"], fallback: moves.without };
+  return withRequest(
+    { ...play, notice },
+    { kind: "move", playedBy: "reader", now, press, ...moves, ...weaker },
+  );
+}
+
+/** A fault from the debugger joins all earlier turns. Only a goal needs the run to go on for longer. */
+function addFault(play: Play, panel: number, edit: ForkEdit): Play {
+  const scene = sceneOf(play);
+  const position = scene.positions[panel]!;
+  const { events, skipped = 0 } = position.execution;
+  const event = Math.max(0, Math.min(edit.at - skipped, events.length - 1));
+  const move = { name: edit.words, now: { event, micros: events[event]!.at }, edits: [edit] };
+  const needed = keepsModel(position) ? turnsAfter(position, move).at(-1)!.until : 0;
+  const turn: PlayedTurn = {
+    ...move,
+    until: Math.max(needed, position.turns.at(-1)?.until ?? 0),
+    isUnchecked: true,
+  };
+  return withRequest(
+    { ...play, notice: switchNotice(play, panel) },
+    {
+      kind: "fault",
+      playedBy: isPlayedByOpponent(play) ? "opponent" : "reader",
+      now: panelAtCursor(scene, play.cursor, panel).now,
+      ...movesOf(panel, [...position.turns, turn]),
+    },
+  );
+}
+
+/** In the opponent's play, the reader can undo only the faults that they have added to it. */
+export const canUndo = ({ changes }: Play): boolean =>
+  changes !== null && (changes.playedBy === "reader" || changes.turns.at(-1)!.isUnchecked === true);
+
+function undo(play: Play): Play {
+  if (!canUndo(play)) return play;
+  const { panel, turns, playedBy } = play.changes!;
+  return withTurns(play, {
+    kind: "undo",
+    playedBy,
+    now: turns.at(-1)!.now,
+    ...movesOf(panel, turns.slice(0, -1)),
+  });
+}

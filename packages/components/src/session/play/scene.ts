@@ -1,0 +1,152 @@
+/** What follows from a play: its runs, their positions in the game, and the story. All functions are pure. */
+import { indexIn, readExecution } from "@lightcone/diagrams/executions";
+import { type Position, positionOf, resumed, startOf } from "@lightcone/diagrams/game";
+import {
+  type Panel,
+  panelAt,
+  type SharedStory,
+  sharedStory,
+  stagedFor,
+  stagingOf,
+  type Step,
+  storyOf,
+} from "@lightcone/diagrams/scene";
+import type { Cursor } from "./cursor.ts";
+import type { Changes, Part, Picture, Play } from "./play.ts";
+import type { FoundPlay } from "./search.ts";
+
+export type Scene = {
+  /** Both lists have one entry for each run. */
+  readonly panels: readonly Panel[];
+  readonly positions: readonly Position[];
+  readonly story: SharedStory;
+  /** The index of the event at which a check fails; null after a change. */
+  readonly failing: number | null;
+  /** Whether the scene has a goal or moves, and explains no failure. */
+  readonly isGame: boolean;
+  /** Whether the scene is meant to play, rather than to be stepped through. */
+  readonly runsOn: boolean;
+};
+
+/** A story is costly, and a view asks for it in every frame. */
+function memoized<Key extends object, Value>(compute: (key: Key) => Value): (key: Key) => Value {
+  const values = new WeakMap<Key, Value>();
+  return (key) => {
+    if (!values.has(key)) values.set(key, compute(key));
+    return values.get(key)!;
+  };
+}
+
+export const executionIn = memoized((data: object) => readExecution(data));
+
+const MAX_RUNS = 4;
+
+function readScene({ data, caption, failingEvent, headline = "" }: Picture, part?: Part): Scene | null {
+  const runs = Array.isArray(data) ? data.slice(0, MAX_RUNS) : [{ name: "", execution: data }];
+  const event = failingEvent === undefined || part === undefined ? failingEvent : part.failure?.event;
+  const panels: Panel[] = [];
+  let failing: number | null = null;
+  for (const [panel, run] of runs.entries()) {
+    const execution = executionIn(part?.panel === panel ? part.execution : Object(run?.execution));
+    if (execution === null || execution.events.length === 0) return null;
+    if (panel === 0 && event !== undefined) failing = indexIn(execution, event);
+    const staging = stagedFor(headline, stagingOf(execution));
+    const story = storyOf(staging, { title: runs.length === 1 ? caption : null, failing });
+    panels.push({ name: String(run.name), staging, story });
+  }
+  if (panels.length === 0) return null;
+  const appearances = panels.map(({ staging }) => staging.execution.appearance ?? {});
+  return {
+    panels,
+    positions: panels.map(({ staging }) => startOf(staging)),
+    story: sharedStory(panels, caption ?? null),
+    failing,
+    isGame: failingEvent === undefined && appearances.some(({ goal, moves }) => goal ?? moves),
+    runsOn: appearances.some(({ plays }) => plays),
+  };
+}
+
+/** Null if one of the picture's runs is not an execution, or has no event. */
+export const sceneOfPicture = memoized((picture: Picture) => readScene(picture));
+
+const sceneOfPart = memoized((picture: Picture) => memoized((part: Part) => readScene(picture, part)));
+
+/** The scene without any moves. */
+export const originalScene = ({ picture, part }: Play): Scene =>
+  (part === null ? sceneOfPicture(picture) : sceneOfPart(picture)(part))!;
+
+function changedScene(scene: Scene, changes: Changes, caption: string | null): Scene {
+  const { panel, fork } = changes;
+  const { name, staging: original } = scene.panels[panel]!;
+  const isOutsideRules =
+    changes.turns.some(({ isUnchecked }) => isUnchecked) && resumed(original, changes, fork).isOutsideRules;
+  // A fault from the debugger can remove the event of an earlier turn.
+  const lastEvent = fork.execution.events.length - 1;
+  const turns = changes.turns.map((turn) =>
+    turn.now.event > lastEvent ? { ...turn, now: { ...turn.now, event: lastEvent } } : turn,
+  );
+  const position = positionOf(original, turns, { ...fork, isOutsideRules });
+  const panels = scene.panels.with(panel, { name, staging: position.staging, story: position.story });
+  const positions = scene.positions.with(panel, position);
+  return { ...scene, panels, positions, story: sharedStory(panels, caption), failing: null };
+}
+
+const sceneOfChanges = memoized(({ caption }: Picture) =>
+  memoized((original: Scene) =>
+    memoized((changes: Changes) => changedScene(original, changes, caption ?? null)),
+  ),
+);
+
+export const sceneOf = (play: Play): Scene =>
+  play.changes === null
+    ? originalScene(play)
+    : sceneOfChanges(play.picture)(originalScene(play))(play.changes);
+
+/** The instant that one run shows at the cursor, and what it emphasizes. */
+export function panelAtCursor(
+  { story, panels }: Scene,
+  cursor: Cursor,
+  panel: number,
+): ReturnType<typeof panelAt> {
+  const { now, emphasis } = panelAt(story, cursor, panels[panel]!.staging, panel);
+  if (cursor.selected?.panel !== panel) return { now, emphasis };
+  const { event } = cursor.selected;
+  return { now: { micros: cursor.micros, event }, emphasis: { ...emphasis, subject: event } };
+}
+
+/** The play that the last search has found, if it is the one on the screen. */
+export function stagedPlay({ result, changes }: Play): FoundPlay | undefined {
+  if (!result?.isStaged || changes?.playedBy === "reader") return undefined;
+  return (changes?.turns.length ?? 0) === result.found!.turns.length ? result.found : undefined;
+}
+
+/** Whether the reader only watches. */
+export function isPlayedByOpponent(play: Play): boolean {
+  if (play.changes !== null) return play.changes.playedBy === "opponent";
+  return stagedPlay(play) !== undefined || (play.cell.isClaimed && sceneOf(play).story.isWon);
+}
+
+/** The story with the ending that fits its player. Only the reader can win it. */
+export function toldStory(play: Play): SharedStory {
+  const { story } = sceneOf(play);
+  if (!isPlayedByOpponent(play)) return story;
+  const stress = endingOf(play, story);
+  const steps = stress ? story.steps.with(-1, { ...story.steps.at(-1)!, stress }) : story.steps;
+  return { ...story, steps, isWon: false };
+}
+
+function endingOf(play: Play, { isWon }: SharedStory): Step["stress"] {
+  const found = stagedPlay(play);
+  if (found?.kind === "idle")
+    return { text: `Your code misses a requirement: ${found.duty.slice(0, 300)}`, tone: "bad" };
+  if (found?.kind === "unjudged") return { text: "This play has no verdict.", tone: "plain" };
+  if (found?.kind === "won" && play.result!.purpose === "attack")
+    return { text: "The opponent wins.", tone: "bad" };
+  return isWon ? { text: "That reaches the goal.", tone: "good" } : undefined;
+}
+
+/** Whether the cursor has arrived at a win of the reader. */
+export function isAtWin(play: Play): boolean {
+  const { story } = sceneOf(play);
+  return story.isWon && play.cursor.step === story.steps.length - 1 && !isPlayedByOpponent(play);
+}

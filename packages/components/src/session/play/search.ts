@@ -1,0 +1,82 @@
+/** Searches a whole game: each of its runs, with each setting of its inputs. The sandbox does the work. */
+import { type Attack, type AttackQuestion, movesIn, readAttack } from "@lightcone/diagrams/game";
+import { type InputRange, type Setting, settingAfter, settingsOf } from "@lightcone/notebook/input-values";
+import type { Shown } from "../../result.ts";
+import type { AskOptions } from "../runner.ts";
+
+type Survival = Extract<Attack, { kind: "survived" }>;
+
+export type FoundPlay = Exclude<Attack, Survival> & { readonly run: number; readonly setting: Setting };
+
+export type Survived = {
+  readonly kind: "survived";
+  /** One for each run and setting. */
+  readonly searches: readonly Survival[];
+  readonly settings: number;
+  readonly hasAllSettings: boolean;
+};
+
+export type Finding =
+  | FoundPlay
+  | Survived
+  | { readonly kind: "failed"; readonly message: string; readonly setting: Setting };
+
+type Search = {
+  readonly ask: (question: AttackQuestion, options: AskOptions) => Promise<Shown>;
+  /** The places of the runs that have a goal. */
+  readonly runs: readonly number[];
+  readonly inputs: readonly InputRange[];
+  /** The values on the screen, which a sample must not leave out. */
+  readonly current: Setting;
+  readonly solution: Parameters<typeof settingsOf>[1];
+  /** An attack looks for the shortest play and checks the duty. Otherwise any win will do. */
+  readonly isAttack: boolean;
+  /** Whether the author's solution, if it wins, is the answer even though a shorter play may exist. */
+  readonly prefersSolution: boolean;
+  readonly onStatus: (status: string) => void;
+};
+
+export async function searchGame({
+  ask,
+  runs,
+  inputs,
+  current,
+  solution,
+  isAttack,
+  prefersSolution,
+  onStatus,
+}: Search): Promise<Finding> {
+  const { settings: sample, isComplete } = settingsOf(inputs, solution);
+  const settings = sample.some((one) => isSameSetting(current, one)) ? sample : [...sample, current];
+  const usual = settingAfter(inputs);
+  const total = settings.length * runs.length;
+  const searches: Survival[] = [];
+  let neglect: FoundPlay | undefined;
+  for (const [place, setting] of settings.entries()) {
+    const plays: FoundPlay[] = [];
+    const checksDuty = isAttack && isSameSetting(setting, usual);
+    for (const run of runs) {
+      const part = [
+        ...(settings.length > 1 ? [`setting ${place + 1} of ${settings.length}`] : []),
+        ...(runs.length > 1 ? [`run ${runs.indexOf(run) + 1} of ${runs.length}`] : []),
+      ];
+      onStatus(part.join(", "));
+      const answer = await ask(
+        { kind: "attack", run, searches: total, checksDuty, prefersSolution },
+        { inputs: setting, onStatus: (status) => onStatus([...part, status].join(", ")) },
+      );
+      const result = readAttack(answer);
+      if (typeof result === "string") return { kind: "failed", message: result, setting };
+      if (result.kind === "survived") searches.push(result);
+      else if (result.kind === "idle") neglect ??= { ...result, run, setting };
+      else plays.push({ ...result, run, setting });
+      if (!isAttack && result.kind === "won") return plays.at(-1)!;
+    }
+    const [shortest] = plays.sort((a, b) => movesIn(a.turns).length - movesIn(b.turns).length);
+    if (shortest !== undefined) return shortest;
+  }
+  return neglect ?? { kind: "survived", searches, settings: settings.length, hasAllSettings: isComplete };
+}
+
+export const isSameSetting = (a: Setting, b: Setting): boolean =>
+  Object.keys(a).every((name) => a[name] === b[name]);

@@ -1,0 +1,67 @@
+/** The cells of a small lesson with a game, a game with an input, and two equal runs side by side. */
+import { cellOf } from "./lesson.ts";
+
+/** The game allows two losses, so three copies repair it. */
+export const courier = (copies: number | string) => `
+import { effects } from "@lightcone/simulation";
+const { send, setTimer } = effects();
+const courier = {
+  name: "courier",
+  init: ({ self }) => (self === "A" ? [{ knows: true }, setTimer("tell", { afterMs: 10 })] : [{ knows: false }]),
+  onTimer: { tell: (state) => [state, ...Array(${copies}).fill(send("B", { type: "News" }))] },
+  onMessage: { News: () => [{ knows: true }] },
+};`;
+
+const network = `
+import { asynchronous, constant, links, simulate, systemModel } from "@lightcone/simulation";
+const sent = (ms, faults = { loss: 0 }) =>
+  simulate(courier, {
+    nodes: 2,
+    model: systemModel({ timing: asynchronous(), links: links({ latency: constant({ ms }), ...faults }) }),
+  });`;
+
+const loss = `
+sent(10).drawn({
+  moves: { "Lose a message": { lose: "News" } },
+  goal: {
+    text: "Can you keep the news from B?",
+    moves: 2,
+    faults: { lose: true },
+    atEnd: ({ states, faults }) => faults.length > 0 && !states.B.knows,
+    hint: "A sends only one message.",
+    solution: ["Lose a message"],
+    duty: { text: "B must hear the news.", atEnd: ({ states }) => states.B.knows },
+    repair: { text: "Survive two losses.", cell: "courier" },
+  },
+});`;
+
+const late = `
+sent(delayMs).drawn({
+  goal: {
+    text: "Can you make the news late?",
+    inputs: ["delayMs"],
+    faults: {},
+    when: ({ kind, timeMs }) => kind === "message" && timeMs > 35,
+    solution: [{ set: { delayMs: 30 } }],
+  },
+});`;
+
+const twins = "({ runs: { One: sent(10, {}), Twin: sent(10, {}) } });";
+
+export const gameCells = Object.entries({ courier: courier(1), network, loss, late, twins }).map(
+  ([id, source]) => ({
+    ...cellOf(id, source),
+    budget: 100_000,
+  }),
+);
+
+export const delay = {
+  kind: "slider",
+  name: "delayMs",
+  label: "Delay",
+  unit: "ms",
+  value: 10,
+  min: 10,
+  max: 30,
+  step: 10,
+} as const;
