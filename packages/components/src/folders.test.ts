@@ -3,40 +3,11 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { expect, test } from "vitest";
 
-/** From the bottom to the top. The files directly in `src` lie below all folders, except for `index.ts`. */
-const folders = [
-  "styles",
-  "syntax",
-  "session",
-  "entry-points",
-  "sources",
-  "editor",
-  "shortcuts",
-  "grammar",
-  "page",
-  "reference",
-  "inputs",
-  "saved-work",
-  "diagram",
-  "cell",
-  "workbench",
-  "exercise",
-  "drill",
-  "embed",
-  "present",
-  "authoring",
-  "notebook",
-  "templates",
-  "own-notebook",
-  "lab",
-  "assignment",
-  "check",
-  "returning",
-  "review",
-];
+/** From the bottom to the top. */
+const folders = ["session", "ui", "editor", "figures", "lesson", "pages"];
 
-/** The state of a page and everything that it may import. */
-const withoutViews = /^(session\/|syntax\/|(local-storage|once|result)\.ts$)/;
+/** The state of a page. */
+const withoutViews = /^session\//;
 
 const folderOf = (path: string) => (path.includes("/") ? path.split("/")[0] : null);
 const heightOf = (path: string) => (path === "index.ts" ? Infinity : folders.indexOf(folderOf(path)));
@@ -73,12 +44,16 @@ test("the state imports no view, and a view only imports from lower folders", ()
 
 test.each([
   ["session/store.ts", 'import { useState } from "react";', "is for views"],
-  ["session/lab/lab.ts", 'import type {\n  Check,\n} from "../../lab/results.tsx";', "is for views"],
-  ["session/runner.ts", 'void import("../cell/cell.tsx");', "is for views"],
-  ["session/store.ts", 'export { useLoaded } from "../use-loaded.ts";', "is for views"],
+  ["session/lab/lab.ts", 'import type {\n  Check,\n} from "../../pages/lab/results.tsx";', "is for views"],
+  ["session/runner.ts", 'void import("../lesson/cell/cell.tsx");', "is for views"],
+  ["session/store.ts", 'export { useLoaded } from "../ui/use-loaded.ts";', "is for views"],
   ["session/status.tsx", "", "is a view"],
-  ["diagram/stage.tsx", 'import { Cell } from "../cell/cell.tsx";', "from a higher folder"],
-  ["cell/bar.tsx", 'import type { Check } from "../lab/results.tsx";', "from a higher folder"],
+  ["figures/nodes.tsx", 'import { Cell } from "../lesson/cell/cell.tsx";', "from a higher folder"],
+  [
+    "lesson/cell/bar.tsx",
+    'import type { Check } from "../../pages/lab/results.tsx";',
+    "from a higher folder",
+  ],
   ["unlisted/view.tsx", "", "add its folder"],
 ])("%s with %j is rejected", (path, text, why) => {
   expect(problemsIn(path, text)).toEqual([expect.stringContaining(why)]);

@@ -1,14 +1,14 @@
-export { Notebook, type NotebookProps } from "./notebook/notebook.tsx";
+export { Notebook, type NotebookProps } from "./pages/notebook/notebook.tsx";
 export type { ExerciseData, Lesson, QuestionData, Urls } from "./session/lesson.ts";
-export { Cell, type CellProps } from "./cell/cell.tsx";
-export { SharedFold } from "./cell/shared-fold.tsx";
-export { CutEdits } from "./saved-work/cut-edits.tsx";
-export { Exercise, type ExerciseProps } from "./exercise/exercise.tsx";
-export { Drill } from "./drill/drill.tsx";
-export type { DrillData } from "./drill/use-drill.ts";
+export { Cell, type CellProps } from "./lesson/cell/cell.tsx";
+export { SharedFold } from "./lesson/cell/shared-fold.tsx";
+export { CutEdits } from "./lesson/saved-work/cut-edits.tsx";
+export { Exercise, type ExerciseProps } from "./lesson/exercise/exercise.tsx";
+export { Drill } from "./lesson/drill/drill.tsx";
+export type { DrillData } from "./lesson/drill/use-drill.ts";
 export { readDrillResult } from "@lightcone/diagrams/drill";
-export { LessonProgress, SectionProgress, useSolved } from "./exercise/progress.tsx";
-export { Quiz, Quiz as Predict } from "./exercise/quiz.tsx";
+export { LessonProgress, SectionProgress, useSolved } from "./lesson/exercise/progress.tsx";
+export { Quiz, Quiz as Predict } from "./lesson/exercise/quiz.tsx";
 export {
   Choice,
   ChoiceButtons,
@@ -17,8 +17,8 @@ export {
   SeedStepper,
   Slider,
   Toggle,
-} from "./inputs/inputs.tsx";
-export { ShownView, type ShownViewProps } from "./diagram/shown/shown-view.tsx";
+} from "./ui/inputs/inputs.tsx";
+export { ShownView, type ShownViewProps } from "./figures/shown/shown-view.tsx";
 export {
   Experiment,
   Figure,
@@ -31,12 +31,12 @@ export {
   Sidenote,
   Table,
   Takeaways,
-} from "./grammar/boxes.tsx";
-export { Cards } from "./grammar/cards.tsx";
-export { Claim, claimAnchor, ClaimCards, ClaimChecks, howChecked } from "./grammar/claims.tsx";
-export { Cite, type CiteProps, References, WorkEntry } from "./grammar/references.tsx";
-export { definitionAnchor, Definitions, Term } from "./grammar/terms.tsx";
-export { PresentButton, Slides } from "./present/opener.tsx";
-export { Shortcuts } from "./shortcuts/shortcuts.tsx";
-export { areSingleKeysOn, isTyping } from "./shortcuts/single-keys.ts";
-export type { CellResult } from "./result.ts";
+} from "./lesson/grammar/boxes.tsx";
+export { Cards } from "./lesson/grammar/cards.tsx";
+export { Claim, claimAnchor, ClaimCards, ClaimChecks, howChecked } from "./lesson/grammar/claims.tsx";
+export { Cite, type CiteProps, References, WorkEntry } from "./lesson/grammar/references.tsx";
+export { definitionAnchor, Definitions, Term } from "./lesson/grammar/terms.tsx";
+export { PresentButton, Slides } from "./pages/present/opener.tsx";
+export { Shortcuts } from "./ui/shortcuts/shortcuts.tsx";
+export { areSingleKeysOn, isTyping } from "./ui/shortcuts/single-keys.ts";
+export type { CellResult } from "./session/result.ts";

@@ -4,7 +4,7 @@
  */
 import { useState } from "react";
 import { cellOf } from "./examples/lesson.ts";
-import { useNotebook } from "../src/page/context.ts";
+import { useNotebook } from "../src/ui/page/context.ts";
 import { Notebook, Shortcuts } from "../src/index.ts";
 import { Cells, showPage } from "./show-page.tsx";
 

@@ -4,12 +4,12 @@ import { momentAt, panelAt, sizeOf } from "@lightcone/diagrams/scene";
 import type { ReactNode } from "react";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
-import { Caption, captionNodes, isGame } from "../src/diagram/scene/frame.tsx";
-import { Panel } from "../src/diagram/scene/panel.tsx";
+import { Caption, captionNodes, isGame } from "../src/figures/player/frame.tsx";
+import { Panel } from "../src/figures/player/panel.tsx";
 import { readRuns, toldRuns } from "../src/diagram/scene/read-runs.ts";
-import { View } from "../src/diagram/shown/views.tsx";
-import { SketchView } from "../src/diagram/sketch.tsx";
-import { words } from "../src/words.ts";
+import { View } from "../src/figures/shown/views.tsx";
+import { SketchView } from "../src/figures/sketch.tsx";
+import { words } from "../src/ui/words.ts";
 import { examine } from "./geometry/defects.ts";
 import type { Figure } from "./geometry/recorded-figures.ts";
 

@@ -1,7 +1,7 @@
 import * as notebook from "@lightcone/notebook";
 import { vi } from "vitest";
 import type { Lesson } from "../src/session/lesson.ts";
-import type { CellResult } from "../src/result.ts";
+import type { CellResult } from "../src/session/result.ts";
 import { createLessonSession } from "../src/session/lesson-session.ts";
 import { originOf } from "../src/session/origin.ts";
 import type { SessionParts } from "../src/session/session.ts";

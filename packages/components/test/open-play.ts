@@ -3,7 +3,7 @@ import * as notebook from "@lightcone/notebook";
 import { inputCell } from "@lightcone/notebook/inputs";
 import { executeChain } from "@lightcone/runtime";
 import { vi } from "vitest";
-import type { CellResult, RunRequest } from "../src/result.ts";
+import type { CellResult, RunRequest } from "../src/session/result.ts";
 import { drawnRun } from "../src/session/lesson-state.ts";
 import { createDraftStore } from "../src/session/own-notebook/draft-store.ts";
 import { createOwnSession } from "../src/session/own-notebook/own-session.ts";

@@ -1,9 +1,9 @@
 /** A page with one picture, named by `?what`, for browser tests. */
 import { useState } from "react";
-import { AskRunContext } from "../src/diagram/context.ts";
-import { Scene } from "../src/diagram/scene/scene.tsx";
-import { OnSelectContext } from "../src/diagram/selection.ts";
-import { ShownView } from "../src/diagram/shown/shown-view.tsx";
+import { AskRunContext } from "../src/figures/context.ts";
+import { Scene } from "../src/figures/player/scene.tsx";
+import { OnSelectContext } from "../src/figures/selection.ts";
+import { ShownView } from "../src/figures/shown/shown-view.tsx";
 import { askGreeting } from "./examples/forked.ts";
 import { longGreeting, greeting } from "@lightcone/notebook-files/test/greeting";
 import { history, refuted, swept } from "@lightcone/notebook-files/test/shown";

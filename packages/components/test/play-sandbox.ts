@@ -1,6 +1,6 @@
 import type { Sandbox } from "@lightcone/sandbox";
 import { failure } from "./examples/lesson.ts";
-import type { CellResult, RunRequest } from "../src/result.ts";
+import type { CellResult, RunRequest } from "../src/session/result.ts";
 
 /** A sandbox whose runs end when the test says so. As in the real one, a new run stops the one before it. */
 export function playSandbox() {

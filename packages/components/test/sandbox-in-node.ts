@@ -2,7 +2,7 @@ import { executeChain, type Library, openWarmRealm, type Realm, type WarmRealm }
 import type { Sandbox } from "@lightcone/sandbox";
 import { runInNewContext } from "node:vm";
 import { failure } from "./examples/lesson.ts";
-import type { CellResult, RunRequest } from "../src/result.ts";
+import type { CellResult, RunRequest } from "../src/session/result.ts";
 
 /** Cells in these tests may roll a die, which costs one event. An object with `findings` is a judgment. */
 const library: Library = {

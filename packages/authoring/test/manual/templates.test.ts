@@ -9,7 +9,7 @@ import { loadFile, outputsOf, problemsOf } from "./run-cells.ts";
 
 // The templates are content, like lessons. This package reads them as data and does not import the components.
 const { templates } = await loadFile<{ templates: readonly { id: string; notebook: NotebookDocument }[] }>(
-  "packages/components/src/templates/index.ts",
+  "packages/components/src/pages/own-notebook/templates/index.ts",
 );
 
 const cellsOf = ({ blocks }: NotebookDocument): CellSource[] =>

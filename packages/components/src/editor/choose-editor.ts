@@ -1,4 +1,4 @@
-import { isPresenting } from "../presenting.ts";
+import { isPresenting } from "../ui/presenting.ts";
 
 /** Only Chromium reports these. The memory is in gigabytes. */
 type Device = { readonly connection?: { readonly saveData?: boolean }; readonly deviceMemory?: number };

@@ -1,7 +1,7 @@
 import { publicName } from "@lightcone/notebook/module-names";
 import { homeOf, mentionsRoot, rootModule } from "@lightcone/notebook/root-module";
-import type { Exported } from "../entry-points/entry-points.ts";
-import type { CellSource } from "../result.ts";
+import type { Exported } from "../session/entry-points/entry-points.ts";
+import type { CellSource } from "../session/result.ts";
 import { importedNames } from "./import-edit.ts";
 
 /** A name that a cell could import. A lower rank means that the reader is more likely to mean it. */

@@ -3,7 +3,7 @@
  * the reader pauses, Monaco replaces it and keeps the text, the undo history and the selection.
  */
 import { prefersLightEditor } from "./choose-editor.ts";
-import type { Editor, EditorOptions, Mark, Project, StepMark } from "./editor.ts";
+import type { Editor, EditorOptions, Mark, Project, StepMark } from "../ui/editor.ts";
 import { lightEditor } from "./light/light-editor.ts";
 import type { monacoEditor } from "./monaco/monaco-editor.ts";
 import { watchForPauses } from "./pauses.ts";

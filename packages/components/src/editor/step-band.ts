@@ -1,4 +1,4 @@
-import type { StepMark } from "./editor.ts";
+import type { StepMark } from "../ui/editor.ts";
 
 /** Marks a step in a listing or in the light editor, which have an element for each line. Returns a function that ends this. */
 export function drawStepBand(lines: Iterable<Element>, { line, lastLine, label }: StepMark): () => void {

@@ -1,6 +1,6 @@
 /** Leads from an error to the reader's own code. All functions are pure. */
 import type { LessonCell } from "@lightcone/lessons";
-import type { CellError, CellSource } from "../result.ts";
+import type { CellError, CellSource } from "./result.ts";
 import type { LessonState } from "./lesson-state.ts";
 
 /** `isCertain`: the line was running. Otherwise, it is the first line that the reader has changed. */

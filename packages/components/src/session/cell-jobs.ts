@@ -1,7 +1,7 @@
 /** The jobs of a lesson or a notebook: a cell runs with the cells that it depends on. */
 import { exerciseOfTest } from "@lightcone/notebook/exercises";
 import { inputCell } from "@lightcone/notebook/inputs";
-import type { CellResult } from "../result.ts";
+import type { CellResult } from "./result.ts";
 import { isLocked } from "./accepted.ts";
 import { isExpected, outsideScenery, withFirstChange } from "./blame.ts";
 import { chainFor, chainShown, type Notebook, type WrittenOrder } from "./chain.ts";

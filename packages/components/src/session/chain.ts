@@ -2,7 +2,7 @@ import type { LessonCell } from "@lightcone/lessons";
 import type * as notebook from "@lightcone/notebook";
 import { exerciseOfTest, judgingOrder } from "@lightcone/notebook/exercises";
 import { inputNameOf } from "@lightcone/notebook/inputs";
-import type { CellError, CellSource } from "../result.ts";
+import type { CellError, CellSource } from "./result.ts";
 import { sourcesAsWritten, sourcesSeenBy, withoutEdit, type SeenSource } from "./environment.ts";
 import { drawnRun, type LessonState } from "./lesson-state.ts";
 import { drawnOutput } from "./shown-output.ts";

@@ -1,6 +1,6 @@
 /** The inputs as running cells see them. These functions are not in `inputs.ts`, because a page loads that file first. */
 import { inputCell } from "@lightcone/notebook/inputs";
-import type { CellSource } from "../result.ts";
+import type { CellSource } from "./result.ts";
 import { acceptedSource } from "./accepted.ts";
 import { valueOf } from "./inputs.ts";
 import type { LessonState } from "./lesson-state.ts";

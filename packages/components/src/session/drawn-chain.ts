@@ -1,4 +1,4 @@
-import type { CellSource } from "../result.ts";
+import type { CellSource } from "./result.ts";
 import type { Lesson } from "./lesson.ts";
 import { drawnRun, type LessonState, runIn } from "./lesson-state.ts";
 import { drawnOutput } from "./shown-output.ts";

@@ -3,7 +3,7 @@ import type { Plain } from "@lightcone/base";
 import { shownData } from "@lightcone/diagrams/shown-data";
 import type { LessonIR } from "@lightcone/lessons";
 import { inputId } from "@lightcone/notebook/inputs";
-import type { CellResult, CellSource } from "../result.ts";
+import type { CellResult, CellSource } from "./result.ts";
 import { isLocked } from "./accepted.ts";
 import { isExpected } from "./blame.ts";
 import { valueOf } from "./inputs.ts";

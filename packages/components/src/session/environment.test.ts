@@ -1,7 +1,7 @@
 import { hashOf, testId } from "@lightcone/notebook/exercises";
 import { describe, expect, test } from "vitest";
 import { cellOf } from "../../test/examples/lesson.ts";
-import type { CellSource } from "../result.ts";
+import type { CellSource } from "./result.ts";
 import type { Json } from "./saved-work/work.ts";
 import { passedAnswer, referencesOf } from "./accepted.ts";
 import { sourcesSeenBy } from "./environment.ts";

@@ -1,5 +1,5 @@
 import { parseCell } from "@lightcone/notebook";
-import type { CellResult, CellSource } from "../result.ts";
+import type { CellResult, CellSource } from "./result.ts";
 import type { SeenSource } from "./environment.ts";
 import { atHandler } from "./handler-mistake.ts";
 

@@ -1,5 +1,5 @@
-import { localList, localTexts } from "../local-storage.ts";
-import type { CellResult, RunRequest } from "../result.ts";
+import { localList, localTexts } from "./local-storage.ts";
+import type { CellResult, RunRequest } from "./result.ts";
 
 type Seeds = Pick<RunRequest, "failingSeeds">;
 

@@ -1,7 +1,7 @@
 /** Decides which cells of a lesson run by themselves, and learns from every run which code can be trusted with that. */
 import type { LessonCell } from "@lightcone/lessons";
 import { exerciseOfTest } from "@lightcone/notebook/exercises";
-import type { CellResult, CellSource } from "../result.ts";
+import type { CellResult, CellSource } from "./result.ts";
 import { isLocked } from "./accepted.ts";
 import { isExpected } from "./blame.ts";
 import { sourceNow } from "./current-inputs.ts";

@@ -1,6 +1,6 @@
 /** The page has no solution of a graded exercise, so other code runs only with the reader's passing answer. */
 import { exerciseOfTest } from "@lightcone/notebook/exercises";
-import type { CellError, CellSource } from "../result.ts";
+import type { CellError, CellSource } from "./result.ts";
 import { passedAnswer } from "./accepted.ts";
 import type { LessonState } from "./lesson-state.ts";
 

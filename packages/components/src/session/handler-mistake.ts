@@ -1,6 +1,6 @@
 /** Finds the handler that a run complains about: the error itself was thrown where the run was started. */
-import { placeOfHandler } from "../syntax/handler-place.ts";
-import type { CellResult, CellSource } from "../result.ts";
+import { placeOfHandler } from "./syntax/handler-place.ts";
+import type { CellResult, CellSource } from "./result.ts";
 
 /** The result, with the place of its error in the code of the handler. */
 export function atHandler(result: CellResult, chain: readonly CellSource[]): CellResult {

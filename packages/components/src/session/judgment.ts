@@ -1,6 +1,6 @@
 import { isObject, plural } from "@lightcone/base";
 import { testId, hashOf, type Receipt2 } from "@lightcone/notebook/exercises";
-import type { CellResult, Shown, CellSource } from "../result.ts";
+import type { CellResult, Shown, CellSource } from "./result.ts";
 import type { Json } from "./saved-work/work.ts";
 import { gradedAnswers } from "./graded.ts";
 import type { ExerciseData, Lesson } from "./lesson.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { cells, failure, resultOf, valueOf } from "../../test/examples/lesson.ts";
-import type { CellError } from "../result.ts";
+import type { CellError } from "./result.ts";
 import { isEdited } from "./saved-work/cell-work.ts";
 import type { Need } from "./chain.ts";
 import { initialState, type LessonState } from "./lesson-state.ts";

@@ -1,6 +1,6 @@
 /** The state of a lesson, a lab or a notebook in one tab: edits, runs, outputs, answers. `reduce.ts` changes it. */
 import type { LessonInput } from "@lightcone/lessons";
-import type { CellResult, CellSource, Output } from "../result.ts";
+import type { CellResult, CellSource, Output } from "./result.ts";
 import { untouched, type CellWork } from "./saved-work/cell-work.ts";
 import type { Done, Json } from "./saved-work/work.ts";
 import type { References } from "./accepted.ts";

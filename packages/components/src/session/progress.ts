@@ -1,4 +1,4 @@
-import type { Output, WorkProgress } from "../result.ts";
+import type { Output, WorkProgress } from "./result.ts";
 
 /** Long work within a run, such as a sweep, as far as it has come. */
 export type LongWork = {

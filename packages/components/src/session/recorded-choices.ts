@@ -1,6 +1,6 @@
 /** Answers a changed input with an output that was recorded in advance, so that nothing has to run. */
 import { inputId, inputNameOf, type InputValue } from "@lightcone/notebook/inputs";
-import type { CellResult, CellSource } from "../result.ts";
+import type { CellResult, CellSource } from "./result.ts";
 import { sourcesAsWritten } from "./environment.ts";
 import { valueOf } from "./inputs.ts";
 import type { LessonState } from "./lesson-state.ts";

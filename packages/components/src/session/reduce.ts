@@ -1,6 +1,6 @@
 /** How the state of a lesson changes when the reader acts or a cell runs. Pure: `reduce(state, action) -> state`. */
 import type { LessonCell, LessonInput } from "@lightcone/lessons";
-import type { CellResult } from "../result.ts";
+import type { CellResult } from "./result.ts";
 import { edit } from "./saved-work/cell-steps.ts";
 import { untouched, type CellWork } from "./saved-work/cell-work.ts";
 import type { Need } from "./chain.ts";

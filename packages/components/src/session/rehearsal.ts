@@ -1,6 +1,6 @@
 /** The request that warms the sandbox for a cell before the reader asks for anything. */
 import { inputNameOf } from "@lightcone/notebook/inputs";
-import type { CellSource, RunRequest } from "../result.ts";
+import type { CellSource, RunRequest } from "./result.ts";
 import { isLocked } from "./accepted.ts";
 import { chainFor } from "./chain.ts";
 import { sourcesAsWritten, sourcesSeenBy } from "./environment.ts";

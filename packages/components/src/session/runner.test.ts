@@ -3,7 +3,7 @@ import type { Sandbox } from "@lightcone/sandbox";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { playSandbox } from "../../test/play-sandbox.ts";
 import { cells, failure, resultOf, valueOf } from "../../test/examples/lesson.ts";
-import type { CellResult } from "../result.ts";
+import type { CellResult } from "./result.ts";
 import { cellJobs } from "./cell-jobs.ts";
 import { initialState } from "./lesson-state.ts";
 import { createRunner } from "./runner.ts";

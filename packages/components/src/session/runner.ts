@@ -2,7 +2,7 @@
 import { exerciseOfTest } from "@lightcone/notebook/exercises";
 import type { Setting } from "@lightcone/notebook/input-values";
 import type { EntryPointCode, Sandbox } from "@lightcone/sandbox";
-import type { CellError, CellResult, CellSource, RunRequest, Shown } from "../result.ts";
+import type { CellError, CellResult, CellSource, RunRequest, Shown } from "./result.ts";
 import type { Notebook } from "./chain.ts";
 import type { explained } from "./explain-error.ts";
 import { rememberFailingSeeds } from "./failing-seeds.ts";

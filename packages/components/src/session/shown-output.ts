@@ -3,7 +3,7 @@
  * code that it uses from other cells, and the values of the inputs. All functions are pure.
  */
 import { inputNameOf } from "@lightcone/notebook/inputs";
-import type { CellError, CellSource } from "../result.ts";
+import type { CellError, CellSource } from "./result.ts";
 import { isEdited } from "./saved-work/cell-work.ts";
 import { acceptedSource } from "./accepted.ts";
 import type { Need } from "./chain.ts";

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { cells, failure, resultOf } from "../../test/examples/lesson.ts";
-import type { CellResult } from "../result.ts";
+import type { CellResult } from "./result.ts";
 import { initialState } from "./lesson-state.ts";
 import { createStore } from "./store.ts";
 

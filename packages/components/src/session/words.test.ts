@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { cells, failure, resultOf, valueOf } from "../../test/examples/lesson.ts";
-import type { CellResult } from "../result.ts";
+import type { CellResult } from "./result.ts";
 import { initialState } from "./lesson-state.ts";
 import type { LongWork } from "./progress.ts";
 import { reduce, type Action } from "./reduce.ts";

@@ -1,7 +1,7 @@
 import { counted, groupDigits, plural } from "@lightcone/base";
 import { exerciseOfTest } from "@lightcone/notebook/exercises";
 import { inputNameOf } from "@lightcone/notebook/inputs";
-import type { CellError, CellResult } from "../result.ts";
+import type { CellError, CellResult } from "./result.ts";
 import { isLocked } from "./accepted.ts";
 import type { LessonState } from "./lesson-state.ts";
 import type { LongWork } from "./progress.ts";

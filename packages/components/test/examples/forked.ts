@@ -1,5 +1,5 @@
 import type { Execution, ForkQuestion, SeedsQuestion } from "@lightcone/diagrams/executions";
-import type { Shown } from "../../src/result.ts";
+import type { Shown } from "../../src/session/result.ts";
 import { greeting } from "@lightcone/notebook-files/test/greeting";
 
 const [toB, toC] = greeting.envelopes;

@@ -2,7 +2,7 @@
 import type { DrillVariant } from "@lightcone/diagrams/drill";
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import type { ViewKind } from "../../src/diagram/shown/views.tsx";
+import type { ViewKind } from "../../src/figures/shown/views.tsx";
 
 export type Figure = {
   /** The lesson and the cell, and from the cell's second figure on its number. */

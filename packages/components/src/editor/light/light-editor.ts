@@ -6,8 +6,8 @@ import {
   type Mark,
   type View,
   type WantedPlace,
-} from "../editor.ts";
-import { offsetOf, placeAt } from "../../syntax/place.ts";
+} from "../../ui/editor.ts";
+import { offsetOf, placeAt } from "../../session/syntax/place.ts";
 import { keepAboveKeyboard, keepCaretInPane } from "./above-keyboard.ts";
 import { coloredCopy, span } from "./colored-copy.ts";
 import { showFrameAround } from "../frame.ts";

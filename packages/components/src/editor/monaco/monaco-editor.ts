@@ -6,7 +6,7 @@ import {
   type Project,
   type View,
   type WantedPlace,
-} from "../editor.ts";
+} from "../../ui/editor.ts";
 import { showFrameAround } from "../frame.ts";
 import type { UndoHistory } from "../undo-history.ts";
 import { provideAutoImport } from "./auto-import.ts";

@@ -1,6 +1,6 @@
 import { inputNameOf, notebook } from "@lightcone/notebook";
-import type { CellSource } from "../../result.ts";
-import { offsetOf, placeAt, type Place } from "../../syntax/place.ts";
+import type { CellSource } from "../../session/result.ts";
+import { offsetOf, placeAt, type Place } from "../../session/syntax/place.ts";
 import type { typescript } from "./load-monaco.ts";
 import { virtualFiles } from "./virtual-files.ts";
 

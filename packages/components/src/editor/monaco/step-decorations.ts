@@ -1,4 +1,4 @@
-import type { StepMark } from "../editor.ts";
+import type { StepMark } from "../../ui/editor.ts";
 import { fitsLabel } from "../step-band.ts";
 import { monaco } from "./load-monaco.ts";
 

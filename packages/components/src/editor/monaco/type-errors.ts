@@ -1,5 +1,5 @@
 import { missingAnnotations } from "@lightcone/lessons/lenient-types";
-import type { Project, TypeProblem } from "../editor.ts";
+import type { Project, TypeProblem } from "../../ui/editor.ts";
 import { monaco, type typescript } from "./load-monaco.ts";
 import { folderOf } from "./virtual-files.ts";
 import { openProject } from "./virtual-project.ts";

@@ -1,5 +1,5 @@
 import { declareGlobals, moduleText, notebook } from "@lightcone/notebook";
-import type { CellSource } from "../../result.ts";
+import type { CellSource } from "../../session/result.ts";
 
 /** The folder of a lesson on the editor's virtual disk. */
 export const folderOf = (slug: string) => `file:///lesson/${slug}`;

@@ -1,8 +1,8 @@
 import { untypedProtocols } from "@lightcone/lessons/lenient-types";
 import { projectNeeds } from "@lightcone/notebook/module-names";
 import { rootModule, rootSource } from "@lightcone/notebook/root-module";
-import { isEntryPointFile } from "../../sources/imported-sources.ts";
-import type { Project } from "../editor.ts";
+import { isEntryPointFile } from "../../ui/sources/imported-sources.ts";
+import type { Project } from "../../ui/editor.ts";
 import { changeBetween, type UndoHistory } from "../undo-history.ts";
 import { monaco, typescript } from "./load-monaco.ts";
 import { folderOf, virtualFiles } from "./virtual-files.ts";

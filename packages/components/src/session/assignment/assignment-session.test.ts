@@ -5,7 +5,7 @@ import { cellOf } from "../../../test/examples/lesson.ts";
 import { openLesson } from "../../../test/open-lesson.ts";
 import { sandboxInNode } from "../../../test/sandbox-in-node.ts";
 import { createAssignmentSession } from "./assignment-session.ts";
-import { pointsOf } from "../../assignment/part-row.tsx";
+import { pointsOf } from "../../pages/assignment/part-row.tsx";
 
 const graded = (id: string, line: number, checks: string, usedBy: string[] = []) => {
   const start = `const ${id} = (n) => n;`;

@@ -5,7 +5,7 @@ import {
   type DrillTry,
   type ReceiptAnswer,
 } from "@lightcone/notebook/exercises";
-import type { RunRequest } from "../../result.ts";
+import type { RunRequest } from "../result.ts";
 import type { SessionParts } from "../session.ts";
 import type { AssignmentData, Part } from "./assignment.ts";
 import { openResults, type Result } from "./results.ts";

@@ -2,7 +2,7 @@
 import { judgingPlan, type AnswerRequest } from "@lightcone/notebook";
 import { passesAll, type ReceiptAnswer } from "@lightcone/notebook/exercises";
 import { judgmentIn } from "../judgment.ts";
-import type { CellResult } from "../../result.ts";
+import type { CellResult } from "../result.ts";
 import { judgeStage } from "../lab/judge-stage.ts";
 import type { Execute } from "../runner.ts";
 import type { AssignmentData, Part } from "./assignment.ts";

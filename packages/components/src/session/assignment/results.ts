@@ -1,4 +1,4 @@
-import { localList, localTexts } from "../../local-storage.ts";
+import { localList, localTexts } from "../local-storage.ts";
 
 export type Outcome =
   | { readonly findings: readonly { readonly passes: boolean }[] }

@@ -7,7 +7,7 @@ import {
   type SeedChoice,
 } from "@lightcone/notebook/exercises";
 import { stageRequest } from "@lightcone/notebook/labs";
-import type { CellResult } from "../../result.ts";
+import type { CellResult } from "../result.ts";
 import { judgmentIn } from "../judgment.ts";
 import { failure, type Execute } from "../runner.ts";
 

@@ -1,6 +1,6 @@
 /** The jobs of a lab: the checks of a stage run with the answer. */
 import { labAnswer, type SeedChoice } from "@lightcone/notebook/exercises";
-import type { CellSource } from "../../result.ts";
+import type { CellSource } from "../result.ts";
 import { cannotRepeat, explain, type Ask, type Jobs } from "../runner.ts";
 import type { Store } from "../store.ts";
 import type * as judging from "./judge-stage.ts";

@@ -9,8 +9,8 @@ import { noWork } from "../saved-work/work.ts";
 import { createAutosave } from "./autosave.ts";
 import { createDraftStore } from "./draft-store.ts";
 import { contentOf, newCode } from "./draft.ts";
-import { openRoute } from "../../own-notebook/opening.ts";
-import { routeOf } from "../../own-notebook/routes.ts";
+import { openRoute } from "../../pages/own-notebook/opening.ts";
+import { routeOf } from "../../pages/own-notebook/routes.ts";
 import { matching, openShelf, readStored } from "./shelf.ts";
 import { storedText, versionOf } from "./stored.ts";
 

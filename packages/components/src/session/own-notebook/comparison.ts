@@ -4,7 +4,7 @@ import { hashOf } from "@lightcone/notebook/exercises";
 import { inputId } from "@lightcone/notebook/inputs";
 import type { LessonState } from "../lesson-state.ts";
 import { shownOutput } from "../shown-output.ts";
-import type { CellResult, Output } from "../../result.ts";
+import type { CellResult, Output } from "../result.ts";
 
 /** The results that belong to the code on the screen, by the id of their cell. */
 export const currentResults = (state: LessonState): Record<string, CellResult> =>

@@ -8,7 +8,7 @@ import { compare, currentResult } from "./comparison.ts";
 import { createDraftStore } from "./draft-store.ts";
 import { contentOf, newCode, newInput } from "./draft.ts";
 import { createOwnSession } from "./own-session.ts";
-import { toShare } from "../../own-notebook/share.ts";
+import { toShare } from "../../pages/own-notebook/share.ts";
 
 globalThis.requestAnimationFrame = (callback) => Number(setImmediate(() => callback(0)));
 

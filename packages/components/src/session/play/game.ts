@@ -2,7 +2,7 @@
 import { goalOf, type StoredGoal } from "@lightcone/diagrams/game";
 import { hashOf } from "@lightcone/notebook/exercises";
 import { inputCell, inputId, inputNameOf } from "@lightcone/notebook/inputs";
-import type { CellSource } from "../../result.ts";
+import type { CellSource } from "../result.ts";
 import { isLocked } from "../accepted.ts";
 import { valueOf } from "../inputs.ts";
 import { drawnRun, type LessonState } from "../lesson-state.ts";

@@ -1,6 +1,6 @@
 /** Connects the cells of a page with its games. It outlives their scenes, which a run may replace or remove. */
 import type { StoredGoal } from "@lightcone/diagrams/game";
-import type { Output, Shown } from "../../result.ts";
+import type { Output, Shown } from "../result.ts";
 import { endOfRun } from "../end-of-run.ts";
 import type { CellSession } from "../session.ts";
 import { drawnOutput } from "../shown-output.ts";

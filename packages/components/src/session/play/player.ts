@@ -6,7 +6,7 @@ import {
   type RunAddress,
   type SeedsQuestion,
 } from "@lightcone/diagrams/executions";
-import type { Shown } from "../../result.ts";
+import type { Shown } from "../result.ts";
 import { unanswered } from "../runner.ts";
 import type { Session } from "../session.ts";
 import { createOpponent } from "./opponent.ts";

@@ -2,7 +2,7 @@
 import { readForkAnswer, readOpenedRun } from "@lightcone/diagrams/executions";
 import { goalOf } from "@lightcone/diagrams/game";
 import type { Instant } from "@lightcone/diagrams/scene";
-import type { Shown } from "../../result.ts";
+import type { Shown } from "../result.ts";
 import { afterArrival, atEvent, atStep, type Cursor } from "./cursor.ts";
 import type { CellStatus, Faults, Picture, Play, Press, View } from "./play.ts";
 import { applyPress, isMove } from "./presses.ts";

@@ -1,7 +1,7 @@
 /** Searches a whole game: each of its runs, with each setting of its inputs. The sandbox does the work. */
 import { type Attack, type AttackQuestion, movesIn, readAttack } from "@lightcone/diagrams/game";
 import { type InputRange, type Setting, settingAfter, settingsOf } from "@lightcone/notebook/input-values";
-import type { Shown } from "../../result.ts";
+import type { Shown } from "../result.ts";
 import type { AskOptions } from "../runner.ts";
 
 type Survival = Extract<Attack, { kind: "survived" }>;

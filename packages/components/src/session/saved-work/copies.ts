@@ -1,5 +1,5 @@
 /** Decides when a reader is asked to keep a copy of their work, because the browser may delete it. */
-import { localTexts } from "../../local-storage.ts";
+import { localTexts } from "../local-storage.ts";
 import { databaseName } from "./may-have-work.ts";
 
 /** `standalone` is true in a web app on the Home Screen. */

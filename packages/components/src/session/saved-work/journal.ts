@@ -1,4 +1,4 @@
-import { localTexts } from "../../local-storage.ts";
+import { localTexts } from "../local-storage.ts";
 import { notePrefix } from "./may-have-work.ts";
 import type { Change } from "./work.ts";
 

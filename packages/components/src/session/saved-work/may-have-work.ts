@@ -1,4 +1,4 @@
-import { localTexts } from "../../local-storage.ts";
+import { localTexts } from "../local-storage.ts";
 
 /** The id of this page's course. All courses of a host share the browser's storage, so each uses its own names there. */
 export const courseId = globalThis.document?.documentElement.dataset["course"];

@@ -1,6 +1,6 @@
 /** The two places in which a page can keep work. */
-import { localTexts } from "../../local-storage.ts";
-import { once } from "../../once.ts";
+import { localTexts } from "../local-storage.ts";
+import { once } from "../once.ts";
 import { localJournal } from "./journal.ts";
 import type { KeeperParts, WorkStore } from "./keeper.ts";
 import { broadcastTabs } from "./tabs.ts";

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { fakeBrowser } from "../../../test/fake-browser.ts";
 import { openSavedWork } from "../../../test/open-saved-work.ts";
-import { panelWords } from "../../saved-work/panel-words.ts";
+import { panelWords } from "../../lesson/saved-work/panel-words.ts";
 
 type Tab = ReturnType<typeof openSavedWork>;
 

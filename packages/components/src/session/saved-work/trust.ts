@@ -1,5 +1,5 @@
 /** Which of the reader's code may run unasked. This is kept apart from the saved work, so no file or link can carry it. */
-import type { CellSource } from "../../result.ts";
+import type { CellSource } from "../result.ts";
 import type { CellWork } from "./cell-work.ts";
 import { databaseName } from "./may-have-work.ts";
 import type { Change } from "./work.ts";

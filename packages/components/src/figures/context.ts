@@ -1,0 +1,29 @@
+import { createContext } from "react";
+import type { CellSource, Output, Shown } from "../session/result.ts";
+import type { Picture } from "../session/play/play.ts";
+import type { AskRun } from "../session/play/player.ts";
+
+/**
+ * The cell that shows a picture, and all cells of its page, so that an event can link to its code. Null outside a
+ * notebook.
+ */
+export const ShownByContext = createContext<{
+  readonly cell: string;
+  readonly cells: () => readonly CellSource[];
+} | null>(null);
+
+/** Connects a picture with its run; null if only the picture exists. */
+export const AskRunContext = createContext<AskRun | null>(null);
+
+/** Asks about a picture of a cell, by its index, starting at 0. */
+export type AskPicture = (shown: number, question: unknown) => Promise<Shown>;
+
+export const AskPictureContext = createContext<AskPicture | null>(null);
+
+/** The index of a picture among those of its cell, starting at 0. */
+export const PictureIndexContext = createContext(0);
+
+/** The outputs among which a picture appears. */
+export const OutputsContext = createContext<readonly Output[]>([]);
+
+export const OriginContext = createContext<Picture["origin"]>("cell");

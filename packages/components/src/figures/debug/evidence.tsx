@@ -1,0 +1,154 @@
+import { type ReactNode, useContext, useMemo, useState } from "react";
+import { readPrints } from "./finding-details.ts";
+import { WithLinks } from "../../ui/page/with-links.tsx";
+import { Scene } from "../player/scene.tsx";
+import type { Finding } from "../../session/judgment.ts";
+import { AskRunContext } from "../context.ts";
+import { RunPrints } from "../prints/console.tsx";
+import { linesOf, PrintedLinesContext } from "../prints/event-links.tsx";
+import { ShownView } from "../shown/shown-view.tsx";
+import { InnerRun } from "./inner-run.tsx";
+import { SimulateCounterexample } from "./simulate-counterexample.tsx";
+
+/** The run that shows a failure; null if the check has none. The scene checks the data. */
+export function failingRunOf({ passes, shows, account }: Finding): object | null {
+  const data = account?.execution ?? (shows?.type === "execution" ? shows.data : null);
+  return !passes && typeof data === "object" ? data : null;
+}
+
+type FailureSceneProps = {
+  readonly finding: Finding;
+  /** The words before the sentence, such as "Not yet." */
+  readonly verdict: string | null;
+  readonly advice: ReactNode;
+  readonly tools: ReactNode;
+};
+
+/** A failed check with a run: one sentence, the advice and the scene. Its history and its prints are folded below. */
+export function FailureScene({ finding, verdict, advice, tools }: FailureSceneProps) {
+  const { id, check, says, shows, account } = finding;
+  const ask = useContext(AskRunContext);
+  const hasRun = shows?.hasRun ?? false;
+  const execution = failingRunOf(finding)!;
+  const headline = account?.headline ?? says ?? "This check fails.";
+  const event = account?.event ?? shows?.event ?? failingEventIn(execution);
+  const prints = readPrints(finding.prints);
+  const lines = linesOf(prints, execution);
+  const history = account?.checked ?? (shows?.type === "history" ? shows.data : null);
+  const sentence = (
+    <>
+      {verdict !== null && <b className="lc-missed">{verdict} </b>}
+      <WithLinks text={headline} />
+    </>
+  );
+  const help = (
+    <div className="lc-failure-advice">
+      {advice}
+      {account?.advice !== undefined && (
+        <p className="lc-usual-cause">
+          <WithLinks text={account.advice} />
+        </p>
+      )}
+      <p className="lc-expected">The failing check: “{check}”</p>
+    </div>
+  );
+  return (
+    <div className="lc-evidence" translate="no" role="group" aria-label={`Failure of the check: ${check}`}>
+      <AskRunContext value={hasRun ? ask : null}>
+        <InnerRun of={{ finding: id }}>
+          <PrintedLinesContext value={lines}>
+            <Scene
+              execution={execution}
+              failure={{ event, says: sentence, headline, advice: help }}
+              shrinking="done"
+              tools={tools}
+            />
+          </PrintedLinesContext>
+        </InnerRun>
+      </AskRunContext>
+      {account?.clues !== undefined && (
+        <p className="lc-clues">
+          <WithLinks text={account.clues} />
+        </p>
+      )}
+      {lines.length > 0 && (
+        <Folded summary="Show what your code printed">
+          <RunPrints
+            title={lines[0]!.event === undefined ? "Printed during this check" : "Printed in this run"}
+            lines={lines}
+            omitted={prints.omitted}
+          />
+        </Folded>
+      )}
+      {typeof history === "object" && history !== null && (
+        <Folded summary="Show the history">
+          <ShownView kind="history" data={history} />
+        </Folded>
+      )}
+      {!hasRun && (
+        <InnerRun of={{ finding: id }}>
+          <SimulateCounterexample execution={execution} isLive />
+        </InnerRun>
+      )}
+    </div>
+  );
+}
+
+/** Draws its content when the reader first opens it. */
+function Folded({ summary, children }: { readonly summary: string; readonly children: ReactNode }) {
+  const [wasOpened, setOpened] = useState(false);
+  return (
+    <details className="lc-more-help" onToggle={() => setOpened(true)}>
+      <summary>{summary}</summary>
+      {wasOpened && children}
+    </details>
+  );
+}
+
+/** The picture of a failed check without a run: a history or an exploration. */
+export function EvidencePicture({ finding }: { readonly finding: Finding }) {
+  const { id, check, shows, account } = finding;
+  const ask = useContext(AskRunContext);
+  const { type, data, hasRun = false } = shows ?? {};
+  const history = useMemo(() => ({ ...(data as object), hasRun }), [data, hasRun]);
+  if (typeof data !== "object" || data === null) return null;
+  return (
+    <div className="lc-evidence" translate="no" role="group" aria-label={`Failure of the check: ${check}`}>
+      <p>{account?.headline ?? `The check “${check}” fails here:`}</p>
+      <AskRunContext value={hasRun ? ask : null}>
+        <InnerRun of={{ finding: id }}>
+          {type === "history" && <ShownView kind="history" data={history} />}
+          {type === "exploration" && <ShownView kind="exploration" data={data} />}
+        </InnerRun>
+      </AskRunContext>
+    </div>
+  );
+}
+
+type ShowEvidenceProps = {
+  readonly finding: Finding;
+  readonly isShown: boolean;
+  readonly onShow: (id: string) => void;
+};
+
+/** Chooses the picture of one among several failed checks. */
+export const ShowEvidence = ({ finding: { id, check }, isShown, onShow }: ShowEvidenceProps) => (
+  <div className="lc-debug-row">
+    <button type="button" className="lc-button" aria-disabled={isShown} onClick={() => onShow(id)}>
+      {isShown ? "This failure is shown" : "Show this failure"}
+      <span className="lc-unseen">: {check}</span>
+    </button>
+  </div>
+);
+
+/** The first violation of an execution, or else its last event. */
+function failingEventIn(data: object): number {
+  const {
+    violations,
+    skipped = 0,
+    total = 1,
+  } = data as { violations?: { event: number }[]; skipped?: number; total?: number };
+  const violation = violations?.[0]?.event;
+  if (![violation ?? 0, skipped, total].every(Number.isInteger)) return 0;
+  return violation === undefined ? total - 1 : skipped + violation;
+}

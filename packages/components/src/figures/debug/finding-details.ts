@@ -1,0 +1,46 @@
+/** Reads the prints and the exception of a finding. A cell can put anything into them, so every field is converted. */
+import type { CellError, Prints } from "../../session/result.ts";
+
+const fieldsOf = (value: unknown) => Object(value) as Readonly<Record<string, unknown>>;
+const listOf = (value: unknown) => (Array.isArray(value) ? value.slice(0, 500).map(fieldsOf) : []);
+const textOf = (value: unknown) => (typeof value === "string" ? value : "");
+const numberOf = (value: unknown) => (typeof value === "number" ? value : 0);
+
+function eventOf(value: unknown) {
+  const { event, node, timeMs } = fieldsOf(value);
+  return Number.isInteger(event)
+    ? { event: numberOf(event), node: textOf(node), timeMs: numberOf(timeMs) }
+    : undefined;
+}
+
+export function readPrints(value: unknown): Prints {
+  const { lines, omitted } = fieldsOf(value);
+  return {
+    lines: listOf(lines).map(({ level, text, ...place }) => ({
+      level: level === "warn" || level === "error" ? level : "log",
+      text: textOf(text),
+      ...eventOf(place),
+    })),
+    omitted: numberOf(omitted),
+  };
+}
+
+export function readThrown(value: unknown): Pick<CellError, "callers" | "during"> {
+  const { callers, during } = fieldsOf(value);
+  const { seed, handler, state, message } = fieldsOf(during);
+  const event = eventOf(during);
+  return {
+    callers: listOf(callers).map(({ cell, line, code }) => ({
+      cell: textOf(cell),
+      line: numberOf(line),
+      code: textOf(code),
+    })),
+    during: event && {
+      ...event,
+      seed: numberOf(seed),
+      handler: textOf(handler),
+      state: textOf(state),
+      message: textOf(message),
+    },
+  };
+}

@@ -1,0 +1,117 @@
+import {
+  type OpenQuestion,
+  type OpenedRun,
+  readOpenedRun,
+  type Refusal,
+} from "@lightcone/diagrams/executions";
+import { useContext, useEffect, useEffectEvent, useId, useRef, useState, useSyncExternalStore } from "react";
+import { AskRunContext, PictureIndexContext, ShownByContext } from "../context.ts";
+import { Scene, type SceneProps } from "../player/scene.tsx";
+import { InnerRun } from "./inner-run.tsx";
+import { NotebookContext } from "../../ui/page/context.ts";
+import { runIn } from "../../session/lesson-state.ts";
+
+/** One of the runs behind a result, and its title on the page. */
+export type RunRequest = Omit<OpenQuestion, "kind"> & { readonly title: string };
+
+type RequestedRunProps = {
+  readonly request: RunRequest;
+  /** The result. When a new one replaces it, the same request opens the run of the new code. */
+  readonly result: unknown;
+  /** What is wrong with the requested operation of a history, if anything. */
+  readonly says?: string | undefined;
+  readonly onClose: () => void;
+};
+
+type Answered = Pick<RequestedRunProps, "request" | "result"> & {
+  readonly answer: (OpenedRun & Pick<SceneProps, "shrinking" | "followed">) | Refusal;
+};
+
+/** Opens a run behind a result, such as one seed of a sweep. */
+export function RequestedRun({ request, result, says, onClose }: RequestedRunProps) {
+  const ask = useContext(AskRunContext);
+  const isRunning = useIsRunning();
+  const name = usePlayName();
+  const [last, setLast] = useState<Answered | null>(null);
+  const { title, of = {}, at } = request;
+  const load = useEffectEvent(async (): Promise<Answered["answer"]> => {
+    const run = readOpenedRun(await ask!({ kind: "open", of, ...(at && { at }) }));
+    if (run.kind === "refused" || at === undefined || !("request" in at)) return run;
+    return says === undefined
+      ? { ...run, followed: { request: at.request, event: run.event } }
+      : { ...run, failure: { says, event: run.event }, shrinking: "impossible" };
+  });
+  useEffect(() => {
+    if (isRunning) return;
+    let isWanted = true;
+    void load().then((answer) => isWanted && setLast({ request, result, answer }));
+    return () => void (isWanted = false);
+  }, [request, result, isRunning]);
+  const answer = last?.request === request && last.result === result ? last.answer : null;
+
+  const section = useRef<HTMLElement>(null);
+  useEffect(() => {
+    // Only a reader who has just asked for the run is taken there, not one who is editing.
+    const { current } = section;
+    if (answer === null || !current!.parentElement!.contains(document.activeElement)) return;
+    const pane = current!.closest(".lc-pane");
+    // In a workbench only the pane scrolls, and not the page around it.
+    if (pane) pane.scrollBy({ top: current!.getBoundingClientRect().top - pane.getBoundingClientRect().top });
+    else current!.scrollIntoView({ block: "start" });
+  }, [answer]);
+  const close = () => {
+    section.current!.parentElement!.querySelector<HTMLElement>("button, select")?.focus();
+    onClose();
+  };
+  return (
+    <section ref={section} className="lc-requested-run" aria-label={title}>
+      <div className="lc-debug-row">
+        <p role="status">
+          <b>{title}.</b> {answer === null ? "Opening the run…" : outcome(answer, of.seed)}
+        </p>
+        <button type="button" className="lc-button" onClick={close}>
+          Close the run
+        </button>
+      </div>
+      {answer?.kind === "opened" && (
+        <InnerRun of={of}>
+          <Scene
+            execution={answer.execution}
+            failure={answer.failure ?? undefined}
+            shrinking={answer.shrinking}
+            followed={answer.followed}
+            name={name}
+          />
+        </InnerRun>
+      )}
+    </section>
+  );
+}
+
+function outcome(answer: OpenedRun | Refusal, seed: number | undefined): string {
+  if (answer.kind === "refused") return answer.message;
+  if (seed === undefined) return "";
+  return answer.failure === null
+    ? "Nothing fails in this run."
+    : "This run fails. It stays open when you run changed code.";
+}
+
+/** The name of a play that lasts until the run is closed, also while new code replaces the run. */
+function usePlayName(): string {
+  const name = useId();
+  const plays = useContext(NotebookContext)?.session.plays;
+  const cell = useContext(ShownByContext)?.cell ?? "";
+  const picture = useContext(PictureIndexContext);
+  useEffect(() => () => plays?.forget({ cell, picture, name }), [plays, cell, picture, name]);
+  return name;
+}
+
+/** Whether the cell of this picture is running. Its pictures cannot be asked until it has ended. */
+function useIsRunning(): boolean {
+  const store = useContext(NotebookContext)?.session.store;
+  const cell = useContext(ShownByContext)?.cell ?? "";
+  const isRunning = () => store !== undefined && runIn(store.get(), cell)?.phase === "running";
+  return useSyncExternalStore(store?.subscribe ?? never, isRunning, isRunning);
+}
+
+const never = () => () => {};

@@ -1,0 +1,22 @@
+import { Component, type ReactNode } from "react";
+import { words } from "../ui/words.ts";
+
+type Props = { readonly data: unknown; readonly children: ReactNode };
+type State = { readonly data: unknown; readonly hasFailed: boolean };
+
+/** Data can have the right form and still be invalid. If drawing fails, the rest of the page stays, and new data is drawn again. */
+export class ErrorBoundary extends Component<Props, State> {
+  override state = { data: this.props.data, hasFailed: false };
+
+  static getDerivedStateFromProps({ data }: Props, state: State) {
+    return Object.is(data, state.data) ? null : { data, hasFailed: false };
+  }
+
+  static getDerivedStateFromError() {
+    return { hasFailed: true };
+  }
+
+  override render() {
+    return this.state.hasFailed ? <p>{words.cannotDraw}</p> : this.props.children;
+  }
+}

@@ -1,0 +1,42 @@
+/** Leads from a handler to its code. This file needs the parser, so it is loaded on demand. */
+import { readSite } from "@lightcone/base";
+import type { Handler } from "@lightcone/diagrams/executions";
+import { exerciseOfTest } from "@lightcone/notebook/exercises";
+import { nearestHandler } from "@lightcone/notebook/handlers";
+import type { Place } from "../session/syntax/place.ts";
+import type { CellSource } from "../session/result.ts";
+
+/** Returns a function that shows the code of a handler; null if no cell of the page has it. */
+export type Jump = (handler: Handler) => (() => void) | null;
+
+type PlaceInCell = Place & { readonly cell: string };
+
+/** Links handlers to the current code of the cells. `own` is the cell that shows the picture. */
+export function jumpAmong(
+  cells: () => readonly CellSource[],
+  own: string,
+  show: (cell: string, line: number) => void,
+): Jump {
+  // A playing diagram asks in every frame.
+  let last: { readonly key: string; readonly found: PlaceInCell | null } | undefined;
+  return (handler) => {
+    const key = JSON.stringify([handler, cells()]);
+    if (last?.key !== key) last = { key, found: findHandler(cells(), own, handler) };
+    const { found } = last;
+    return found && (() => show(found.cell, found.line));
+  };
+}
+
+/** Finds a handler in the cell `own`, or else in the cells that it uses. If the protocol only names a function, it finds the function. */
+export function findHandler(cells: readonly CellSource[], own: string, handler: Handler): PlaceInCell | null {
+  const site = handler[0] === "await" ? readSite(handler[1] ?? "") : null;
+  if (site !== null) {
+    const isVisible = exerciseOfTest(site.cell) === null && cells.some(({ id }) => id === site.cell);
+    return isVisible ? { ...site, column: 1 } : null;
+  }
+  const shown = cells.find(({ id }) => id === (exerciseOfTest(own) ?? own));
+  const found = shown && nearestHandler([...cells.filter((cell) => cell !== shown), shown], handler);
+  if (!found) return null;
+  const text = cells.find(({ id }) => id === found.cell)!.source.split("\n")[found.line - 1] ?? "";
+  return { cell: found.cell, line: found.line, column: text.search(/\S|$/) + 1 };
+}

@@ -1,0 +1,117 @@
+/** The row below a game: a hint, a search or its verdict, or the invitation to the second round. */
+import type { DOMAttributes } from "react";
+import { cellAnchor, exerciseAnchor } from "../../ui/page/anchors.ts";
+import { useIsCovered } from "../../ui/page/covered.ts";
+import { showLine } from "../../ui/page/show-line.ts";
+import { type Game, hasEarnedWin, markOf, showsTheorem } from "../../session/play/game.ts";
+import type { Purpose } from "../../session/play/games.ts";
+import type { Verdict } from "../../session/play/verdict.ts";
+import type { PlayProps } from "../player/use-play.ts";
+import { startSearch } from "./in-view.ts";
+
+type RowProps = PlayProps &
+  Pick<DOMAttributes<HTMLElement>, "onFocusCapture"> & {
+    readonly game: Game;
+    /** Of the search that is under way; null if there is none. */
+    readonly purpose: Purpose | null;
+  };
+
+export function OpponentRow(props: RowProps) {
+  const { play, game, purpose, onFocusCapture } = props;
+  const { result } = play;
+  const status = play.search?.status ?? "";
+  const { repair } = game.goal;
+  const repairCell = repair?.cell ?? game.address.cell;
+  // An embed has only one cell of its lesson, and a workbench covers the others.
+  const isCovered = useIsCovered();
+  const isInPage = (id: string) => !isCovered && document.getElementById(id) !== null;
+  const place = repair?.exercise === undefined ? cellAnchor(repairCell) : exerciseAnchor(repair.exercise);
+  const hasRound = repair !== undefined && !game.wasRepaired && isInPage(place);
+  const invites = hasRound && purpose === null && result === null && (hasEarnedWin(play, game) || game.isWon);
+  const proof = purpose === null && showsTheorem(play, game) ? repair?.proof : undefined;
+  const edit = () => {
+    game.session.open(repairCell);
+    showLine(repairCell, 1);
+  };
+
+  const action = actionOf(props);
+  const verdict: Verdict | undefined =
+    purpose !== null
+      ? {
+          headline:
+            purpose === "attack" ? "The opponent is attacking your code…" : "Searching for a way to win…",
+        }
+      : invites
+        ? { headline: "Second round:", text: repair.text }
+        : result?.verdict;
+  return (
+    <div
+      className="lc-opponent"
+      role="group"
+      aria-label="Opponent"
+      tabIndex={-1}
+      onFocusCapture={onFocusCapture}
+    >
+      <div>
+        <div aria-live="polite" aria-atomic="true">
+          {verdict && <Sentences {...verdict} />}
+        </div>
+        {status !== "" && <p className="lc-search-details">{status}</p>}
+      </div>
+      {invites &&
+        (repair.exercise === undefined ? (
+          <button type="button" className="lc-button" onClick={edit}>
+            Edit the code
+          </button>
+        ) : (
+          <a className="lc-button" href={`#${place}`}>
+            Go to the exercise
+          </a>
+        ))}
+      {proof !== undefined && isInPage(proof) && (
+        <a className="lc-button" href={`#${proof}`}>
+          See why no repair exists
+        </a>
+      )}
+      {action && (
+        // The second click of a double click must not stop the search that the first has begun.
+        <button type="button" className="lc-button" onClick={({ detail }) => detail < 2 && action.run()}>
+          {action.text}
+        </button>
+      )}
+    </div>
+  );
+}
+
+/** One button has all of these jobs, so that it keeps the focus. */
+function actionOf({ play: { result }, player, game, purpose }: RowProps) {
+  if (purpose !== null) return { text: "Stop", run: player.stopSearch };
+  if (result?.kind === "hint")
+    return { text: "Show the solution", run: () => startSearch(player, game, "solution") };
+  const isAnswered =
+    game.isCurrent && result?.purpose === "attack" && ["play", "survived"].includes(result.kind);
+  if (game.goal.attack === false || !game.isEdited || isAnswered) return null;
+  return { text: "Attack my code", run: () => startSearch(player, game, "attack") };
+}
+
+const Sentences = ({ headline, tone, text, details }: Verdict) => (
+  <>
+    <p>
+      <b data-tone={tone}>{headline}</b> {text?.slice(0, 600)}
+    </p>
+    {details !== undefined && <p className="lc-search-details">{details}</p>}
+  </>
+);
+
+/** What the reader has achieved in this game, also on earlier visits. */
+export function Achieved({ play, game }: Pick<RowProps, "play" | "game">) {
+  const mark = markOf(play, game);
+  return (
+    mark && (
+      <span className="lc-achievement">
+        <span aria-hidden="true">✓ </span>
+        {mark}
+      </span>
+    )
+  );
+}

@@ -1,0 +1,27 @@
+import { useContext, useSyncExternalStore } from "react";
+import { NotebookContext } from "../../ui/page/context.ts";
+import type { GameAddress } from "../../session/play/games.ts";
+import { noGames } from "../../session/play/plays.ts";
+import { gameCellOf } from "../../session/saved-work/game-progress.ts";
+import type { Session } from "../../session/session.ts";
+import { ShownByContext } from "../context.ts";
+
+const never = () => () => {};
+
+/** The games of a page that can be attacked. */
+export const useGames = ({ plays }: Session): readonly GameAddress[] =>
+  useSyncExternalStore(plays.subscribe, plays.games, () => noGames);
+
+/** Whether the reader has won or repaired a game of this cell. The served picture cannot show that. */
+export function useHasMark(): boolean {
+  const session = useContext(NotebookContext)?.session;
+  const cell = useContext(ShownByContext)?.cell;
+  const isMark = (id: string) =>
+    gameCellOf(id) === cell ||
+    session!.plays.games().some((game) => game.cell === cell && game.exercise === id);
+  return useSyncExternalStore(
+    session?.store.subscribe ?? never,
+    () => Object.keys(session?.store.get().done ?? {}).some(isMark),
+    () => false,
+  );
+}

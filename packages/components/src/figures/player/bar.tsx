@@ -1,0 +1,194 @@
+import type { Staging } from "@lightcone/diagrams/scene";
+import { type KeyboardEvent, type ReactNode, useContext } from "react";
+import type { StepButton } from "../../session/play/play.ts";
+import { FoldedCodeContext } from "./context.ts";
+import { withFormulas } from "../../ui/page/formulas.tsx";
+
+/** The controls of the player, which `onControl` in `live-scene.tsx` carries out. An author's moves are named by their indexes. */
+export type Control =
+  | StepButton
+  | "go on"
+  | "undo"
+  | "reset"
+  | "hint"
+  | "code"
+  | "view"
+  | "inspect"
+  | `move ${number}`;
+
+export type BarProps = {
+  readonly step: number;
+  readonly steps: number;
+  readonly moves: readonly { readonly label: string; readonly reason: string | null }[];
+  readonly isGame: boolean;
+  readonly view: Staging["view"] | "inspect";
+  readonly isPlaying?: boolean;
+  /** Whether the scene is meant to play, rather than to be stepped through. */
+  readonly runsOn: boolean;
+  readonly isChanged?: boolean;
+  readonly canUndo?: boolean;
+  /** Whether the run can go on beyond its end. */
+  readonly canGoOn?: boolean;
+  readonly hasHint?: boolean;
+  /** Whether the opponent plays. Its moves, if they are known, take the place of the reader's. */
+  readonly isShown?: boolean;
+  readonly shownMoves?: ReactNode;
+  readonly tools?: ReactNode;
+  /** Missing in the served page, where the scene notes a press for later. */
+  readonly onControl?: (control: Control) => void;
+};
+
+type Look = {
+  readonly isMain?: boolean;
+  readonly isDisabled?: boolean;
+  readonly reason?: string | null;
+  readonly key?: string;
+};
+
+/** With more steps than this, dots become a line, and playing is quicker than stepping. */
+const FEW_STEPS = 12;
+
+const texts = {
+  back: "Back",
+  next: "Next",
+  play: "Play",
+  pause: "Pause",
+  replay: "Replay",
+  "go on": "Keep running",
+};
+
+const otherViews = {
+  states: { text: "Space-time", label: "Show the space-time diagram" },
+  "space-time": { text: "States", label: "Show the states" },
+  inspect: { text: "Scene", label: undefined },
+};
+
+export function Bar(props: BarProps) {
+  const {
+    step,
+    steps,
+    moves,
+    isGame,
+    view,
+    isPlaying = false,
+    runsOn,
+    isChanged = false,
+    canUndo = false,
+    canGoOn = false,
+    hasHint = false,
+    isShown = false,
+    shownMoves,
+    tools,
+    onControl,
+  } = props;
+  const code = useContext(FoldedCodeContext);
+  const otherView = otherViews[view === "inspect" || view === "space-time" ? view : "states"];
+  const isLast = step === steps - 1;
+  const hasMoves = moves.length > 0;
+  const isLong = runsOn || steps > FEW_STEPS;
+  const isStepped = !isLong && !isChanged;
+  const atEnd = canGoOn ? "go on" : "replay";
+  const onTheWay = isStepped ? "next" : "play";
+  // In a game, Next never turns into another button, which a quick reader would press by mistake.
+  const main = isGame && isStepped ? "next" : isPlaying ? "pause" : isLast ? atEnd : onTheWay;
+  const hasOwnNext = isGame || view === "inspect" ? !isStepped : isLong && !isChanged;
+  // A disabled button is passed on too: it may be possible after the presses that are waiting, or the scene says why not.
+  const button = (
+    control: Control,
+    text: string,
+    { isMain, isDisabled, reason, key = control }: Look = {},
+  ) => (
+    <button
+      key={key}
+      type="button"
+      className={isMain ? "lc-button lc-scene-main" : "lc-button"}
+      data-do={control}
+      aria-disabled={isDisabled || undefined}
+      title={reason ?? undefined}
+      onClick={onControl && (() => onControl(control))}
+    >
+      {withFormulas(text)}
+    </button>
+  );
+  const next = steps > 1 && hasOwnNext && button("next", texts.next, { isDisabled: isLast });
+  const onKeyDown = (press: KeyboardEvent) => {
+    const control = ({ ArrowLeft: "back", ArrowRight: "next" } as const)[press.key];
+    if (control === undefined || press.altKey || press.ctrlKey || press.metaKey || press.shiftKey) return;
+    press.preventDefault();
+    onControl?.(control);
+  };
+  return (
+    <div className="lc-scene-bar" data-is-game={isGame || hasMoves || canUndo || undefined}>
+      {shownMoves}
+      {hasMoves && !isShown && (
+        <div className="lc-scene-moves" role="group" aria-label="Your moves">
+          {moves.map(({ label, reason }, place) =>
+            button(`move ${place}`, label, { isMain: true, isDisabled: reason !== null, reason }),
+          )}
+        </div>
+      )}
+      <div className="lc-scene-time" role="group" aria-label="Steps" onKeyDown={onControl && onKeyDown}>
+        {steps > 1 && button("back", texts.back, { isDisabled: step === 0 })}
+        {isGame && next}
+        {steps > 1 &&
+          button(main, texts[main], {
+            isMain: !hasMoves,
+            isDisabled: main === "next" && isLast,
+            key: "main",
+          })}
+        {!isGame && next}
+        {canUndo && button("undo", "Undo")}
+        {(isChanged || (isGame && isStepped && step > 0)) &&
+          button("reset", isShown ? "Play it yourself" : "Start again")}
+        {steps > 1 && !isChanged && <Progress step={step} steps={steps} />}
+      </div>
+      <div className="lc-scene-tools">
+        {tools}
+        {hasHint && button("hint", "Hint")}
+        {code !== null && (
+          <button
+            type="button"
+            className="lc-button"
+            data-do="code"
+            aria-expanded={code.isOpen}
+            onClick={onControl && code.toggle}
+          >
+            Code
+          </button>
+        )}
+        <button
+          type="button"
+          className="lc-button lc-scene-switch"
+          data-do="view"
+          aria-label={otherView.label}
+          onClick={onControl && (() => onControl("view"))}
+        >
+          {otherView.text}
+        </button>
+        <button
+          type="button"
+          className="lc-button"
+          data-do="inspect"
+          aria-pressed={view === "inspect"}
+          onClick={onControl && (() => onControl("inspect"))}
+        >
+          Inspect
+        </button>
+      </div>
+    </div>
+  );
+}
+
+function Progress({ step, steps }: Pick<BarProps, "step" | "steps">) {
+  return (
+    <span className="lc-scene-progress" role="img" aria-label={`Step ${step + 1} of ${steps}`}>
+      {steps <= FEW_STEPS ? (
+        Array.from({ length: steps }, (_, place) => (
+          <i key={place} data-is-past={place <= step || undefined} />
+        ))
+      ) : (
+        <b style={{ backgroundSize: `${(100 * step) / (steps - 1)}% 100%` }} />
+      )}
+    </span>
+  );
+}

@@ -1,0 +1,211 @@
+/** The player: the one view of a play, as a scene or in Inspect. Loaded when the reader first uses the page, or when a scene is to play. */
+import { paperScene } from "@lightcone/diagrams/scene";
+import { memo, type ReactNode, type RefObject, useContext, useMemo, useState } from "react";
+import { AuthoringContext } from "../../ui/page/authoring.ts";
+import { NotebookContext } from "../../ui/page/context.ts";
+import { useIsPresenting } from "../../ui/presenting.ts";
+import { destinationOf, isPlaying } from "../../session/play/cursor.ts";
+import { buttonsOf, canGoOn } from "../../session/play/moves.ts";
+import type { Picture, Press } from "../../session/play/play.ts";
+import { canUndo } from "../../session/play/presses.ts";
+import { isBusy } from "../../session/play/reduce.ts";
+import {
+  isAtWin,
+  isPlayedByOpponent,
+  originalScene,
+  type Scene,
+  sceneOf,
+  sceneOfPicture,
+  stagedPlay,
+  toldStory,
+} from "../../session/play/scene.ts";
+import { runsCells } from "../../session/session.ts";
+import { useLoaded } from "../../ui/use-loaded.ts";
+import { words } from "../../ui/words.ts";
+import { inspection } from "../drawing-code.ts";
+import { ErrorBoundary } from "../error-boundary.tsx";
+import { nodeOf } from "../nodes.tsx";
+import { startSearch, usePlayInView } from "../opponent/in-view.ts";
+import { Achieved, OpponentRow } from "../opponent/opponent-row.tsx";
+import { ShownMoves } from "../opponent/shown-moves.tsx";
+import { Bar, type Control } from "./bar.tsx";
+import { FoldedCodeContext } from "./context.ts";
+import { Caption, captionNodes, stopsOf } from "./frame.tsx";
+import { Notes } from "./notes.tsx";
+import { refusalWords, weakeningWords } from "./notice.ts";
+import { mainViewOf, Panels } from "./panel.tsx";
+import { StepReport } from "./step-report.tsx";
+import { useAnimation } from "./use-animation.ts";
+import { useCues, useIsSeen } from "./use-cues.ts";
+import type { EarlyUse } from "./use-early-use.ts";
+import { useKeptFocus } from "./use-kept-focus.ts";
+import { usePlay } from "./use-play.ts";
+
+export type LiveSceneProps = {
+  readonly picture: Picture;
+  readonly name: string | undefined;
+  readonly tools: ReactNode;
+  readonly width: number;
+  readonly isPrinting: boolean;
+  readonly figure: RefObject<HTMLElement | null>;
+  readonly early: () => EarlyUse;
+};
+
+export const LiveScene = (props: LiveSceneProps) => (
+  <ErrorBoundary data={props.picture.data}>
+    <CheckedScene {...props} />
+  </ErrorBoundary>
+);
+
+const CheckedScene = (props: LiveSceneProps) =>
+  sceneOfPicture(props.picture) === null ? (
+    <p className="lc-scene-note">{words.cannotDraw}</p>
+  ) : (
+    <PlayerView {...props} />
+  );
+
+function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: LiveSceneProps) {
+  const { play, player, game, searchPurpose } = usePlay(picture, name);
+  const { changes, view } = play;
+  const scene = sceneOf(play);
+  const story = useMemo(() => toldStory(play), [play]);
+  const found = stagedPlay(play);
+  const isWatching = isPlayedByOpponent(play);
+  const isOpen = !isWatching && !isAtWin(play);
+
+  const [hasMenu, setHasMenu] = useState(false);
+  const isSeen = useIsSeen(figure);
+  const isHeld = !isSeen || hasMenu || play.request !== null;
+  const cursor = useAnimation({ play, player }, isHeld);
+  const isMoving = cursor.motion !== null && !isHeld;
+  const step = story.steps[cursor.step]!;
+  usePlayInView(figure, found, isSeen);
+
+  const foldedCode = useContext(FoldedCodeContext);
+  const focus = (selector: string) =>
+    figure.current!.querySelector<HTMLElement>(selector)?.focus({ preventScroll: true });
+  function press(pressed: Press) {
+    if (cursor !== play.cursor) player.dispatch({ type: "animated", of: play.cursor, micros: cursor.micros });
+    player.press(pressed);
+  }
+  function onControl(control: Control) {
+    if (control === "code") foldedCode?.toggle();
+    else if (control === "hint") startSearch(player, game, "hint");
+    else if (control === "inspect") player.dispatch({ type: "toggled", part: "isInspecting" });
+    else if (control === "view")
+      player.dispatch({ type: "toggled", part: view.isInspecting ? "isInspecting" : "isSwitched" });
+    else if (isAuthorsButton(control)) press({ kind: "button", index: Number(control.split(" ")[1]) });
+    else press({ kind: control });
+    if (control === "reset") focus(".lc-scene-bar button");
+  }
+  const [earlyPoint, setEarlyPoint] = useState<EarlyUse["point"]>();
+  useCues(figure, play, press, function catchUp() {
+    const used = early();
+    if (used.focus) focus(`[data-do="${used.focus}"]`);
+    for (const control of used.presses ?? []) onControl(control as Control);
+    setEarlyPoint(used.point);
+    return used.presses !== undefined;
+  });
+
+  const session = useContext(NotebookContext)?.session;
+  const prepare = session && runsCells(session) ? session.prepare : undefined;
+  const onMenu = (isMenuOpen: boolean) => {
+    setHasMenu(isMenuOpen);
+    if (isMenuOpen) prepare?.();
+  };
+  const buttons = useMemo(() => buttonsOf(play), [play]);
+  const goesOn = useMemo(() => canGoOn(play), [play]);
+
+  const loaded = useLoaded(view.isInspecting, inspection.load);
+  const inspector = view.isInspecting ? inspection.now() : null;
+  const [details, setDetails] = useState<HTMLElement | null>(null);
+  const weakening = changes && weakeningWords(changes.fork.weakening);
+  const marked = cursor.selected ?? {
+    panel: step.panel,
+    event: view.isInspecting ? step.event : step.subject,
+  };
+  const authoring = useContext(AuthoringContext);
+  const keptFocus = useKeptFocus(figure);
+  // Slides copy their sheets of paper from the page at the moment when printing begins.
+  const isOnPaper = useIsPresenting() || isPrinting;
+  return (
+    <>
+      <div
+        className="lc-scene-player"
+        data-stops={stopsOf(story, scene.isGame && changes === null)}
+        data-step={destinationOf(cursor)}
+        data-shown={isWatching || undefined}
+        data-moving={isMoving || undefined}
+        aria-busy={isBusy(play)}
+        onPointerEnter={scene.isGame ? prepare : undefined}
+        onFocus={scene.isGame ? prepare : undefined}
+        {...keptFocus}
+      >
+        <Caption
+          story={found?.kind === "idle" ? story : originalScene(play).story}
+          isOpenEnded={scene.isGame}
+          isAnnounced={!isPlaying(cursor) || (cursor.motion !== "autoplay" && story.steps.length <= 30)}
+        >
+          {play.refusal === null ? captionNodes(step) : refusalWords(play.refusal)}
+        </Caption>
+        <div className="lc-sc-picture">
+          {inspector ? (
+            <inspector.Inspection
+              play={play}
+              player={player}
+              cursor={cursor}
+              width={width}
+              details={details}
+            />
+          ) : (
+            <Panels
+              play={{ ...play, cursor }}
+              width={width}
+              touching={player.canChange && isOpen ? { isMoving, early: earlyPoint, onMenu } : null}
+              onPress={press}
+            />
+          )}
+          {weakening && <p className="lc-scene-aside">{weakening}</p>}
+        </div>
+        <Bar
+          step={destinationOf(cursor)}
+          steps={story.steps.length}
+          moves={buttons}
+          isGame={scene.isGame}
+          runsOn={scene.runsOn}
+          view={view.isInspecting ? "inspect" : mainViewOf(play, 0)}
+          isPlaying={isPlaying(cursor)}
+          isChanged={changes !== null || isWatching}
+          canUndo={canUndo(play) && (scene.isGame || view.isInspecting)}
+          canGoOn={player.canChange && goesOn}
+          isShown={isWatching}
+          shownMoves={found && <ShownMoves play={found} micros={cursor.micros} />}
+          hasHint={game !== null && isOpen}
+          tools={
+            <>
+              {tools}
+              {game && <Achieved game={game} play={play} />}
+            </>
+          }
+          onControl={onControl}
+        />
+      </div>
+      <div aria-live="polite">
+        {play.notice !== null && <p className="lc-scene-note">{play.notice}</p>}
+        {loaded === "failed" && !inspector && <p className="lc-scene-note">{words.drawingNotLoaded}</p>}
+      </div>
+      {game && <OpponentRow play={play} player={player} game={game} purpose={searchPurpose} {...keptFocus} />}
+      <div ref={setDetails} />
+      {authoring && <authoring.SceneSaving play={play} player={player} />}
+      <StepReport figure={figure} execution={scene.positions[marked.panel]!.execution} event={marked.event} />
+      <Notes play={play} player={player} />
+      {isOnPaper && <Paper panels={scene.panels} story={story} failing={scene.failing} />}
+    </>
+  );
+}
+
+const isAuthorsButton = (control: Control): control is `move ${number}` => control.startsWith("move ");
+
+const Paper = memo(function Paper({ panels, story, failing }: Pick<Scene, "panels" | "story" | "failing">) {
+  return <div className="lc-scene-paper">{paperScene(panels, story, failing).map(nodeOf)}</div>;
+});

@@ -1,0 +1,91 @@
+"use client";
+import { StillScene } from "#still";
+import { memo, useContext, useMemo, useRef, useState, type ReactNode } from "react";
+import { useWasServed } from "../../ui/hydration.ts";
+import type { Picture } from "../../session/play/play.ts";
+import { useIsPrinting } from "../../ui/use-printing.ts";
+import { words } from "../../ui/words.ts";
+import { OriginContext } from "../context.ts";
+import { scenes, useLive } from "../drawing-code.ts";
+import { useHasMark } from "../opponent/use-games.ts";
+import { useEarlyUse } from "./use-early-use.ts";
+import { useWidth } from "./use-width.ts";
+
+/** What a check has found. `event` is a number in the whole run. */
+type SceneFailure = {
+  readonly event: number;
+  readonly says: ReactNode;
+  /** The sentence as plain text. The scene draws the fields that it names. */
+  readonly headline?: string;
+  readonly advice?: ReactNode;
+};
+
+export type SceneProps = Pick<Picture, "shrinking" | "followed"> & {
+  /** An execution, packed or not, or several that share the frame and its clock. */
+  readonly execution: object;
+  /** A sentence about the whole run. */
+  readonly caption?: string | undefined;
+  /** With a failure, the scene begins with its sentence, and has only the steps that led to it. */
+  readonly failure?: SceneFailure | undefined;
+  /** Distinguishes its play from that of the picture around it. */
+  readonly name?: string;
+  /** More controls for the bar. */
+  readonly tools?: ReactNode;
+};
+
+/** The frame of a run: the served picture, until the player in `live-scene.tsx` replaces it. */
+export const Scene = memo(function Scene({
+  execution: data,
+  caption,
+  failure,
+  shrinking,
+  followed,
+  name,
+  tools,
+}: SceneProps) {
+  const origin = useContext(OriginContext);
+  const { event: failingEvent, headline } = failure ?? {};
+  const picture = useMemo(
+    (): Picture => ({ data, caption, failingEvent, headline, shrinking, followed, origin }),
+    [data, caption, failingEvent, headline, shrinking, followed, origin],
+  );
+  const figure = useRef<HTMLElement>(null);
+  const [first] = useState(data);
+  const wasServed = useWasServed() && data === first;
+  const early = useEarlyUse(figure);
+  const hasMark = useHasMark();
+  const live = useLive(scenes, wasServed && !early.wantsCode && !hasMark);
+  const isPrinting = useIsPrinting();
+  const width = useWidth(figure, wasServed, isPrinting);
+  const isLive = live !== null && live !== "failed" && width !== null && !(wasServed && early.isPressed);
+  return (
+    <figure
+      ref={figure}
+      className="lc-scene"
+      translate="no"
+      data-failure={failure !== undefined || undefined}
+      {...(!isLive && early.listeners)}
+    >
+      {failure !== undefined && (
+        <div className="lc-scene-verdict">
+          <p>{failure.says}</p>
+          {failure.advice != null && <div>{failure.advice}</div>}
+        </div>
+      )}
+      {isLive ? (
+        <live.LiveScene
+          picture={picture}
+          name={name}
+          tools={tools}
+          width={width}
+          isPrinting={isPrinting}
+          figure={figure}
+          early={early.take}
+        />
+      ) : (
+        <StillScene picture={picture} />
+      )}
+      {live === "failed" && <p className="lc-scene-note">{words.drawingNotLoaded}</p>}
+    </figure>
+  );
+});

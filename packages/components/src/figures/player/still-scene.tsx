@@ -1,0 +1,37 @@
+/** A scene in the served page: its opening step, and what paper and pages without scripts show. */
+import { buttonsAt, startOf } from "@lightcone/diagrams/game";
+import { stepPicture } from "@lightcone/diagrams/scene";
+import type { Picture } from "../../session/play/play.ts";
+import { sceneOfPicture } from "../../session/play/scene.ts";
+import { words } from "../../ui/words.ts";
+import { nodeOf } from "../nodes.tsx";
+import { Bar } from "./bar.tsx";
+import { Caption, captionNodes, OnPaper, stopsOf } from "./frame.tsx";
+
+export function StillScene({ picture }: { readonly picture: Picture }) {
+  const scene = sceneOfPicture(picture);
+  if (scene === null) return <div className="lc-scene-still">{words.cannotDraw}</div>;
+  const { panels, story, failing, isGame, runsOn } = scene;
+  const { steps, opening } = story;
+  const moves = panels.length === 1 ? buttonsAt(startOf(panels[0]!.staging), steps[opening]!) : [];
+  return (
+    <div className="lc-scene-still">
+      <div className="lc-scene-player" data-stops={stopsOf(story, isGame)} data-plays={runsOn || undefined}>
+        <Caption story={story} isOpenEnded={isGame}>
+          {captionNodes(steps[opening]!)}
+        </Caption>
+        {nodeOf(stepPicture(panels, story, opening, failing))}
+        <Bar
+          step={opening}
+          steps={steps.length}
+          runsOn={runsOn}
+          isGame={isGame}
+          view={panels[0]!.staging.view}
+          moves={moves}
+          hasHint={failing === null && panels.some(({ staging }) => staging.execution.appearance?.goal)}
+        />
+      </div>
+      <OnPaper panels={panels} story={story} failing={failing} />
+    </div>
+  );
+}

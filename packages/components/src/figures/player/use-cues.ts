@@ -1,0 +1,68 @@
+/** Connects a scene with the page around it: the viewport, predictions and slides. */
+import { type RefObject, useEffect, useEffectEvent, useState } from "react";
+import { flushSync } from "react-dom";
+import { isPresenting } from "../../ui/presenting.ts";
+import { destinationOf } from "../../session/play/cursor.ts";
+import type { Play, Press } from "../../session/play/play.ts";
+import { sceneOf } from "../../session/play/scene.ts";
+import { liveEvent, playedEvent, playEvent, stepEvent } from "./context.ts";
+import { prefersStill } from "./use-animation.ts";
+
+/** A scene that nobody sees must not run on. */
+export function useIsSeen(figure: RefObject<HTMLElement | null>): boolean {
+  const [isSeen, setSeen] = useState(true);
+  useEffect(() => {
+    const observer = new IntersectionObserver((entries) => setSeen(entries.at(-1)!.isIntersecting));
+    observer.observe(figure.current!);
+    return () => observer.disconnect();
+  }, [figure]);
+  return isSeen;
+}
+
+/** `catchUp` carries out what the reader did before the code arrived, and says whether there was anything. */
+export function useCues(
+  figure: RefObject<HTMLElement | null>,
+  play: Play,
+  press: (press: Press) => void,
+  catchUp: () => boolean,
+) {
+  const { cursor } = play;
+  const { story, runsOn } = sceneOf(play);
+  const steps = story.steps.length;
+  const replay = useEffectEvent(() => {
+    figure.current!.removeAttribute("data-play");
+    press({ kind: "replay" });
+  });
+  const begin = useEffectEvent(() => {
+    if (catchUp()) return;
+    // The play may have begun in another place, such as the workbench.
+    const isUntouched = cursor.step === story.opening && play.kept === null && !play.view.isInspecting;
+    if (figure.current!.hasAttribute("data-play")) replay();
+    else if (runsOn && isUntouched && !prefersStill() && !isPresenting()) press({ kind: "autoplay" });
+  });
+  const show = useEffectEvent((step: number) =>
+    press(step === destinationOf(cursor) + 1 ? { kind: "next" } : { kind: "step", step }),
+  );
+  useEffect(() => {
+    const ended = new AbortController();
+    const { signal } = ended;
+    const onStep = (request: Event) => {
+      request.preventDefault();
+      // React would render later than after a click, and a quick second key would repeat the step.
+      queueMicrotask(() => flushSync(() => show((request as CustomEvent<number>).detail)));
+    };
+    figure.current!.addEventListener(playEvent, () => replay(), { signal });
+    figure.current!.addEventListener(stepEvent, onStep, { signal });
+    begin();
+    figure.current!.dispatchEvent(new Event(liveEvent, { bubbles: true }));
+    return () => ended.abort();
+  }, [figure]);
+
+  const isAtEnd = cursor.step === steps - 1;
+  const [hasLeftEnd, setHasLeftEnd] = useState(false);
+  if (!isAtEnd && !hasLeftEnd) setHasLeftEnd(true);
+  useEffect(() => {
+    if (isAtEnd && (hasLeftEnd || steps === 1))
+      figure.current!.dispatchEvent(new Event(playedEvent, { bubbles: true }));
+  }, [figure, isAtEnd, hasLeftEnd, steps]);
+}

@@ -1,0 +1,126 @@
+import { type CheckedReport, examine } from "@lightcone/diagrams/reports";
+import { renderToString } from "react-dom/server";
+import { describe, expect, test } from "vitest";
+import { examples } from "../../pages/check/examples.ts";
+import { explored, history, refuted, swept } from "@lightcone/notebook-files/test/shown";
+import { ShownView } from "./shown-view.tsx";
+import type { ViewKind } from "./views.tsx";
+
+/** The served HTML without the comments that only React reads. */
+const served = (kind: ViewKind, data: unknown) =>
+  renderToString(<ShownView kind={kind} data={data} caption="What was shown" />).replaceAll("<!-- -->", "");
+const textOf = (html: string) => html.replaceAll(/<[^>]*>/g, " ").replaceAll(/\s+/g, " ");
+
+describe("an exploration", () => {
+  test("shows the result, what was checked, and what was not", () => {
+    const text = textOf(served("exploration", explored));
+    expect(text).toContain("Holds. Every state within the bounds was seen");
+    expect(text).toContain("exhaustive within bounds (terms are at most 1)");
+    expect(text).toContain("Distinct states 1,111");
+    expect(text).toContain("Never reached: “everybody is greeted”.");
+  });
+
+  test("shows its counterexample as a scene, between the verdict and the steps", () => {
+    const html = served("exploration", refuted);
+    expect(textOf(html)).toContain("Violation: “nobody is greeted twice” is false after 1 step.");
+    expect(textOf(html)).toMatch(/B receives Hello from A greeted: 0 1/);
+    expect(html).toMatch(/Violation:.*class="lc-scene".*Steps to the violation/);
+  });
+
+  test("shows only the steps if the system has no nodes", () => {
+    const { verdict } = refuted;
+    const counterexample = verdict.kind === "illegal" ? { ...verdict.counterexample, execution: null } : null;
+    const html = served("exploration", { ...refuted, verdict: { kind: "illegal", counterexample } });
+    expect(html).toMatch(/<details[^>]*open=""/);
+    expect(html).not.toContain("<svg");
+  });
+});
+
+describe("a history", () => {
+  test("is drawn with its verdict and has a table", () => {
+    const html = served("history", history);
+    expect(textOf(html)).toContain("Holds. History of 1 operation by 1 client: linearizable");
+    expect(html).toContain("lc-history");
+    expect(html).toMatch(/<th scope="col">Client/);
+  });
+
+  test("is only drawn if it has no verdict", () => {
+    expect(textOf(served("history", { ...history, verdict: null }))).toContain(
+      "History of 1 operation by 1 client.",
+    );
+  });
+});
+
+describe("transactions", () => {
+  const report = examine(examples[0]!.text, { file: "skew.edn" }) as CheckedReport;
+
+  test.each([
+    ["transactions", { verdict: report.transactions, history: [] }],
+    ["report", report],
+  ] as const)("are served with their open cycle and their levels: %s", (kind, data) => {
+    const html = served(kind, data);
+    expect(html).toContain('<details class="lc-anomaly" open=""><summary>Write skew (G2-item)');
+    expect(html.match(/lc-dependency lc-by-rw/g)).toHaveLength(2);
+    expect(textOf(html)).toContain("snapshot isolation Holds.");
+  });
+});
+
+describe("a sweep", () => {
+  const html = served("sweep", swept);
+
+  test("shows shares and figures with their intervals", () => {
+    const text = textOf(html);
+    expect(text).toContain("4 runs.");
+    expect(text).toContain("“nobody is greeted twice” was false in 1 of 4 runs: 25 %");
+    expect(text).toMatch(/median 3 /);
+    expect(text).toMatch(/mean 3.25 /);
+  });
+
+  test("shows published figures next to ours, with their source", () => {
+    expect(textOf(html)).toMatch(/Published .* median 3 .* 4 A paper \(1999\), Table 2/);
+  });
+
+  test("draws its histogram without scripts, with a legend and a sentence", () => {
+    expect(html).toContain('class="lc-plot-bar"');
+    expect(html).toMatch(/role="img" aria-label="[^"]* samples from /);
+    expect(textOf(html)).toContain("published median 4");
+    expect(html).not.toMatch(/NaN|width="-/);
+  });
+});
+
+describe("a chart", () => {
+  const chart = { chart: "line", x: { label: "Time", unit: "s" }, y: "Window" };
+
+  test("is served with its picture, its legend and its table", () => {
+    const series = ["Reno", "Tahoe"].map((name, place) => ({ name, points: [[5, place + 1]] }));
+    const html = served("chart", { ...chart, series });
+    expect(html).toContain('role="img" aria-label="Line chart: Window by Time (s). Reno is 1');
+    expect(html).toMatch(/aria-label="Legend".*Reno.*Tahoe<\/li><\/ul>/);
+    expect(textOf(html)).toContain("Show as table Time (s) Reno Tahoe 5 1 2");
+  });
+
+  test("with a mistake is replaced by advice", () => {
+    expect(served("chart", { ...chart, points: [] })).toContain("It has no points: add at least one pair");
+  });
+});
+
+test.each<[ViewKind, unknown]>([
+  ["exploration", { distinct: "many" }],
+  ["history", { history: 7 }],
+  ["sweep", { summary: "{}" }],
+])("malformed %s data is reported", (kind, data) => {
+  expect(served(kind, data)).toContain("cannot draw");
+});
+
+test("shown data never becomes markup", () => {
+  const hostile = `<img src=x onerror="alert(1)">`;
+  const { history: events } = history;
+  for (const [kind, data] of [
+    ["exploration", { ...explored, checked: hostile, unreached: [hostile] }],
+    ["history", { history: events.map((event) => ({ ...event, client: hostile })), verdict: null }],
+    ["sweep", { ...swept, published: [{ of: "rounds", statistic: "p50", value: 4, source: hostile }] }],
+    ["chart", { chart: "bars", x: hostile, y: "y", series: [{ name: hostile, points: [[hostile, 1]] }] }],
+    ["chart", { chart: hostile }],
+  ] as const)
+    expect(served(kind, data)).not.toContain("<img");
+});

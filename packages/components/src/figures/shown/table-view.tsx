@@ -1,0 +1,107 @@
+"use client";
+import { tableVerdictIn } from "@lightcone/base";
+import { type InputValue, inputId } from "@lightcone/notebook/inputs";
+import { useContext } from "react";
+import { NotebookContext, useNotebook } from "../../ui/page/context.ts";
+import { useIsHydrated } from "../../ui/hydration.ts";
+import { valueOf } from "../../session/inputs.ts";
+import { runsCells } from "../../session/session.ts";
+
+type Name = string | number;
+type Table = {
+  readonly columns: readonly Name[];
+  readonly rows: readonly (readonly [Name, ...(Name | Preset)[]])[];
+};
+
+/** A table from a cell. The first column has the headings of the rows. */
+export const TableView = ({ columns, rows }: Table) => (
+  <div className="lc-table" role="group" aria-label="Table" tabIndex={0}>
+    <table>
+      <thead>
+        <tr>
+          {columns.map((column, place) =>
+            column === "" ? (
+              <td key={place} />
+            ) : (
+              <th key={place} scope="col">
+                {column}
+              </th>
+            ),
+          )}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(([first, ...others], row) => (
+          <tr key={row}>
+            <th scope="row">{first}</th>
+            {others.map((cell, place) => (
+              <td key={place} {...marksOf(String(isPreset(cell) ? cell.text : cell))}>
+                {isPreset(cell) ? <PresetCell {...cell} /> : cell}
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  </div>
+);
+
+/** A cell that begins with one of these gets the color of its verdict. */
+const symbols = new Map([
+  ["✓ ", "good"],
+  ["✗ ", "bad"],
+  ["… ", "stuck"],
+]);
+
+function marksOf(text: string) {
+  const verdict = symbols.get(text.slice(0, 2));
+  if (verdict) return { "data-verdict": verdict, "data-has-symbol": "" };
+  return { "data-verdict": tableVerdictIn(text) };
+}
+
+/** Checks the data, which comes from the sandbox or a file. */
+export function isTable(data: unknown): data is Table {
+  const { columns, rows } = data as Partial<Table>;
+  const isRow = (row: unknown) =>
+    Array.isArray(row) && isName(row[0]) && row.slice(1).every((cell) => isName(cell) || isPreset(cell));
+  return Array.isArray(columns) && columns.every(isName) && Array.isArray(rows) && rows.every(isRow);
+}
+
+const isName = (cell: unknown): cell is Name => typeof cell === "string" || typeof cell === "number";
+
+/** A table cell that sets the lesson's inputs to the values that it describes. */
+export type Preset = { readonly text: string; readonly turns: Readonly<Record<string, InputValue>> };
+
+export const isPreset = (cell: unknown): cell is Preset =>
+  typeof cell === "object" &&
+  cell !== null &&
+  typeof (cell as Partial<Preset>).text === "string" &&
+  typeof (cell as Partial<Preset>).turns === "object";
+
+/** The text of the cell, as a button if the lesson has these inputs. */
+export const PresetCell = (cell: Preset) =>
+  useContext(NotebookContext) ? <PresetButton {...cell} /> : cell.text;
+
+function PresetButton({ text, turns }: Preset) {
+  const isAlive = useIsHydrated();
+  const { session, state } = useNotebook();
+  const places = Object.entries(turns).flatMap(([name, value]) => {
+    const input = state.inputs[inputId(name)];
+    return input ? [{ name, value, input, now: valueOf(input, state.answers[inputId(name)]) }] : [];
+  });
+  if (places.length === 0 || !runsCells(session)) return text;
+  return (
+    <button
+      type="button"
+      className="lc-turn"
+      disabled={!isAlive}
+      aria-pressed={places.every(({ value, now }) => value === now)}
+      onClick={() => {
+        for (const { name, value, input } of places)
+          session.setInput(name, value === input.value ? null : value);
+      }}
+    >
+      {text}
+    </button>
+  );
+}

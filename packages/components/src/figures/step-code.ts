@@ -1,0 +1,49 @@
+/** The code that an event has run. This file needs the parser, so it is loaded on demand. */
+import { type Execution, type Handler, handlerOf } from "@lightcone/diagrams/executions";
+import { type CellLines, readHandlers } from "@lightcone/notebook/handlers";
+import type { StepMark } from "../ui/editor.ts";
+import type { CellSource } from "../session/result.ts";
+import { findHandler } from "./jump.ts";
+
+/** Reads the cells of a run, its own last. The result gives the marks of an event, by the ids of their cells. */
+export function readStepCode(chain: readonly CellSource[]) {
+  const functionsOf = readHandlers(chain);
+  function linesOf(execution: Execution, event: number, handler: Handler): readonly CellLines[] {
+    if (handler[0] === "await") {
+      const found = findHandler(chain, "", handler);
+      return found === null ? [] : [{ ...found, lastLine: found.line }];
+    }
+    const { self, from, state, message } = factsOf(execution, event);
+    const values = {
+      init: [{ self }],
+      onMessage: [state, message, { self, from }],
+      onRequest: [state, message, { self }],
+      onTimer: [state, { self }],
+    }[handler[0]!];
+    return functionsOf({ protocol: execution.protocol, handler, node: self, values: values ?? [] });
+  }
+  return (execution: Execution, event: number): ReadonlyMap<string, StepMark> => {
+    const handler = handlerOf(execution, event);
+    if (handler === null) return new Map();
+    const label = labelOf(handler, factsOf(execution, event));
+    return new Map(
+      linesOf(execution, event, handler).map(({ cell, line, lastLine }) => [cell, { line, lastLine, label }]),
+    );
+  };
+}
+
+function factsOf({ events, nodes, states, envelopes, messages }: Execution, event: number) {
+  const { node, before, envelope } = events[event]!;
+  const delivered = envelopes[envelope ?? -1];
+  return {
+    self: nodes[node]!,
+    from: delivered && nodes[delivered.from],
+    state: states[before ?? -1],
+    message: delivered && messages[delivered.message],
+  };
+}
+
+function labelOf([kind]: Handler, { self, from }: ReturnType<typeof factsOf>): string {
+  if (kind === "await") return `${self} resumed here`;
+  return kind === "onRequest" ? `${self} ran this for ${from}` : `${self} ran this`;
+}

@@ -1,0 +1,15 @@
+/**
+ * Pictures in the served page, which need no script. In the browser, `still.browser.tsx` replaces this file (see `imports` in
+ * package.json), so that finished drawings need no drawing code.
+ */
+import { View, type ViewProps } from "./shown/views.tsx";
+
+export { StillScene } from "./player/still-scene.tsx";
+
+export function StillView({ kind, data }: Pick<ViewProps, "kind" | "data">) {
+  return (
+    <div>
+      <View kind={kind} data={data} isLive={false} />
+    </div>
+  );
+}

@@ -1,0 +1,98 @@
+import { useContext, useState, type ReactNode } from "react";
+import { lazily, useLive } from "../../figures/drawing-code.ts";
+import { MenuButton } from "../../ui/menu-button.tsx";
+import { isLocked } from "../../session/accepted.ts";
+import { AuthoringContext } from "../../ui/page/authoring.ts";
+import { useCourseCode } from "../../ui/page/context.ts";
+import { useIsHydrated } from "../../ui/hydration.ts";
+import type { useDownloads } from "../saved-work/use-downloads.ts";
+import type { CellResult } from "../../session/result.ts";
+import { isEdited, setAside } from "../../session/saved-work/cell-work.ts";
+import type { PanelOf } from "../saved-work/panel.tsx";
+import { useLoaded } from "../../ui/use-loaded.ts";
+import { words } from "../../ui/words.ts";
+import { WorkbenchButton } from "./workbench-opener.tsx";
+import type { CellActions } from "./cell-keys.ts";
+import type { CellMenuProps } from "./cell-menu.tsx";
+import { DoneButton, EditButton } from "./edit-button.tsx";
+import { RunButton } from "./run-button.tsx";
+import { Status } from "./status.tsx";
+
+export type BarProps = {
+  readonly id: string;
+  readonly name: string;
+  readonly recorded: CellResult | null;
+  readonly versions: Pick<CellActions, "reset" | "compare">;
+  readonly downloads: ReturnType<typeof useDownloads>;
+  /** Null in the workbench, which has its own Run button and status, and whose editor is always open. */
+  readonly actions: CellActions | null;
+  readonly onPanel: (panel: PanelOf) => void;
+};
+
+/** The buttons of a cell, its menu, and its state in words. */
+export function Bar(props: BarProps) {
+  const { id, name, recorded, versions, actions } = props;
+  const { session, about, state } = useCourseCode(id);
+  const [note, setNote] = useState<ReactNode>(null);
+  const isAlive = useIsHydrated();
+  const cell = state.cells[id]!;
+  const edited = isEdited(cell);
+  const aside = setAside(cell);
+  // An author's edit is also set aside by a newer file, without any reset.
+  const backToEdit = useContext(AuthoringContext) === null ? words.undoReset : words.earlierEdit;
+  const isStopped = cell.run.phase === "ended" && cell.run.kept !== undefined;
+  const isAnswer = state.references[id] !== undefined;
+  const Attack = useLoaded(
+    edited && !isAnswer && actions !== null,
+    async () => (await import("./attack-button.tsx")).AttackButton,
+  );
+  return (
+    <>
+      <div className="lc-bar">
+        {actions !== null && (
+          <>
+            <RunButton
+              actions={actions}
+              isLocked={isLocked(state, id)}
+              isQuiet={!isStopped && about.oldOutputText(state, id) === null}
+            />
+            {typeof Attack === "function" && <Attack id={id} />}
+            <EditButton actions={actions} />
+          </>
+        )}
+        <button
+          type="button"
+          className="lc-button lc-reset"
+          disabled={!isAlive}
+          hidden={!edited && aside.length === 0}
+          onClick={() =>
+            versions.reset === null ? session.savedWork.choose(id, aside[0]!) : versions.reset()
+          }
+        >
+          {edited ? words.reset : backToEdit}
+        </button>
+        <MenuButton text={words.menu} label={words.menuOf(name)} onNear={prefetchMenu}>
+          {(menu) => <LoadedMenu {...props} menu={menu} onNote={setNote} />}
+        </MenuButton>
+        {/* An answer is long work. Other cells have the workbench in their menu. */}
+        {isAnswer && actions?.expand && <WorkbenchButton onOpen={actions.expand} />}
+        {actions !== null && <Status id={id} recorded={recorded} />}
+        {actions !== null && <DoneButton actions={actions} />}
+      </div>
+      {note}
+    </>
+  );
+}
+
+const menuCode = lazily(() => import("./cell-menu.tsx"));
+const prefetchMenu = () => void menuCode.load().catch(() => {}); // the menu itself reports a failure when it opens
+
+function LoadedMenu(props: CellMenuProps) {
+  const loaded = useLive(menuCode, false);
+  if (loaded !== null && loaded !== "failed") return <loaded.CellMenu {...props} />;
+  return (
+    <p className="lc-menu-items" id={props.menu.id} role="status">
+      {loaded === null ? words.loading : words.notLoaded}
+    </p>
+  );
+}

@@ -1,0 +1,73 @@
+/** A result is only in one place at a time, because its game must not be played twice. */
+import { type ReactNode, useLayoutEffect, useRef } from "react";
+import { createPortal, flushSync } from "react-dom";
+import { createCellRequests } from "../../ui/page/cell-requests.ts";
+
+type Loan = {
+  readonly cell: string;
+  /** The element that gets the result; null if the borrower draws it. */
+  readonly slot: HTMLElement | null;
+};
+
+export const loans = createCellRequests<Loan>();
+
+/** The result of a cell, in its own place unless another part of the page has borrowed it. */
+export function LendableResult({ cell, children }: { readonly cell: string; readonly children: ReactNode }) {
+  const loan = loans.useRequestTo(cell);
+  if (loan === undefined) return children;
+  const { slot } = loan;
+  return (
+    slot && (
+      <>
+        <Away
+          cell={cell}
+          text="This figure is beside the code that you are editing."
+          onWanted={() => loans.end(slot)}
+        />
+        {createPortal(children, slot)}
+      </>
+    )
+  );
+}
+
+/** Shows the result of another cell beside code that has none of its own. */
+export function BorrowedResult({ cell }: { readonly cell: string }) {
+  const slot = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const element = slot.current!;
+    borrow(cell, element);
+    return () => loans.end(element);
+  }, [cell]);
+  return (
+    <>
+      <div className="lc-borrowed" ref={slot} />
+      <Away
+        cell={cell}
+        text="The figure is elsewhere on the page."
+        onWanted={() => borrow(cell, slot.current!)}
+      />
+    </>
+  );
+}
+
+const borrow = (cell: string, slot: HTMLElement) => loans.make(slot, [{ cell, slot }]);
+
+type AwayProps = { readonly cell: string; readonly text: string; readonly onWanted: () => void };
+
+function Away({ cell, text, onWanted }: AwayProps) {
+  // The button disappears, so the result takes its focus.
+  const bring = () => {
+    flushSync(onWanted);
+    const output = document.querySelector<HTMLElement>(`[data-output-of="${CSS.escape(cell)}"]`);
+    output?.setAttribute("tabindex", "-1");
+    output?.focus();
+  };
+  return (
+    <p className="lc-away">
+      {text}{" "}
+      <button type="button" className="lc-button" onClick={bring}>
+        Show it here
+      </button>
+    </p>
+  );
+}

@@ -1,0 +1,60 @@
+import type { RefObject } from "react";
+import { flushSync } from "react-dom";
+import { endOfRun } from "../../session/end-of-run.ts";
+import { changedCode, drawnOutput } from "../../session/shown-output.ts";
+import { cellAnchor } from "../../ui/page/anchors.ts";
+import { scrollIntoView } from "../../ui/page/scroll.ts";
+import type { CellSession } from "../../session/session.ts";
+import { goToCell } from "../../ui/shortcuts/shortcuts.tsx";
+import type { CellActions } from "./cell-keys.ts";
+
+/** Here the code and its result rarely fit on one screen. */
+const phone = "(pointer: coarse), (width < 40rem)";
+
+/** The actions that the cells of lessons and notebooks share. `root` is the element of the cell. */
+export function runActions(
+  session: CellSession,
+  id: string,
+  root: RefObject<HTMLElement | null>,
+): Omit<CellActions, "expand" | "reset" | "compare"> {
+  const { run, editing } = session.store.get().cells[id]!;
+  // Run must not become Stop under the pointer when a figure begins to follow an edit. Its note can cancel that update.
+  const canStop =
+    run.phase === "running" &&
+    (!run.isAutomatic || changedCode(drawnOutput(session.store.get(), id), id).length === 0);
+  const close = () => {
+    flushSync(() => session.store.dispatch({ type: "closed", cell: id }));
+    root.current?.querySelector<HTMLElement>(".lc-edit")?.focus();
+  };
+  return {
+    run() {
+      session.run(id, (effect) => showEffect(effect, root.current));
+      if (editing && matchMedia(phone).matches)
+        void endOfRun(session.store, id).then(() => showOwnResult(id, root.current));
+    },
+    close: editing ? close : null,
+    runAll: session.runAll,
+    stop: canStop ? () => session.stopRun(id) : null,
+    next: () => goToCell(1, root.current),
+    edit() {
+      if (!editing) return session.open(id);
+      root.current?.querySelector<HTMLElement>(".lc-editor textarea")?.focus();
+    },
+  };
+}
+
+/** Shows the output of a cell, unless the reader has left the cell that caused it while it ran. */
+function showEffect(id: string, cause: HTMLElement | null): void {
+  const { top = 0, bottom = 0 } = cause?.getBoundingClientRect() ?? {};
+  if (bottom <= 0 || top >= innerHeight || cause!.closest("[data-beside]")) return;
+  const result = document.querySelector(`#${cellAnchor(id)} .lc-result`);
+  scrollIntoView(result?.querySelector(".lc-interruption") ?? result);
+}
+
+/** Waits for the page to draw the result. A cell without one leads to its effect instead. */
+function showOwnResult(id: string, cell: HTMLElement | null): void {
+  requestAnimationFrame(() => {
+    const focused = document.activeElement?.closest(".lc-cell") ?? cell;
+    if (focused === cell && cell?.querySelector(".lc-output > *")) showEffect(id, cell);
+  });
+}

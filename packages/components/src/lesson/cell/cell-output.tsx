@@ -1,0 +1,153 @@
+import { memo, useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
+import { AskPictureContext, ShownByContext, type AskPicture } from "../../figures/context.ts";
+import { addGames } from "../../session/play/games.ts";
+import { SweepUnderWay } from "../../figures/shown/shown-view.tsx";
+import { useNotebook } from "../../ui/page/context.ts";
+import { isLocked } from "../../session/accepted.ts";
+import { originOf } from "../../session/origin.ts";
+import { isLesson, runsCells } from "../../session/session.ts";
+import { drawnRun, type LessonState } from "../../session/lesson-state.ts";
+import { drawnOutput, shownOutput } from "../../session/shown-output.ts";
+import type { CellResult, Output } from "../../session/result.ts";
+import { useLoaded } from "../../ui/use-loaded.ts";
+import { words } from "../../ui/words.ts";
+import { EventLinks } from "../../figures/prints/event-links.tsx";
+import { Failure } from "./failure.tsx";
+import { LargerBudget } from "./larger-budget.tsx";
+import { OriginNote } from "./origin-note.tsx";
+import { Outputs } from "./outputs.tsx";
+import { PredictFirst } from "./predict-first.tsx";
+import { useFollowing } from "./use-following.ts";
+
+export type CellOutputProps = { readonly id: string; readonly recorded: CellResult | null };
+
+/** What a cell shows: the result of its last run, or the recorded one. */
+export function CellOutput({ id, recorded }: CellOutputProps) {
+  const { session, project, about, state } = useNotebook(id);
+  const { run } = state.cells[id]!;
+  const isRunning = run.phase === "running";
+  const steady = useSteady(recorded);
+  const { outputs, error, isOld, isInterrupted } = shownOf(state, id, steady);
+  const hasContent = outputs.length > 0 || (error !== null && !isInterrupted);
+  const origin = hasContent && isLesson(session) ? originOf(state, id) : null;
+  // An output that only waits for the reader's code stays readable, and its note says so.
+  const hasOldInputs = drawnOutput(state, id).changed.some((each) => each in state.inputs);
+  const isMarked = isOld && hasContent && (origin === null || hasOldInputs);
+  const note = hasContent && origin === null ? about.oldOutputText(state, id) : null;
+  const isOwnRun = run.phase === "ended" && !run.isRecorded;
+  const box = useHeldHeight(isRunning);
+  useFollowing(box, session, id, recorded);
+  const shownBy = useMemo(() => ({ cell: id, cells: project.cells }), [project, id]);
+  const ask = useCallback<AskPicture>(
+    (shown, question) => session.ask(id, { shown, question }),
+    [session, id],
+  );
+  useEffect(() => addGames(session.plays, id, outputs), [session, id, outputs]);
+  const hasPictures = outputs.some(({ kind }) => kind === "shown");
+  const Hints = useLoaded(isOwnRun, async () => (await import("./language-help.tsx")).ChainHints);
+  const hints = typeof Hints === "function" && isOwnRun && shownOutput(state, id).from === "run" && (
+    <Hints cell={id} chain={run.chain} edits={run.edits} result={run.result} />
+  );
+  return (
+    <div
+      className="lc-output"
+      translate="no"
+      ref={box}
+      data-output-of={id}
+      data-waiting={isRunning}
+      data-old={isMarked}
+      role={isMarked ? "group" : undefined}
+      aria-label={isMarked ? words.outOfDate : undefined}
+      data-mark={note === null ? words.outOfDate : undefined}
+    >
+      {origin !== null && <OriginNote id={id} origin={origin} />}
+      {note !== null && (
+        <p className="lc-old-output">
+          {note}{" "}
+          {runsCells(session) && !isLocked(state, id) && <UpdateButton onClick={() => session.run(id)} />}
+        </p>
+      )}
+      {isInterrupted && error !== null && (
+        <div className="lc-interruption">
+          <Failure error={error} cell={id} />
+        </div>
+      )}
+      <PredictFirst id={id}>
+        {isRunning && run.work !== null && <SweepUnderWay texts={run.work.texts} />}
+        {/* The pictures of an exception explain it, so they come after it. */}
+        {error?.during !== undefined && !isInterrupted && <Failure error={error} cell={id} />}
+        {hasPictures && hints}
+        <ShownByContext value={shownBy}>
+          <AskPictureContext value={ask}>
+            <EventLinks result={outputs}>
+              <MemoOutputs outputs={outputs} />
+            </EventLinks>
+          </AskPictureContext>
+        </ShownByContext>
+        {error !== null && error.during === undefined && !isInterrupted && (
+          <Failure error={error} cell={id} />
+        )}
+        {!hasPictures && hints}
+        <LargerBudget cell={id} />
+      </PredictFirst>
+    </div>
+  );
+}
+
+/** Folded code hides the cell's own Run button. The style sheet shows this one only then. */
+const UpdateButton = ({ onClick }: { readonly onClick: () => void }) => (
+  <button type="button" className="lc-button lc-update" onClick={onClick}>
+    Update it
+  </button>
+);
+
+const MemoOutputs = memo(Outputs);
+
+const nothing: readonly Output[] = [];
+const noResult = { outputs: nothing, error: null };
+
+type Content = Pick<CellResult, "outputs" | "error"> & {
+  /** The outputs belong to other code or other inputs than those on the screen. */
+  readonly isOld: boolean;
+  /** The error is that of a later run, which was cut short. */
+  readonly isInterrupted: boolean;
+};
+
+/** Each refresh under `lightcone dev` brings a copy of the recording. Pictures begin again with new outputs, so equal ones are not new. */
+function useSteady(recorded: CellResult | null): CellResult | null {
+  const [held, hold] = useState({ given: recorded, steady: recorded });
+  if (held.given === recorded) return held.steady;
+  const { outputs } = held.steady ?? noResult;
+  const isEqual = recorded !== null && JSON.stringify(recorded.outputs) === JSON.stringify(outputs);
+  const steady = isEqual ? { ...recorded, outputs } : recorded;
+  hold({ given: recorded, steady });
+  return steady;
+}
+
+/** The previous outputs stay until a run produces something new. */
+function shownOf(state: LessonState, id: string, recorded: CellResult | null): Content {
+  const { run } = state.cells[id]!;
+  // The partial results of a sweep replace the previous output.
+  if (run.phase === "running" && (run.outputs.length > 0 || run.work !== null))
+    return { outputs: run.outputs, error: null, isOld: false, isInterrupted: false };
+  const { from, isCurrent } = drawnOutput(state, id);
+  const drawn = drawnRun(run);
+  const { outputs, error } =
+    from === "run" && drawn.phase === "ended" ? drawn.result : (recorded ?? noResult);
+  const isOld = !isCurrent;
+  if (run.phase === "running") return { outputs, error: null, isOld, isInterrupted: false };
+  if (run.phase === "ended" && run.kept !== undefined && shownOutput(state, id).from === "run")
+    return { outputs, error: run.result.error, isOld, isInterrupted: true };
+  return { outputs, error, isOld, isInterrupted: false };
+}
+
+/** Keeps an element at least as high as before while a cell runs, so that the text below does not jump. */
+function useHeldHeight(isHeld: boolean) {
+  const element = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const { style } = element.current!;
+    // Reading the height forces a layout, which would delay the start of a page with many cells.
+    style.minHeight = isHeld ? `${element.current!.offsetHeight}px` : "";
+  }, [isHeld]);
+  return element;
+}

@@ -1,0 +1,65 @@
+import { useContext, useState, type RefObject } from "react";
+import { AuthoringContext } from "../../ui/page/authoring.ts";
+import { useCourseCode } from "../../ui/page/context.ts";
+import { useDownloads } from "../saved-work/use-downloads.ts";
+import { isEdited, isOutdated } from "../../session/saved-work/cell-work.ts";
+import type { PanelOf } from "../saved-work/panel.tsx";
+import type { Text } from "../../session/saved-work/versions.ts";
+import { Bar, type BarProps } from "./bar.tsx";
+import { CellPanel, Notices, UsedAnswers } from "./notices.tsx";
+
+/** The actions on the versions of a cell, and the panel that they open. `root` is an element around the cell's tools. */
+export function useCellTools(id: string, root: RefObject<HTMLElement | null>) {
+  const { session, state } = useCourseCode(id);
+  const cell = state.cells[id]!;
+  const name = session.cells().find((candidate) => candidate.id === id)?.title ?? id;
+  const [panel, setPanel] = useState<PanelOf | null>(null);
+  const focus = (selector: string) => root.current?.querySelector<HTMLElement>(selector)?.focus();
+  const choose = (text: Text) => session.savedWork.choose(id, text);
+  const versions: BarProps["versions"] = {
+    reset: isEdited(cell) ? () => choose({ source: cell.original, original: cell.original }) : null,
+    compare: isEdited(cell) ? () => setPanel({ kind: "compare" }) : null,
+  };
+  return { id, name, versions, panel, setPanel, focus, choose };
+}
+
+type CellToolsProps = ReturnType<typeof useCellTools> & Pick<BarProps, "recorded" | "actions">;
+
+/** Everything between the code of a lesson's cell and its output: the bar, notices and the open panel. */
+export function CellTools({ id, panel, setPanel, focus, choose, ...bar }: CellToolsProps) {
+  const { session, state } = useCourseCode(id);
+  const cell = state.cells[id]!;
+  const downloads = useDownloads();
+  const authoring = useContext(AuthoringContext);
+  return (
+    <>
+      <Bar id={id} {...bar} downloads={downloads} onPanel={setPanel} />
+      {authoring && <authoring.CellSaving id={id} isInWorkbench={bar.actions === null} />}
+      <UsedAnswers id={id} />
+      <Notices
+        work={cell}
+        isOutdated={authoring === null && isOutdated(cell)} // authors get a notice of their own
+        remarks={state.needs?.[id]?.remarks ?? []}
+        downloadTrouble={downloads.trouble}
+        onChoose={(text) => {
+          choose(text);
+          focus(".lc-menu-button"); // the notice disappears with the button that had the focus
+        }}
+        onPanel={setPanel}
+      />
+      {panel !== null && (
+        <CellPanel
+          panel={panel}
+          work={cell}
+          onChoose={choose}
+          onDiscard={(version) => session.savedWork.discard(id, version)}
+          onPanel={setPanel}
+          onClose={() => {
+            setPanel(null);
+            focus(".lc-menu-button");
+          }}
+        />
+      )}
+    </>
+  );
+}

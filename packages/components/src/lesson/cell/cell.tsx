@@ -1,0 +1,176 @@
+"use client";
+import { useContext, useMemo, useRef, type ReactNode } from "react";
+import { FoldedCodeContext } from "../../figures/player/context.ts";
+import { prefetchDrawing } from "../../figures/drawing-code.ts";
+import { cellAnchor } from "../../ui/page/anchors.ts";
+import { AuthoringContext } from "../../ui/page/authoring.ts";
+import { useLesson } from "../../ui/page/context.ts";
+import type { CellResult } from "../../session/result.ts";
+import { isEdited } from "../../session/saved-work/cell-work.ts";
+import { words } from "../../ui/words.ts";
+import { runActions } from "./cell-actions.ts";
+import { useWorkbenchDialog } from "./workbench-opener.tsx";
+import { onCellKey, onCellKeyCapture } from "./cell-keys.ts";
+import { CellOutput } from "./cell-output.tsx";
+import { CellTools, useCellTools } from "./cell-tools.tsx";
+import { Code } from "./code.tsx";
+import type { FoldedImports } from "./listing.tsx";
+import { Announcement } from "./status.tsx";
+import { usePreparation } from "./use-preparation.ts";
+import { useTextLanguage } from "../../ui/page/language.tsx";
+import { useGames } from "../../figures/opponent/use-games.ts";
+import { nearestFigure } from "../../session/nearest-figure.ts";
+import { BorrowedResult, LendableResult } from "./borrowed-result.tsx";
+import { useBeside } from "./use-beside.ts";
+import { IsInClosedFoldContext, useFold } from "./use-fold.ts";
+import { Label } from "../../ui/label.tsx";
+
+export type CellProps = {
+  readonly id: string;
+  /** The output recorded with the lesson; null if there is none. */
+  readonly recorded: CellResult | null;
+  /** The first lines of the lesson's code, which are folded. */
+  readonly imports?: FoldedImports | undefined;
+  /** Shows the output first and folds the code, for readers who do not program. By default, as the lesson says. */
+  readonly isFolded?: boolean;
+  /** The inputs that change the output. They stay above it and in view while the reader scrolls through it. */
+  readonly children?: ReactNode;
+  /** Puts the inputs after the output instead, unless the code is beside it. */
+  readonly hasInputsBelow?: boolean;
+  /** Opens the workbench of the exercise that this cell answers, in place of the cell's own. */
+  readonly onExpand?: (() => void) | null;
+};
+
+/** A cell of the lesson: its code, a bar with buttons, its inputs and its output. */
+export function Cell({ id, recorded, imports, isFolded, children, hasInputsBelow, onExpand }: CellProps) {
+  const { session, state } = useLesson(id);
+  const cell = state.cells[id];
+  if (cell === undefined) throw new Error(`The lesson “${session.lesson.slug}” has no cell “${id}”.`);
+
+  const written = session.lesson.cells.find((candidate) => candidate.id === id);
+  const title = written?.title ?? null;
+  const isSilent = session.lesson.silentCells?.includes(id) === true;
+  const isPredicted = session.lesson.questions?.some((question) => question.cell === id) === true;
+  // A predicted output follows its question directly.
+  const isOutputFirst = isPredicted || written?.isBelow === true;
+  const section = useRef<HTMLElement>(null);
+  const workbench = useWorkbenchDialog();
+  const tools = useCellTools(id, section);
+  const { name, versions, focus } = tools;
+  const actions = { ...runActions(session, id, section), ...versions, expand: onExpand ?? workbench.open };
+  const prefetch = () => prefetchDrawing(cell.source);
+  const prepare = written?.recordsChoices ? undefined : session.prepare;
+  usePreparation(section, session, id, recorded);
+
+  const hasFold = isFolded ?? written?.isFolded ?? false;
+  const fold = useFold(cell.editing || isEdited(cell));
+  const { isOpen, setOpen } = fold;
+  const isHidden = useContext(IsInClosedFoldContext) || (hasFold && !isOpen);
+  const code = useMemo(
+    () => (hasFold ? { isOpen, toggle: () => setOpen(!isOpen) } : null),
+    [hasFold, isOpen, setOpen],
+  );
+  const game = useGames(session).find((one) => one.repairCell === id && one.cell !== id);
+  const figure =
+    isSilent && cell.editing ? (game?.cell ?? nearestFigure(state, session.lesson, id)) : undefined;
+  // An exercise puts its answer beside the verdict instead.
+  const isBeside = useBeside(
+    section,
+    cell.editing && written !== undefined && (isOpen || !hasFold),
+    figure !== undefined,
+  );
+
+  const authoring = useContext(AuthoringContext);
+  const language = useTextLanguage();
+  const shownTitle = <Label text={title ?? ""} html={written?.titleHtml} />;
+  const setUpLabel =
+    title === null ? (
+      words.setUp
+    ) : (
+      <>
+        {words.setUp}: <span {...language}>{shownTitle}</span>
+      </>
+    );
+  // The floating bar stays inside this element, so it never covers the moves of a scene.
+  const program = (
+    <div className="lc-program">
+      <Code id={id} name={name} imports={imports} isHidden={isHidden} onLeave={() => focus(".lc-run")} />
+      <CellTools {...tools} recorded={recorded} actions={actions} />
+      {workbench.hasFailed && <p role="alert">{words.notLoaded}</p>}
+    </div>
+  );
+  const inputs = children !== undefined && (
+    <div
+      className="lc-controls"
+      role="group"
+      aria-label={words.inputsOf(name)}
+      onPointerEnter={prepare}
+      onFocus={prepare}
+    >
+      {children}
+    </div>
+  );
+  const areInputsLast = hasInputsBelow && !isBeside && workbench.Dialog === null;
+  const output = (
+    <div className="lc-result">
+      {!areInputsLast && inputs}
+      <FoldedCodeContext value={workbench.Dialog === null ? code : null}>
+        <CellOutput id={id} recorded={recorded} />
+      </FoldedCodeContext>
+      {areInputsLast && inputs}
+      {isBeside && figure !== undefined && workbench.Dialog === null && <BorrowedResult cell={figure} />}
+    </div>
+  );
+  const outputInPage = workbench.Dialog === null && <LendableResult cell={id}>{output}</LendableResult>;
+  return (
+    <>
+      <section
+        ref={section}
+        className="lc-cell"
+        lang="en"
+        dir="ltr"
+        id={cellAnchor(id)}
+        data-silent={isSilent || undefined}
+        data-beside={isBeside || undefined}
+        aria-label={`Cell: ${name}`}
+        aria-busy={cell.run.phase === "running"}
+        onKeyDownCapture={(event) => onCellKeyCapture(event, actions)}
+        onKeyDown={(event) => onCellKey(event, actions)}
+        onPointerEnter={prefetch}
+        onFocus={prefetch}
+      >
+        {title !== null && (
+          <p className="lc-title" hidden={isSilent} {...language}>
+            {shownTitle}
+          </p>
+        )}
+        {hasFold ? (
+          <>
+            {outputInPage}
+            <details className="lc-behind" {...fold.details}>
+              <summary>{isSilent ? setUpLabel : words.folded}</summary>
+              {program}
+            </details>
+          </>
+        ) : (
+          <>
+            {isOutputFirst && outputInPage}
+            {program}
+            {!isOutputFirst && outputInPage}
+          </>
+        )}
+        {authoring && <authoring.SceneOutcome id={id} />}
+        <Announcement id={id} />
+      </section>
+      {workbench.Dialog !== null && (
+        <workbench.Dialog
+          cell={id}
+          name={name}
+          recorded={recorded}
+          result={output}
+          onClose={workbench.close}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,23 @@
+import { renderToString } from "react-dom/server";
+import { expect, test } from "vitest";
+import { readJudgment } from "../../session/judgment.ts";
+import { StatePaneContext } from "../page/state-pane.tsx";
+import { Checklist } from "./checklist.tsx";
+
+test("checks keep their order in a page, and failures come first in a workbench", () => {
+  const findings = [
+    { check: "elects", passes: true },
+    { check: "commits" },
+    { check: "reads", skipped: true },
+  ];
+  const list = (
+    <Checklist judgment={readJudgment({ findings })!} result={null} cell="answer" verdict="Not yet." />
+  );
+  const pane = { element: null, pictures: [], setPictures() {} };
+  const orders = [list, <StatePaneContext value={pane}>{list}</StatePaneContext>].map((page) =>
+    renderToString(page)
+      .match(/elects|commits|reads/g)!
+      .join(" "),
+  );
+  expect(orders).toEqual(["elects commits reads", "commits elects reads"]);
+});

@@ -1,0 +1,185 @@
+import { plural } from "@lightcone/base";
+import { type PropsWithChildren, type ReactNode, useContext, useId, useRef, useState } from "react";
+import { RunPrints } from "../../figures/prints/console.tsx";
+import { Exception } from "./exception.tsx";
+import { WithLinks } from "../../ui/page/with-links.tsx";
+import { ShownByContext } from "../../figures/context.ts";
+import { EarlierSeed } from "../../figures/debug/earlier-seed.tsx";
+import { EvidencePicture, failingRunOf, FailureScene, ShowEvidence } from "../../figures/debug/evidence.tsx";
+import { countOfFailures, type Finding, type Judgment } from "../../session/judgment.ts";
+import { IsInPaneContext } from "../../ui/page/context.ts";
+import { readPrints, readThrown } from "../../figures/debug/finding-details.ts";
+
+type ChecklistProps = {
+  readonly judgment: Judgment;
+  /** Stays the same object until the checks run again. */
+  readonly result: unknown;
+  /** The cell with the reader's code. */
+  readonly cell: string;
+  /** The words before the sentence of a failure's scene. */
+  readonly verdict: string;
+  /** Help with the first failure. */
+  readonly advice?: ReactNode;
+};
+
+/** The result of `judge` or `testService` as the output of a cell. */
+export function ShownJudgment({ judgment, result }: Pick<ChecklistProps, "judgment" | "result">) {
+  const cell = useContext(ShownByContext)?.cell ?? "";
+  return (
+    <div className="lc-verdict-box">
+      <p
+        className={`lc-verdict-line ${judgment.passes ? "lc-passed" : "lc-missed"}`}
+        data-in-scene={opensWithScene(judgment)}
+      >
+        {countOfFailures(judgment)}
+      </p>
+      <Checklist judgment={judgment} result={result} cell={cell} verdict="A check fails." />
+    </div>
+  );
+}
+
+/** An untested check has found nothing, so any real failure matters more. */
+const firstFailureOf = ({ findings }: Judgment): Finding | undefined =>
+  findings.find(({ passes, untested, skipped }) => !passes && !untested && !skipped);
+
+/** Whether the result begins with a scene, whose sentence then is the verdict. */
+export function opensWithScene(judgment: Judgment): boolean {
+  const first = firstFailureOf(judgment);
+  return first !== undefined && failingRunOf(first) !== null;
+}
+
+/** A failure as a scene, with the list of checks one click away. Without a run, the list itself is the result. */
+export function Checklist({ judgment, result, cell, verdict, advice }: ChecklistProps) {
+  const { findings } = judgment;
+  const [chosen, choose] = useState<string | null>(null);
+  const [isListOpen, setListOpen] = useState(false);
+  const listId = useId();
+  const root = useRef<HTMLDivElement>(null);
+  const isInPane = useContext(IsInPaneContext);
+  const drawable = findings.filter((one) => !one.passes && one.shows !== null);
+  const shown = drawable.find(({ id }) => id === chosen) ?? drawable[0];
+  const first = firstFailureOf(judgment);
+  const hasScene = shown !== undefined && failingRunOf(shown) !== null;
+  const show = (id: string) => {
+    choose(id);
+    root.current!.querySelector(".lc-evidence")?.scrollIntoView({ block: "nearest" });
+  };
+
+  const lineOf = (finding: Finding, place: number) => {
+    const isInScene = hasScene && finding === shown;
+    const isRepeat =
+      finding.thrown !== undefined && findings.find(({ says }) => says === finding.says) !== finding;
+    return (
+      <FindingLine key={place} {...finding} says={isRepeat ? "It throws the same error." : finding.says}>
+        {finding.thrown !== undefined && !isRepeat && !isInScene && (
+          <Exception {...readThrown(finding.thrown)} cell={cell} />
+        )}
+        {finding.prints !== undefined && failingRunOf(finding) === null && (
+          <details className="lc-more-help" open={finding === first}>
+            <summary>Prints</summary>
+            <RunPrints title="Printed during this check" {...readPrints(finding.prints)} />
+          </details>
+        )}
+        {finding === shown && finding.shows?.story && (
+          <details className="lc-more-help">
+            <summary>Show the run as text</summary>
+            <pre className="lc-printed" tabIndex={0}>
+              {finding.shows.story}
+            </pre>
+          </details>
+        )}
+        {drawable.length > 1 && drawable.includes(finding) && (
+          <ShowEvidence finding={finding} isShown={finding === shown} onShow={show} />
+        )}
+      </FindingLine>
+    );
+  };
+  const listOf = (listed: readonly Finding[]) =>
+    listed.length > 0 && (
+      <ul className="lc-findings" translate="no">
+        {listed.map(lineOf)}
+      </ul>
+    );
+
+  // A pane is too low for all checks, so its failures come first.
+  const isLater = ({ passes, skipped }: Finding) => isInPane && (passes || skipped === true);
+  // If only a later failure has a run, the first one still comes first, as a line above the scene.
+  const isFirstAbove = !opensWithScene(judgment);
+  const above = hasScene
+    ? findings.filter((one) => isFirstAbove && one === first)
+    : findings.filter((one) => !isLater(one));
+  const passing = findings.filter(({ passes }) => passes).length;
+  return (
+    <div ref={root}>
+      {(isFirstAbove || !hasScene) && advice}
+      {listOf(above)}
+      {hasScene ? (
+        <FailureScene
+          key={shown.id}
+          finding={shown}
+          verdict={isFirstAbove ? null : verdict}
+          advice={
+            <>
+              {shown.thrown !== undefined && <Exception {...readThrown(shown.thrown)} cell={cell} isBrief />}
+              {shown === first && advice}
+            </>
+          }
+          tools={
+            <button
+              type="button"
+              className="lc-button lc-checks-button"
+              aria-expanded={isListOpen}
+              aria-controls={listId}
+              onClick={() => setListOpen(!isListOpen)}
+            >
+              {passing} of {findings.length} <span>checks</span> {plural(passing, "passes", "pass")}
+            </button>
+          }
+        />
+      ) : (
+        shown !== undefined && <EvidencePicture key={shown.id} finding={shown} />
+      )}
+      <EarlierSeed findings={findings} result={result} />
+      <div id={listId} hidden={hasScene && !isListOpen} ref={hasScene && isListOpen ? bringIntoView : null}>
+        {listOf(findings.filter((one) => !above.includes(one)))}
+      </div>
+    </div>
+  );
+}
+
+const bringIntoView = (list: HTMLElement | null): void =>
+  void list?.querySelector("li")?.scrollIntoView({ block: "nearest" });
+
+function FindingLine({
+  check,
+  passes,
+  skipped,
+  untested,
+  tested,
+  says,
+  seed,
+  children,
+}: PropsWithChildren<Finding>) {
+  const isDecided = !skipped && !untested;
+  const details = [says, tested, seed !== undefined && !passes && `Found with seed ${seed}.`]
+    .filter(Boolean)
+    .join(" ");
+  return (
+    <li data-passes={skipped ? undefined : untested ? "untested" : passes}>
+      <span className="lc-finding-mark" aria-hidden="true">
+        {skipped ? "–" : untested ? "?" : passes ? "✓" : "✗"}
+      </span>
+      {isDecided && <span className="lc-unseen">{passes ? "Passes:" : "Fails:"}</span>}
+      <div>
+        {check}
+        {!isDecided && (skipped ? " (not run)" : " (untested)")}
+        {details !== "" && (
+          <small>
+            <WithLinks text={details} />
+          </small>
+        )}
+        {children}
+      </div>
+    </li>
+  );
+}

@@ -1,0 +1,65 @@
+import { Fragment, memo, type CSSProperties } from "react";
+import { inlineText, type Mark } from "../../ui/editor.ts";
+import { linesOf } from "../../session/syntax/lines.ts";
+import type { Token } from "../../session/syntax/tokens.ts";
+
+export type CodeLinesProps = {
+  readonly source: string;
+  readonly marks: readonly Mark[];
+  /** Whether long code scrolls in its own box, as in the editor, so that the buttons below it stay near. */
+  readonly mayScroll?: boolean;
+};
+
+const mostLines = 40;
+
+/**
+ * Code with all of its lines and their numbers. A line on which a run failed has the message at its end. Screen readers get the
+ * message under the code instead.
+ */
+export const CodeLines = memo(function CodeLines({ source, marks, mayScroll = false }: CodeLinesProps) {
+  const lines = linesOf(source);
+  const scrolls = mayScroll && lines.length > mostLines;
+  return (
+    <div className="lc-listing lc-numbered">
+      <pre translate="no" tabIndex={scrolls ? 0 : -1} data-scrolls={scrolls}>
+        <code>
+          <Lines lines={lines} marks={marks} />
+        </code>
+      </pre>
+    </div>
+  );
+});
+
+type LinesProps = { readonly lines: readonly Token[][]; readonly marks?: readonly Mark[] };
+
+/** `--indent` has the spaces at the beginning of a line, for long lines that wrap. */
+export function Lines({ lines, marks = [] }: LinesProps) {
+  return lines.map((line, place) => {
+    const own = marks.filter((mark) => mark.line === place + 1);
+    const indent = /^ */.exec(line[0]?.text ?? "")![0].length;
+    return (
+      <Fragment key={place}>
+        {place > 0 && "\n"}
+        <span
+          className={own.length > 0 ? "line lc-marked" : "line"}
+          style={indent > 0 ? ({ "--indent": indent } as CSSProperties) : undefined}
+        >
+          {line.map(({ kind, text }, at) =>
+            kind === "plain" ? (
+              text
+            ) : (
+              <span key={at} className={`lc-token-${kind}`}>
+                {text}
+              </span>
+            ),
+          )}
+          {own.map((mark) => (
+            <span key={mark.message} className="lc-line-message" aria-hidden="true">
+              {inlineText(mark)}
+            </span>
+          ))}
+        </span>
+      </Fragment>
+    );
+  });
+}

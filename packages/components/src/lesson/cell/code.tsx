@@ -1,0 +1,71 @@
+import { useLayoutEffect, useMemo, useRef, useState } from "react";
+import type { WantedPlace } from "../../ui/editor.ts";
+import { useNotebook } from "../../ui/page/context.ts";
+import { isEdited } from "../../session/saved-work/cell-work.ts";
+import { useIsCovered } from "../../ui/page/covered.ts";
+import { CodeLines } from "./code-lines.tsx";
+import { EditorSlot } from "./editor-slot.tsx";
+import { type FoldedImports, Listing } from "./listing.tsx";
+import { marksOf } from "./marks.ts";
+import { showInListing, useLineLinks } from "../../ui/page/show-line.ts";
+import { useStepMark } from "../../ui/page/step-marks.ts";
+import { drawStepBand, scrollToBand } from "../../editor/step-band.ts";
+
+export type CodeProps = {
+  readonly id: string;
+  readonly name: string;
+  readonly imports?: FoldedImports | undefined;
+  /** Whether the code is in a closed fold. */
+  readonly isHidden?: boolean;
+  /** The reader leaves the editor by keyboard. */
+  readonly onLeave: () => void;
+};
+
+/** The code of a cell, in an editor once the reader opens one, with marks on the lines where runs failed. */
+export function Code({ id, name, imports, isHidden = false, onLeave }: CodeProps) {
+  const { session, state } = useNotebook(id);
+  const cell = state.cells[id]!;
+  const root = useRef<HTMLDivElement>(null);
+  const isCovered = useIsCovered();
+  const [source, setSource] = useState(cell.source);
+  if (!isCovered && source !== cell.source) setSource(cell.source);
+  const [wanted, setWanted] = useState<WantedPlace | null>(null);
+  const [shown, setShown] = useState<WantedPlace | null>(null);
+  useLineLinks((linked, place) => {
+    if (linked !== id || isCovered) return setWanted(null);
+    root.current!.closest("details")?.setAttribute("open", "");
+    if (session.store.get().cells[id]!.editing) setWanted(place);
+    else setShown(place);
+  });
+  useLayoutEffect(() => {
+    if (shown !== null) showInListing(root.current!, shown);
+  }, [shown]);
+  // An editor that opened behind a workbench would replace the text that the two share by its older one.
+  const [hasEditor, setHasEditor] = useState(false);
+  if (cell.editing && !isCovered && !hasEditor) setHasEditor(true);
+  if (!cell.editing && hasEditor) setHasEditor(false);
+  if (!cell.editing && wanted !== null) setWanted(null);
+  const { cells, checks } = state;
+  const marks = useMemo(() => marksOf({ cells, checks }, id), [cells, checks, id]);
+  const isListing = !(cell.editing && hasEditor);
+  const isOwn = isEdited(cell);
+  const step = useStepMark(id, source);
+  const isPlain = isHidden && shown === null && step === null;
+  useLayoutEffect(() => {
+    if (step === null || !isListing) return undefined;
+    const removeBand = drawStepBand(root.current!.querySelectorAll(".line"), step);
+    root.current!.querySelectorAll("[data-scrolls=true]").forEach(scrollToBand);
+    return removeBand;
+  }, [step, isListing, isOwn, marks]);
+  return (
+    <div className="lc-code" translate="no" ref={root}>
+      {!isListing ? (
+        <EditorSlot cell={id} name={name} source={source} wanted={wanted} onLeave={onLeave} />
+      ) : isOwn || marks.length > 0 ? (
+        <CodeLines source={source} marks={marks} mayScroll={isOwn} />
+      ) : (
+        <Listing source={source} imports={imports} isPlain={isPlain} />
+      )}
+    </div>
+  );
+}

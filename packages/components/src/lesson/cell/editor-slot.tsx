@@ -1,0 +1,88 @@
+import { useEffect, useEffectEvent, useId, useMemo, useRef, useState } from "react";
+import { takeEarlyKeys } from "../../ui/shortcuts/early-keys.ts";
+import type { Editor, EditorOptions, WantedPlace } from "../../ui/editor.ts";
+import { openEditor, type EditorStatus } from "../../editor/open-editor.ts";
+import { useNotebook } from "../../ui/page/context.ts";
+import { useStepMark } from "../../ui/page/step-marks.ts";
+import { useIsPrinting } from "../../ui/use-printing.ts";
+import { CodeLines } from "./code-lines.tsx";
+import { marksOf } from "./marks.ts";
+
+export type EditorSlotProps = {
+  readonly cell: string;
+  readonly name: string;
+  readonly source: string;
+  /** The editor shows this place whenever it is a new object. */
+  readonly wanted: WantedPlace | null;
+  /** Whether the editor fills a pane of the workbench. */
+  readonly fillsPane?: boolean;
+  readonly onLeave: () => void;
+};
+
+/** Opens an editor, and keeps it up to date. Paper gets a listing, because an editor draws only the lines in view. */
+export function EditorSlot({ cell, name, source, wanted, fillsPane = false, onLeave }: EditorSlotProps) {
+  const { session, project, state } = useNotebook(cell);
+  const { cells, checks } = state;
+  const marks = useMemo(() => marksOf({ cells, checks }, cell), [cells, checks, cell]);
+  const step = useStepMark(cell, source);
+  const isPrinting = useIsPrinting();
+  const host = useRef<HTMLDivElement>(null);
+  const hint = useId();
+  const editor = useRef<Editor>(null);
+  const [status, setStatus] = useState<EditorStatus>({ hint: "The editor is loading…", isFinal: false });
+
+  const open = useEffectEvent((element: HTMLElement): Editor => {
+    const options: EditorOptions = {
+      cell,
+      source,
+      label: `Code of ${name}`,
+      describedBy: hint,
+      project,
+      fillsPane,
+      onChange: (changed) => project.edit(cell, changed),
+      onBlur: session.save,
+      onLeave,
+    };
+    return openEditor(element, options, setStatus);
+  });
+  const takeFocus = useEffectEvent(() => {
+    if (wanted !== null || !isAwaited(host.current!, fillsPane)) return;
+    editor.current!.focus();
+    const typed = takeEarlyKeys();
+    // In a narrow window, the task may hide the code, which then cannot take the focus.
+    if (typed !== "" && host.current!.contains(document.activeElement)) editor.current!.type(typed);
+  });
+  // React runs the effects of a click or a key before the next event, so the editor has the focus for the next key.
+  useEffect(() => {
+    const opened = open(host.current!);
+    editor.current = opened;
+    return () => opened.dispose();
+  }, [project]);
+  useEffect(() => editor.current!.setValue(source), [project, source]);
+  useEffect(() => editor.current!.mark(marks), [project, marks]);
+  useEffect(() => editor.current!.markStep(step), [project, step]);
+  useEffect(() => editor.current!.reveal(wanted), [project, wanted]);
+  useEffect(() => takeFocus(), [project]);
+
+  return (
+    <>
+      <div className="lc-editor" ref={host} data-ready={status.isFinal} />
+      {isPrinting && <CodeLines source={source} marks={marks} />}
+      <p className="lc-editor-hint" id={hint}>
+        {status.hint}
+      </p>
+    </>
+  );
+}
+
+/** Whether the reader has asked for this editor and is not busy elsewhere. */
+function isAwaited(element: HTMLElement, fillsPane: boolean): boolean {
+  const { activeElement, body } = document;
+  // A workbench opens with the focus in its top line. On a touch screen, the keyboard would hide half of it.
+  if (fillsPane)
+    return (
+      activeElement?.matches("dialog .lc-workbench-head button") === true &&
+      !matchMedia("(pointer: coarse)").matches
+    );
+  return activeElement === body || element.closest(".lc-cell")?.contains(activeElement) === true;
+}

@@ -1,0 +1,101 @@
+import { useNotebook } from "../../ui/page/context.ts";
+import type { CellError, CellSource } from "../../session/result.ts";
+import { lessonIn } from "../../session/session.ts";
+import { isAsWritten } from "../../session/shown-output.ts";
+import { Printed } from "../../figures/prints/console.tsx";
+import { useNamedCells } from "../../ui/page/named-cells.ts";
+import { cellName } from "../../session/cell-name.ts";
+import { LineLink } from "../../ui/page/line-link.tsx";
+import type { findHandler } from "../../figures/jump.ts";
+import { useLoaded } from "../../ui/use-loaded.ts";
+import { exerciseOfTest } from "@lightcone/notebook/exercises";
+
+type ExceptionProps = Pick<CellError, "callers" | "during"> & {
+  /** A loop that was stopped has thrown nothing. */
+  readonly kind?: CellError["kind"];
+  /** The cell whose lines need no name. */
+  readonly cell: string;
+  /** Whether even short arguments are folded. */
+  readonly isBrief?: boolean;
+};
+
+/** A call that starts runs. It is the top of the stack if the simulator rejects what a handler has returned. */
+const startsRuns = /\b(simulate|replay|sweep|explore|overSeeds|judge|testService|serviceChecks)\(/;
+
+/** The circumstances of an exception: its event, the lines that led to it, and the handler's arguments. */
+export function Exception({ kind, callers = [], during, cell, isBrief = false }: ExceptionProps) {
+  const { session, project, state } = useNotebook(null);
+  const cells = useNamedCells();
+  // Readers cannot open a test or a supplied file as a cell.
+  const isVisible = (place: { readonly cell: string }) =>
+    exerciseOfTest(place.cell) === null && cells.some(({ id }) => id === place.cell);
+  const stack = callers.filter(isVisible);
+  const lacksHandler = stack[0] === undefined || startsRuns.test(stack[0].code);
+  const isScenery = (id: string) =>
+    lessonIn(session)?.cells.some((each) => each.id === id && each.isFolded && isAsWritten(state, id));
+  const find = useLoaded(
+    during !== undefined,
+    async () => (await import("../../figures/jump.ts")).findHandler,
+  );
+  const handler =
+    during && typeof find === "function" ? placeOf(find, during.handler, project.cells(), cell) : null;
+  const isHidden = handler && isScenery(handler.cell);
+  const visible = lacksHandler && handler && isVisible(handler) && !isHidden ? [handler, ...stack] : stack;
+  return (
+    <div className="lc-exception">
+      {during && (
+        <p>
+          {kind === "timeout" ? "Stopped" : "Thrown"}
+          {!isHidden && (
+            <>
+              {" "}
+              in{" "}
+              {during.handler.includes(" ") ? during.handler : <code translate="no">{during.handler}</code>}
+            </>
+          )}{" "}
+          at node {during.node},{" "}
+          {during.timeMs === undefined
+            ? "during the exploration"
+            : `at ${during.timeMs.toFixed(1)} ms with seed ${during.seed}`}
+          .
+        </p>
+      )}
+      {visible.length > 0 && (
+        <ol aria-label="Call stack">
+          {visible.map((caller, place) => (
+            <li key={place}>
+              {place === 0 ? "At " : "Called from "}
+              <LineLink cell={caller.cell} line={caller.line}>
+                line {caller.line}
+                {caller.cell !== cell && ` of ${cellName(cells, caller.cell, cell)}`}
+              </LineLink>
+              : <code translate="no">{caller.code}</code>
+            </li>
+          ))}
+        </ol>
+      )}
+      {during && (
+        <Argument label={`State of ${during.node} before the event`} text={during.state} isBrief={isBrief} />
+      )}
+      {during?.message && <Argument label="Message" text={during.message} isBrief={isBrief} />}
+    </div>
+  );
+}
+
+/** The first line of a handler such as "onMessage.Vote", as a line of a stack. */
+function placeOf(find: typeof findHandler, handler: string, cells: readonly CellSource[], own: string) {
+  const found = find(cells, own, handler.split("."));
+  const source = cells.find(({ id }) => id === found?.cell)?.source ?? "";
+  return found && { cell: found.cell, line: found.line, code: source.split("\n")[found.line - 1]!.trim() };
+}
+
+type ArgumentProps = { readonly label: string; readonly text: string; readonly isBrief: boolean };
+
+const Argument = ({ label, text, isBrief }: ArgumentProps) => (
+  <details open={!isBrief && text.length < 200}>
+    <summary>{label}</summary>
+    <Printed label={label} text={text}>
+      {text}
+    </Printed>
+  </details>
+);

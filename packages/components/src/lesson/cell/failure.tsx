@@ -1,0 +1,58 @@
+import { useNotebook } from "../../ui/page/context.ts";
+import { blockingCell } from "../../session/words.ts";
+import type { CellError } from "../../session/result.ts";
+import { useLoaded } from "../../ui/use-loaded.ts";
+import { useNamedCells } from "../../ui/page/named-cells.ts";
+import { cellName } from "../../session/cell-name.ts";
+import { LineLink } from "../../ui/page/line-link.tsx";
+import { WithLinks } from "../../ui/page/with-links.tsx";
+
+/** The error of a run: its place, the message, a hint, and links to the API reference. */
+export function Failure({ error, cell }: { readonly error: CellError; readonly cell: string }) {
+  // A recorded error has no links, because a page loads nothing before the reader acts.
+  const isOwn = useNotebook(cell).state.cells[cell]?.run.phase === "ended";
+  const Links = useLoaded(isOwn, async () => (await import("../reference/error-links.tsx")).ErrorLinks);
+  const hasDetails = (error.callers ?? error.during) !== undefined;
+  const Exception = useLoaded(isOwn && hasDetails, async () => (await import("./exception.tsx")).Exception);
+  const blocking = blockingCell(error, cell);
+  return (
+    <div className={`lc-failure ${error.kind === "stopped" ? "lc-failure-stopped" : ""}`}>
+      {blocking !== null && (
+        <p>
+          <WithLinks
+            text={`This cell did not run, because it depends on cell “${blocking}”, which failed.`}
+            here={cell}
+          />
+        </p>
+      )}
+      <p>
+        <Place error={error} cell={cell} />
+        <WithLinks text={error.message} here={cell} />
+      </p>
+      {error.hint !== null && (
+        <p className="lc-hint">
+          <WithLinks text={error.hint} here={cell} />
+        </p>
+      )}
+      {typeof Exception === "function" && blocking === null && (
+        <Exception kind={error.kind} callers={error.callers} during={error.during} cell={cell} />
+      )}
+      {typeof Links === "function" && <Links error={error} />}
+    </div>
+  );
+}
+
+function Place({ error, cell }: { readonly error: CellError; readonly cell: string }) {
+  const { line } = error;
+  const name = cellName(useNamedCells(cell), error.cell, cell);
+  if (error.cell === cell && line === null) return null;
+  const place = error.cell === cell ? `Line ${line}` : `In ${name}${line === null ? "" : `, line ${line}`}`;
+  return (
+    <b>
+      <LineLink cell={error.cell} line={line}>
+        {place}
+      </LineLink>
+      :{" "}
+    </b>
+  );
+}

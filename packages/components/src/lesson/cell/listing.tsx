@@ -1,0 +1,57 @@
+import { memo, type ClipboardEvent, type CSSProperties } from "react";
+import { linesOf } from "../../session/syntax/lines.ts";
+import { Lines } from "./code-lines.tsx";
+
+/** How many lines at the top of a cell are folded, and whether types are among them. */
+export type FoldedImports = { readonly lines: number; readonly hasTypes: boolean };
+
+export type ListingProps = {
+  readonly source: string;
+  readonly imports: FoldedImports | undefined;
+  /** Code in a closed fold is only text: its colors would be a third of a lesson's elements. */
+  readonly isPlain: boolean;
+};
+
+/**
+ * The author's code, with its imports in a fold. Long lines wrap, so nobody has to scroll. The variable `--lines` tells a browser the
+ * size of code that it has not yet laid out.
+ */
+export const Listing = memo(function Listing({ source, imports, isPlain }: ListingProps) {
+  const texts = source.split("\n");
+  const lines = isPlain ? null : linesOf(source);
+  const part = (start: number, end?: number) =>
+    lines === null ? texts.slice(start, end).join("\n") : <Lines lines={lines.slice(start, end)} />;
+  const folded = imports?.lines ?? 0;
+  return (
+    <div className="lc-listing" onCopy={(event) => copyWithImports(event, source)}>
+      {imports !== undefined && (
+        <details className="lc-imports" suppressHydrationWarning>
+          <summary>{imports.hasTypes ? "Imports and types" : "Imports"}</summary>
+          <pre tabIndex={-1}>
+            {/* With the last line break, both parts together are the code of the cell. */}
+            <code>
+              {part(0, folded)}
+              {"\n"}
+            </code>
+          </pre>
+        </details>
+      )}
+      <pre
+        tabIndex={-1}
+        style={{ "--lines": texts.length - folded } as CSSProperties}
+        suppressHydrationWarning // the page removes the style once the code has its real size
+      >
+        <code>{part(folded)}</code>
+      </pre>
+    </div>
+  );
+});
+
+/** A copy of all visible code includes the folded imports, so that it runs elsewhere. */
+function copyWithImports(event: ClipboardEvent<HTMLElement>, source: string): void {
+  const code = event.currentTarget.querySelector("details:not([open]) + pre")?.textContent;
+  const plain = (text: string) => text.replace(/\s/g, "");
+  if (code == null || !plain(String(getSelection())).endsWith(plain(code))) return;
+  event.clipboardData.setData("text/plain", source);
+  event.preventDefault();
+}

@@ -1,0 +1,71 @@
+import { passedAnswer } from "../../session/accepted.ts";
+import { exerciseAnchor } from "../../ui/page/anchors.ts";
+import type { Remark } from "../../session/chain.ts";
+import { useNotebook } from "../../ui/page/context.ts";
+import { rivals, type CellWork } from "../../session/saved-work/cell-work.ts";
+import type { PanelOf, PanelProps } from "../saved-work/panel.tsx";
+import type { Text } from "../../session/saved-work/versions.ts";
+import { lessonIn } from "../../session/session.ts";
+import { useLoaded } from "../../ui/use-loaded.ts";
+import { words } from "../../ui/words.ts";
+
+export type NoticesProps = {
+  readonly work: CellWork;
+  /** Whether to say that the lesson has changed since the edit. */
+  readonly isOutdated: boolean;
+  /** The names that the reader defined for this cell only. */
+  readonly remarks: readonly Remark[];
+  /** Why the last download failed; null if it did not. */
+  readonly downloadTrouble: string | null;
+  readonly onChoose: (text: Text) => void;
+  readonly onPanel: (panel: PanelOf) => void;
+};
+
+/** Tells the reader when the lesson or another tab has changed the cell, names clash, or a download failed. */
+export function Notices(props: NoticesProps) {
+  const { work, isOutdated, remarks, downloadTrouble } = props;
+  const isAbout = isOutdated || rivals(work).length > 0 || work.hasArrived || remarks.length > 0;
+  const isNeeded = isAbout || downloadTrouble !== null;
+  const list = useLoaded(isNeeded, () => import("./notice-list.tsx"));
+  return (
+    <>
+      {list === "failed" && <p>{words.notLoaded}</p>}
+      {list !== null && list !== "failed" && <list.NoticeList {...props} />}
+      {/* Always in the page: screen readers announce only changes of an existing status. */}
+      <p role="status" className="lc-unseen">
+        {list !== null && list !== "failed" && list.noticeTexts(props).join(" ")}
+      </p>
+    </>
+  );
+}
+
+/** The panel that a menu item or a notice opened. Its code is loaded at the first use. */
+export function CellPanel(props: PanelProps) {
+  const loaded = useLoaded(true, () => import("../saved-work/panel.tsx"));
+  if (loaded === null || loaded === "failed")
+    return <p className="lc-panel">{loaded === null ? words.loading : words.notLoaded}</p>;
+  return <loaded.Panel {...props} />;
+}
+
+/** Says which solution of an exercise this cell uses: the reader's own, or the reference until that one passes. */
+export function UsedAnswers({ id }: { readonly id: string }) {
+  const { session, state } = useNotebook(null);
+  const used = lessonIn(session)?.exercises?.filter(({ usedBy }) => usedBy.includes(id)) ?? [];
+  return used.map(({ id: exercise, title, gradedNote, href }) => {
+    const own = passedAnswer(state, exercise);
+    const isOnScreen = own === state.cells[exercise]!.source;
+    return (
+      <p className="lc-used-answer" key={exercise}>
+        <a href={href ?? `#${exerciseAnchor(exercise)}`} target={href && "_blank"}>
+          {own === null
+            ? gradedNote
+              ? `Shows a recording. It runs in the lesson once your answer to “${title}” passes.`
+              : `Uses the reference solution of “${title}” until your own passes.`
+            : isOnScreen
+              ? `Uses your own solution of “${title}”.`
+              : `Uses your own solution of “${title}” that passed, not your changes since then.`}
+        </a>
+      </p>
+    );
+  });
+}

@@ -1,0 +1,140 @@
+"use client";
+import type { DrillAnswer, DrillVerdict } from "@lightcone/diagrams/drill";
+import { type KeyboardEvent, type ReactNode, useEffect, useRef } from "react";
+import { savesData } from "../cell/use-preparation.ts";
+import { useIsHydrated } from "../../ui/hydration.ts";
+import { useIsPrinting } from "../../ui/use-printing.ts";
+import { Fields } from "./fields.tsx";
+import { Feedback, Paragraphs, WorkedAnswer } from "./notes.tsx";
+import { type DrillOptions, isSame, useDrill } from "./use-drill.ts";
+
+export type { DrillData } from "./use-drill.ts";
+
+type Props = DrillOptions & {
+  /** The card says only whether the whole answer is right, and has no worked answer. */
+  readonly isGraded?: boolean;
+  /** Hears of every change in the fields. */
+  readonly onDraft?: (answer: DrillAnswer) => void;
+  readonly anchor?: string;
+  /** Gets the seed on the screen, which lags behind while another variant loads. */
+  readonly head?: (seed: number) => ReactNode;
+  /** More buttons. */
+  readonly children?: ReactNode;
+};
+
+/** One variant of a drill, on any page. It stores nothing. */
+export function DrillCard(props: Props) {
+  const { id, hash, recorded } = props.drill;
+  // While an author writes, the recording arrives after the source.
+  return <Card key={[id, hash, recorded?.fingerprint, recorded?.worked.text].join()} {...props} />;
+}
+
+function Card({ isGraded = false, onDraft, anchor, head, children, ...options }: Props) {
+  const card = useRef<HTMLElement>(null);
+  const work = useDrill(options, card);
+  const { variant, failure, isCurrent } = work;
+  // A printed slide asks the question, whatever the room has answered.
+  const isBlank = useIsPrinting() && options.isOnSlide;
+  const answer = isBlank ? {} : work.answer;
+  const judged = isBlank ? undefined : work.judged;
+  const isAlive = useIsHydrated();
+  const verdict = judged && (isGraded ? withoutHelp(judged.verdict) : judged.verdict);
+  const isOutdated = !isSame(judged?.answer, answer);
+  const isSolved = verdict?.outcome === "right" && !isOutdated;
+
+  // A reader who has asked for the next variant continues at its question.
+  const question = useRef<HTMLDivElement>(null);
+  const bar = useRef<HTMLParagraphElement>(null);
+  useEffect(() => {
+    if (bar.current?.contains(document.activeElement)) question.current?.focus();
+  }, [variant]);
+
+  // On a phone or a slide, the verdict may begin below the screen.
+  const feedback = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (judged && !judged.isRestored)
+      feedback.current?.firstElementChild?.scrollIntoView({ block: "nearest" });
+  }, [judged]);
+
+  /** Enter moves on to an empty field, or else checks. A form would also be sent by the controls of a picture. */
+  function onKeyDown({ key, target, currentTarget, nativeEvent }: KeyboardEvent) {
+    const inputs = [
+      ...currentTarget.querySelectorAll<HTMLInputElement>(":is(.lc-drill-blank, .lc-drill-options) input"),
+    ];
+    const place = inputs.indexOf(target as HTMLInputElement);
+    if (key !== "Enter" || nativeEvent.isComposing || place < 0) return;
+    const empty = inputs.slice(place + 1).find(({ type, value }) => type === "text" && value === "");
+    if (empty) empty.focus();
+    else void work.check();
+  }
+
+  return (
+    <section
+      className="lc-drill"
+      id={anchor}
+      ref={card}
+      lang="en"
+      dir="ltr"
+      aria-label={`Practice: ${options.drill.title}`}
+      data-seed={variant?.seed}
+      onFocus={work.prepare}
+      onPointerMove={() => savesData() || work.prepare()}
+      onKeyDown={onKeyDown}
+    >
+      {head?.(variant?.seed ?? options.seed)}
+      {variant && (
+        <div key={variant.seed} className="lc-drill-task">
+          <div className="lc-drill-question" ref={question} tabIndex={-1}>
+            <Paragraphs text={variant.question} />
+          </div>
+          <Fields
+            variant={variant}
+            answer={answer}
+            markOf={(name) => (isSame(judged?.answer[name], answer[name]) ? verdict?.marks[name] : undefined)}
+            isDisabled={!isAlive || !isCurrent}
+            onChange={(changed) => {
+              work.change(changed);
+              onDraft?.(changed);
+            }}
+          />
+        </div>
+      )}
+      <p className="lc-quiz-bar" ref={bar}>
+        <button
+          type="button"
+          className={isSolved ? "lc-button" : "lc-button lc-check"}
+          disabled={!isAlive}
+          onClick={({ detail }) => detail > 1 || (isCurrent ? work.check() : work.loadAgain())}
+        >
+          {isCurrent || failure === null ? "Check" : "Try again"}
+        </button>
+        {options.onAnother && (
+          <button
+            type="button"
+            className={isSolved ? "lc-button lc-check" : "lc-button"}
+            disabled={!isAlive}
+            onClick={({ detail, currentTarget }) => {
+              if (detail > 1) return;
+              currentTarget.focus(); // Safari does not focus a button that is clicked
+              void work.drawAnother();
+            }}
+          >
+            Try another like it
+          </button>
+        )}
+        {children}
+        {work.isRunning && <span className="lc-drill-wait">Loading…</span>}
+      </p>
+      <div role="status" className="lc-drill-feedback" ref={feedback}>
+        {failure !== null && <p data-mark="wrong">{failure}</p>}
+        {variant && verdict && <Feedback variant={variant} verdict={verdict} isOutdated={isOutdated} />}
+      </div>
+      {variant && !isGraded && (
+        <WorkedAnswer key={`worked ${variant.seed}`} variant={variant} onAsk={() => void work.giveUp()} />
+      )}
+    </section>
+  );
+}
+
+const withoutHelp = (verdict: DrillVerdict): DrillVerdict =>
+  verdict.outcome === "unreadable" ? verdict : { outcome: verdict.outcome, marks: {}, notes: [] };

@@ -1,0 +1,45 @@
+/** The drills of a page share a sandbox of their own, so they neither wait for a cell nor stop one. */
+import { type DrillAnswer, drillRequest, type DrillResult, readDrillResult } from "@lightcone/diagrams/drill";
+import type { Sandbox } from "@lightcone/sandbox";
+import { type EntryPoints, openEntryPoints } from "../../session/entry-points/entry-points.ts";
+import type { CellSource } from "../../session/result.ts";
+import type { Urls } from "../../session/lesson.ts";
+
+let host: { readonly key: string; readonly entryPoints: EntryPoints; sandbox?: Sandbox } | undefined;
+
+/** A second run in a sandbox would stop the first. */
+let queue: Promise<unknown> = Promise.resolve();
+
+/** The variant of a seed, and the verdict on an answer if there is one. Never rejects. */
+export function runDrill(
+  urls: Urls,
+  drill: CellSource,
+  seed: number,
+  answer?: DrillAnswer,
+): Promise<DrillResult> {
+  const result = queue
+    .then(async () => {
+      const { sandbox, code } = await load(urls, drill);
+      return readDrillResult(await sandbox.rerun(drillRequest(drill, seed, answer), {}, code));
+    })
+    .catch((): DrillResult => ({
+      ok: false,
+      message: "Its code could not be loaded. Check your connection.",
+    }));
+  queue = result;
+  return result;
+}
+
+async function load(urls: Urls, drill: CellSource) {
+  const key = `${urls.sandbox} ${urls.entryPoints}`;
+  if (host?.key !== key) {
+    host?.sandbox?.dispose(); // an author has changed the course's modules
+    host = { key, entryPoints: openEntryPoints(urls.entryPoints) };
+  }
+  const [{ createSandbox }, code] = await Promise.all([
+    import("@lightcone/sandbox"),
+    host.entryPoints.codeOf([drill]),
+  ]);
+  host.sandbox ??= createSandbox({ url: urls.sandbox });
+  return { sandbox: host.sandbox, code };
+}

@@ -1,0 +1,64 @@
+import { withExpectedTypes } from "@lightcone/notebook/habits";
+import { useMemo } from "react";
+import { hintsFor, ProblemList } from "../cell/language-help.tsx";
+import { ImportOffer } from "../reference/import-offer.tsx";
+import { useTypeErrors } from "../reference/use-type-errors.ts";
+import { useNotebook } from "../../ui/page/context.ts";
+import type { Judgment } from "../../session/judgment.ts";
+import type { ExerciseData } from "../../session/lesson.ts";
+import type { CellSource } from "../../session/result.ts";
+import { lessonIn } from "../../session/session.ts";
+import { Feedback } from "./feedback.tsx";
+
+type AdviceProps = {
+  readonly exercise: Pick<ExerciseData, "id" | "wrong">;
+  readonly chain: readonly CellSource[];
+  readonly judgment: Judgment | null;
+};
+
+/** A longer list would push the failing check out of view, although the code ran in spite of its types. */
+const mostOpenTypeErrors = 2;
+
+/** Help after a check. Mistakes in the language come first, because they make advice about ideas misleading. */
+export function Advice({ exercise: { id, wrong }, chain, judgment }: AdviceProps) {
+  const lesson = lessonIn(useNotebook(null).session);
+  const start = lesson?.exercises?.find((one) => one.id === id)?.start ?? "";
+  const { hints, typed } = useMemo(() => {
+    const answer = chain.find((cell) => cell.id === id);
+    // The initial code has no type errors, so it need not load the compiler.
+    if (answer === undefined || answer.source === start) return { hints: [], typed: null };
+    return { hints: hintsFor(answer, chain, start), typed: withExpectedTypes(answer.source, start) };
+  }, [chain, id, start]);
+  const hasPassed = judgment?.passes === true;
+  const typeErrors = useTypeErrors(id, hasPassed ? null : typed)
+    .filter(({ line }) => !hints.some((hint) => hint.line === line && hint.isCertain))
+    .map(({ line, message }) => ({ cell: id, line, message: `Type error: ${message}` }));
+  const isFolded = judgment !== null && typeErrors.length > mostOpenTypeErrors;
+  if (hasPassed) {
+    const mistakes = hints.filter(({ isCertain }) => isCertain);
+    return <ProblemList title="This code may not do what you expect" problems={mistakes} cell={id} />;
+  }
+  return (
+    <>
+      <div aria-live="polite">
+        <ProblemList
+          title="Look at these lines first"
+          problems={isFolded ? hints : [...hints, ...typeErrors]}
+          cell={id}
+        />
+        {isFolded && (
+          <details className="lc-more-help">
+            <summary>Your code also has {typeErrors.length} type errors</summary>
+            <ProblemList title="Type errors" problems={typeErrors} cell={id} />
+          </details>
+        )}
+      </div>
+      {judgment && <ImportOffer cell={id} name={missingNameIn(typeErrors)} />}
+      {judgment && <Feedback judgment={judgment} wrong={wrong} hasHints={hints.length > 0} />}
+    </>
+  );
+}
+
+/** TypeScript gives the name only in its message. */
+const missingNameIn = (typeErrors: readonly { readonly message: string }[]) =>
+  typeErrors.map(({ message }) => /Cannot find name '([\w$]+)/.exec(message)?.[1]).find(Boolean);

@@ -1,0 +1,130 @@
+/** What an exercise says about the reader's answer, after each step of the reader. */
+import { hashOf, testId } from "@lightcone/notebook/exercises";
+import { renderToString } from "react-dom/server";
+import { beforeAll, expect, test, vi } from "vitest";
+import { openLesson } from "../../../test/open-lesson.ts";
+import { Cell } from "../cell/cell.tsx";
+import { cellOf } from "../../../test/examples/lesson.ts";
+import { NotebookContext } from "../../ui/page/context.ts";
+import type { Lesson } from "../../session/lesson.ts";
+import { openNotebook } from "../../pages/notebook/open-notebook.ts";
+import { Exercise } from "./exercise.tsx";
+import { ReceiptForm } from "./receipt-form.tsx";
+import { VerdictView } from "./verdict-view.tsx";
+
+const place = (line: number) => ({ position: { line, column: 1 } });
+const lesson: Lesson = {
+  slug: "lesson",
+  cells: [{ ...cellOf("later", "double(2);"), ...place(9) }],
+  exercises: [
+    {
+      id: "double",
+      title: "Twice",
+      seed: 1,
+      budget: 10,
+      usedBy: ["later"],
+      ...place(5),
+      start: "const double = (n) => n;",
+      test: "double(2) === 4",
+      solution: "const double = (n) => 2 * n;",
+      hintsHtml: [],
+      wrong: [],
+    },
+  ],
+};
+
+const parts = openNotebook(lesson, { sandbox: "", entryPoints: "" }, false);
+
+beforeAll(() => void vi.stubGlobal("requestAnimationFrame", setImmediate));
+
+/** The lesson's page after the reader has solved the exercise with this answer. */
+async function solvedWith(answer: string, passedTest = "double(2) === 4") {
+  const page = openLesson(lesson);
+  await page.calm();
+  const { savedWork } = page.session;
+  savedWork.type("double", answer);
+  const cells = [{ id: testId("double"), hash: hashOf(passedTest) }];
+  savedWork.complete("double", { format: "lightcone-receipt", answer, cells });
+  await page.calm();
+  const text = () =>
+    renderToString(
+      <NotebookContext value={{ ...parts, session: page.session }}>
+        <Exercise id="double">Double a number.</Exercise>
+        <Cell id="later" recorded={null} />
+      </NotebookContext>,
+    ).replace(/<[^>]*>/g, "");
+  return { ...page, savedWork, text };
+}
+
+test("a solved exercise says which code the cells below use, whatever the reader writes afterward", async () => {
+  const answer = "const double = (n) => n + n;";
+  const { session, savedWork, calm, text, resultOf, close } = await solvedWith(answer);
+  expect(text()).toContain("✓ Solved");
+  expect(text()).toContain("Uses your own solution of “Twice”.");
+
+  savedWork.type("double", "const double = (n) => n * n * n;");
+  await calm();
+  expect(text()).toContain("✓ Solved earlier");
+  expect(text()).toContain("You have changed your code since it passed. Restore the code that passed");
+  expect(text()).toContain("The cells below use your code that passed, until your new code passes too.");
+  expect(text()).toContain("Uses your own solution of “Twice” that passed, not your changes since then.");
+  session.run("later");
+  await calm();
+  expect(resultOf("later")?.outputs).toEqual([{ kind: "value", text: "4" }]);
+
+  savedWork.choose("double", { source: answer, original: lesson.exercises![0]!.start });
+  await calm();
+  expect(text()).not.toContain("Solved earlier");
+  close();
+});
+
+test("the form for a receipt asks for a name, which may be left out", async () => {
+  const { session, close } = await solvedWith("const double = (n) => n + n;");
+  const html = renderToString(
+    <NotebookContext value={{ ...parts, session }}>
+      <ReceiptForm exercise="double" receipt={session.store.get().done["double"]!.receipt} />
+    </NotebookContext>,
+  );
+  const [, id] = /<label for="([^"]+)">Your name \(optional\)</.exec(html)!;
+  expect(html).toMatch(new RegExp(`<input id="${id}" type="text"`));
+  expect(html).not.toContain("required");
+  close();
+});
+
+test("a solved exercise says so if its test has changed since", async () => {
+  const answer = "const double = (n) => n + n;";
+  const current = await solvedWith(answer);
+  const earlier = await solvedWith(answer, "double(0) === 0");
+  expect(current.text()).not.toContain("The test has changed");
+  expect(earlier.text()).toContain("The test has changed since you solved this exercise.");
+  expect(earlier.text()).not.toContain("Uses your own solution");
+  current.close();
+  earlier.close();
+});
+
+test("feedback is found by a recording of the first release", () => {
+  const findings = [
+    { check: "it is even", passes: false, reason: null },
+    { check: "it is a number", passes: true, reason: null },
+    { check: "it is four", passes: false, reason: "too small" },
+  ];
+  const shown = { type: "judgment", data: { findings, signature: '[["check 1"],["check 3","too small"]]' } };
+  const result = {
+    cell: testId("double"),
+    outputs: [{ kind: "shown", caption: null, shown }],
+    error: null,
+    events: 0,
+  };
+  const wrong = [
+    { reason: '[["it is even"]]', feedbackHtml: "Add less." },
+    { reason: '[["it is even"],["it is four","too small"]]', feedbackHtml: "Add more." },
+  ];
+  const run = { phase: "ended", result, chain: [] } as unknown as Parameters<typeof VerdictView>[0]["run"];
+  expect(
+    renderToString(
+      <NotebookContext value={parts}>
+        <VerdictView exercise={{ ...lesson.exercises![0]!, wrong }} run={run} answer="" />
+      </NotebookContext>,
+    ),
+  ).toContain("Add more.");
+});

@@ -1,0 +1,47 @@
+import { feedbackOn, reasonsIn } from "@lightcone/notebook/exercises";
+import type { Finding, Judgment } from "../../session/judgment.ts";
+import type { ExerciseData } from "../../session/lesson.ts";
+import { Html } from "./html.tsx";
+
+type FeedbackProps = {
+  readonly judgment: Judgment;
+  readonly wrong: ExerciseData["wrong"];
+  /** Whether the answer has mistakes in the language, which may be the real cause. */
+  readonly hasHints: boolean;
+};
+
+/** The author's words about a wrong answer that fails in the same way. They claim only as much as the test has found. */
+export function Feedback({ judgment: { signature, findings }, wrong, hasHints }: FeedbackProps) {
+  const known =
+    feedbackOn(signature, wrong) ?? wrong.find(({ reason }) => reason === firstSignature(findings));
+  const failing = findings.filter(({ passes, skipped }) => !passes && !skipped);
+  const first = failing.find(({ untested }) => !untested) ?? failing[0];
+  if (known === undefined || first === undefined) return null;
+  const explained = failing[reasonsIn(signature).indexOf(known.reason)] ?? first;
+  // After an exception, other checks often fail as a mere consequence.
+  if (explained !== first && first.thrown !== undefined) return null;
+  const feedback = (
+    <>
+      {explained.reason === undefined && <p className="lc-possible-cause">One possible explanation:</p>}
+      <Html html={known.feedbackHtml} className="lc-feedback" />
+    </>
+  );
+  const isLater = failing.indexOf(explained) > failing.indexOf(first);
+  if (!hasHints && !isLater) return feedback;
+  return (
+    <details className="lc-more-help">
+      <summary>
+        {isLater
+          ? `Advice on the failing check “${explained.check}”`
+          : "More advice, in case these lines are not the cause"}
+      </summary>
+      {feedback}
+    </details>
+  );
+}
+
+/** Recordings of the first release identify a wrong answer by the sentences of all failing checks. */
+const firstSignature = (findings: readonly Finding[]) =>
+  JSON.stringify(
+    findings.filter(({ passes }) => !passes).map(({ check, reason }) => (reason ? [check, reason] : [check])),
+  );

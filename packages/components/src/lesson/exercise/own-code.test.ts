@@ -1,0 +1,31 @@
+import { expect, test } from "vitest";
+import { readJudgment } from "../../session/judgment.ts";
+import { errorOfAnswer, judgmentOfAnswer } from "./own-code.ts";
+
+const rule = { id: "answer", source: "const grants = (vote) => vote.term.length;" };
+const protocol = { id: "answer", source: "const voter = defineProtocol({ onMessage: { Vote: () => [] } });" };
+const own = { cell: "answer", line: 1, code: "" };
+const other = { cell: "game", line: 8, code: "" };
+const during = { event: 3, node: "A", handler: "onMessage.Vote" };
+
+test.each([
+  [rule, "your code"],
+  [protocol, "onMessage.Vote"],
+])("an exception in %j is thrown by %s", (answer, handler) => {
+  const account = { headline: "At node A, onMessage.Vote throws TypeError." };
+  const judgment = readJudgment({ findings: [{ account, thrown: { callers: [own, other], during } }] })!;
+  expect(judgmentOfAnswer(judgment, answer).findings[0]).toMatchObject({
+    account: { headline: `At node A, ${handler} throws TypeError.` },
+    thrown: { callers: [own], during: { handler } },
+  });
+});
+
+test("an error in a cell of the lesson leads to the answer's call, or to no line", () => {
+  const message = 'Mistake: The message that Vote of "election" at node A sent contains undefined.';
+  const error = { kind: "runtime", ...other, message, during };
+  expect(errorOfAnswer({ ...error, callers: [other, own] }, rule)).toMatchObject({ cell: "answer", line: 1 });
+  expect(errorOfAnswer(error, rule)).toMatchObject({
+    line: null,
+    message: "Mistake: The message that the program at node A sent contains undefined.",
+  });
+});

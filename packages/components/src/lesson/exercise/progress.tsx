@@ -1,0 +1,86 @@
+"use client";
+import { plural } from "@lightcone/base";
+import { useEffect, useState } from "react";
+import { inOwnTask } from "../../ui/hydration.ts";
+import { mayHaveWork } from "../../session/saved-work/may-have-work.ts";
+import { broadcastTabs } from "../../session/saved-work/tabs.ts";
+
+type DoneIds = readonly string[];
+
+/**
+ * The exercises of a lesson that the reader has solved, from this browser's saved work. It follows changes in other
+ * tabs. `former` are the earlier slugs of the lesson: its work may still be stored there.
+ */
+export function useSolved(lesson: string, former: readonly string[] = []): DoneIds {
+  const [solved, setSolved] = useState<DoneIds>([]);
+  const slugs = [lesson, ...former].join(" "); // one text, so that the effect depends on the slugs themselves
+  useEffect(() => {
+    let isGone = false;
+    const lessons = slugs.split(" ");
+    let end = () => {};
+    const look = async () => {
+      if (!(await mayHaveWork())) return;
+      const { idbStore } = await import("../../session/saved-work/idb-store.ts");
+      const store = idbStore();
+      const works = await Promise.all(lessons.map((slug) => store.read(slug)));
+      if (!isGone) setSolved(works.flatMap(({ progress }) => progress.map(({ id }) => id)));
+    };
+    // If the saved work cannot be read, there are no marks. The lesson itself reports the problem.
+    const refresh = () => void look().catch(() => {});
+    void inOwnTask().then(() => {
+      if (isGone) return;
+      end = broadcastTabs().listen((changed) => changed.some((slug) => lessons.includes(slug)) && refresh());
+      refresh();
+    });
+    return () => {
+      isGone = true;
+      end();
+    };
+  }, [slugs]);
+  return solved;
+}
+
+export type ProgressProps = {
+  readonly lesson: string;
+  /** The earlier slugs of the lesson. */
+  readonly former?: readonly string[];
+  readonly exercises: readonly string[];
+};
+
+/** The reader's progress in one lesson, from the saved work. */
+export function LessonProgress({ lesson, former, exercises }: ProgressProps) {
+  return <SolvedCount exercises={exercises} solved={useSolved(lesson, former)} />;
+}
+
+type SolvedProps = { readonly exercises: DoneIds; readonly solved: DoneIds };
+
+/** For example "2 of 3 exercises". It always takes the same space. */
+export function SolvedCount({
+  exercises,
+  solved,
+  noun = "exercise",
+}: SolvedProps & { readonly noun?: string }) {
+  const all = exercises.length;
+  if (all === 0) return null;
+  const count = exercises.filter((id) => solved.includes(id)).length;
+  return (
+    <span className="lc-progress" lang="en" dir="ltr" data-done={count === all}>
+      {count} of {all} {plural(all, noun)}
+    </span>
+  );
+}
+
+/** The progress next to a heading in the table of contents: one ring for each exercise, filled if it is solved. */
+export function SectionProgress({ exercises, solved }: SolvedProps) {
+  if (exercises.length === 0) return null;
+  const count = exercises.filter((id) => solved.includes(id)).length;
+  return (
+    <span className="lc-section-progress" lang="en" data-done={count === exercises.length}>
+      <span aria-hidden="true">{exercises.map((id) => (solved.includes(id) ? "●" : "○")).join("")}</span>
+      <span className="lc-unseen">
+        {" "}
+        ({count} of {exercises.length} {plural(exercises.length, "exercise")} solved)
+      </span>
+    </span>
+  );
+}

@@ -1,0 +1,82 @@
+import type { AssignmentReceipt } from "@lightcone/notebook/exercises";
+import { useEffect, useId, useRef } from "react";
+import { useCourseCode } from "../../ui/page/context.ts";
+import { offerFile } from "../../ui/offer-file.ts";
+import type { StudentName } from "../../session/saved-work/student-name.ts";
+import type { Json } from "../../session/saved-work/work.ts";
+import { receiptFile } from "./receipt-file.ts";
+
+const texts = {
+  name: "Your name (optional)",
+  sharedName: "Name on the receipt and your variants",
+  why: "A class may ask for it. The receipt also contains the title of the course and today’s date. The page sends nothing: you hand in the file yourself.",
+  download: "Download",
+} as const;
+
+type Props = { readonly exercise: string; readonly receipt: Json };
+
+/** Downloads the receipt of one answer in a lesson or a lab. */
+export function ReceiptForm({ exercise, receipt }: Props) {
+  const { slug, course, savedWork } = useCourseCode().session;
+  const file = `receipt-${slug.replace("/", "-")}-${exercise}.json`;
+  return <DownloadForm file={file} receipt={receipt} course={course} names={savedWork} takesFocus />;
+}
+
+type DownloadProps = {
+  readonly file: string;
+  /** Null until it is known. */
+  readonly receipt: Json | AssignmentReceipt;
+  readonly course: string | undefined;
+  readonly names: StudentName;
+  /** The saved name, if another form of the page can change it. */
+  readonly knownName?: string | undefined;
+  readonly takesFocus?: boolean;
+};
+
+/** Asks for the reader's name, and downloads a receipt. */
+export function DownloadForm({ file, receipt, course, names, knownName, takesFocus }: DownloadProps) {
+  const id = useId();
+  const field = useRef<HTMLInputElement>(null);
+  useEffect(() => {
+    if (takesFocus) field.current?.focus();
+    void names.studentName().then((name) => {
+      if (field.current?.value === "") field.current.value = name; // the reader may already be typing
+    });
+  }, [names, takesFocus]);
+  useEffect(() => {
+    if (knownName) field.current!.value = knownName;
+  }, [knownName]);
+  const download = () => {
+    const student = field.current!.value.trim();
+    names.rememberStudentName(student);
+    const text = receiptFile(receipt, { student, course }, new Date());
+    offerFile(file, text, "application/json");
+  };
+  return (
+    <form
+      className="lc-panel lc-receipt"
+      onSubmit={(event) => {
+        event.preventDefault();
+        download();
+      }}
+    >
+      <p className="lc-choices">
+        <label htmlFor={id}>{knownName === undefined ? texts.name : texts.sharedName}</label>
+        <input
+          ref={field}
+          id={id}
+          type="text"
+          autoComplete="name"
+          maxLength={200}
+          aria-describedby={`${id}why`}
+        />
+        <button type="submit" className="lc-button lc-button-main" disabled={receipt === null}>
+          {texts.download}
+        </button>
+      </p>
+      <p className="lc-remark" id={`${id}why`}>
+        {texts.why}
+      </p>
+    </form>
+  );
+}

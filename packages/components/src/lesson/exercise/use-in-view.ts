@@ -1,0 +1,40 @@
+import { type RefObject, useEffect, useRef } from "react";
+import { showFrameAround } from "../../editor/frame.ts";
+
+/** Results that the page has scrolled to. A result comes back when a workbench closes or an edit is undone. */
+const seen = new WeakSet<object>();
+
+const readersMoves = ["wheel", "touchstart", "pointerdown", "keydown"];
+
+/**
+ * Scrolls the page to a new result of an exercise, unless the reader has moved on from the exercise. A scene grows when its
+ * code has loaded, so the page follows the result until the reader's next move. A workbench has a pane for it instead.
+ */
+export function useInView(result: object | null): RefObject<HTMLDivElement | null> {
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (result === null || seen.has(result)) return;
+    seen.add(result);
+    const element = box.current!;
+    const exercise = element.closest(".lc-exercise")?.getBoundingClientRect();
+    if (exercise === undefined || exercise.bottom < 0 || exercise.top > innerHeight) return;
+    const observer = new ResizeObserver(() => {
+      if (showFrameAround(element)) return;
+      const { top, bottom } = element.getBoundingClientRect();
+      const end =
+        element.querySelector(".lc-evidence > :first-child")?.getBoundingClientRect().bottom ?? bottom;
+      const distance = Math.min(end + margin - innerHeight, top - margin);
+      if (distance > 0) scrollBy({ top: distance, behavior: "instant" });
+    });
+    const ended = new AbortController();
+    ended.signal.addEventListener("abort", () => observer.disconnect());
+    for (const move of readersMoves)
+      addEventListener(move, () => ended.abort(), { signal: ended.signal, capture: true, passive: true });
+    observer.observe(element);
+    return () => ended.abort();
+  }, [result]);
+  return box;
+}
+
+/** The space around the result (CSS pixels). */
+const margin = 12;

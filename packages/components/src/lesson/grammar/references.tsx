@@ -1,0 +1,65 @@
+import { escapeId, listed } from "@lightcone/base";
+import type { Work } from "@lightcone/lessons";
+import type { ReactNode } from "react";
+import { Label } from "../../ui/label.tsx";
+
+/** The id of a work in the list of references. */
+const referenceAnchor = (id: string) => `reference-${escapeId(id)}`;
+
+export type CiteProps = {
+  readonly work: Work;
+  /** The place in the work, such as "section 3". */
+  readonly at?: ReactNode;
+  /** Whether the authors are part of the sentence: "Lamport (1978)" instead of "(Lamport 1978)". */
+  readonly inText?: boolean | undefined;
+};
+
+/** A citation: a link to the lesson's references, with the entry as a card. */
+export function Cite({ work: { id, by, when }, at, inText = false }: CiteProps) {
+  const start = (inText ? `${by} (${when}` : `(${by} ${when}`) + (at === undefined ? "" : ", ");
+  return (
+    <a className="lc-cite" dir="auto" href={`#${referenceAnchor(id)}`} data-card={referenceAnchor(id)}>
+      {typeof at === "object" ? (
+        <>
+          {start}
+          {at})
+        </>
+      ) : (
+        `${start}${at ?? ""})`
+      )}
+    </a>
+  );
+}
+
+/** The works that a lesson cites, in the given order. */
+export function References({ works }: { readonly works: readonly Work[] }) {
+  return (
+    <ul className="lc-references" dir="auto">
+      {works.map((work) => (
+        <li key={work.id} id={referenceAnchor(work.id)}>
+          <WorkEntry work={work} />
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+export function WorkEntry({ work }: { readonly work: Work }) {
+  const { authors, isEdited, title, titleHtml, venue, when, link } = work;
+  const role = !isEdited ? "" : authors.length === 1 ? ", editor" : ", editors";
+  const cited = (
+    <cite>
+      <Label text={title} html={titleHtml} />
+    </cite>
+  );
+  return (
+    <>
+      {authors.length > 0 && `${sentence(listed(authors) + role)} `}
+      {link === null ? cited : <a href={link}>{cited}</a>}
+      {`${endOf(title)} ${sentence(venue === "" ? when : `${venue}, ${when}`)}`}
+    </>
+  );
+}
+
+const endOf = (text: string) => (/[.?!]$/.test(text) ? "" : ".");
+const sentence = (text: string) => text + endOf(text);

@@ -1,0 +1,84 @@
+/** Tells readers of Safari that it can delete their work. Other browsers never load this module. */
+import { isReminderDue, postponeReminder, reminderPostponedAt } from "../../session/saved-work/copies.ts";
+import { gameCellOf } from "../../session/saved-work/game-progress.ts";
+import { isEdited } from "../../session/saved-work/cell-work.ts";
+import { exportWork } from "./downloads.ts";
+import type { LessonState } from "../../session/lesson-state.ts";
+import type { CourseSession } from "../../session/session.ts";
+
+const words = {
+  label: "Keep your work",
+  warning:
+    "This browser can delete your work if you don’t use this site for seven days. Save a copy to import later.",
+  save: "Save a copy",
+  decline: "Not now",
+} as const;
+
+/**
+ * Shows the reminder whenever it is due, until `ended` is aborted. The reminder lies over a corner of the page, so that
+ * nothing moves, and it never takes the focus.
+ */
+export function remindOfCopy({ store, savedWork }: CourseSession, ended: AbortSignal): void {
+  if (ended.aborted) return;
+  // Screen readers announce only changes of an existing status, so the region comes before its text.
+  const region = Object.assign(document.createElement("div"), { className: "lc-reminder" });
+  const status = document.createElement("p");
+  status.setAttribute("role", "status");
+  region.append(status);
+  document.body.append(region);
+
+  let before: EventTarget | null = null; // the element from which the focus came
+  region.addEventListener("focusin", ({ relatedTarget }) => {
+    if (!region.contains(relatedTarget as Node | null)) before = relatedTarget;
+  });
+
+  const decline = () => {
+    postponeReminder(Date.now());
+    update();
+  };
+  const choices = Object.assign(document.createElement("p"), { className: "lc-choices" });
+  choices.append(
+    button(words.save, "lc-button lc-button-main", () => void exportWork(savedWork.everything).then(update)),
+    button(words.decline, "lc-button", decline),
+  );
+
+  function update() {
+    const { storageTrouble } = store.get(); // that warning is more urgent, and offers the same export
+    const times = {
+      workedAt: lastWorkedAt(store.get()),
+      postponedAt: reminderPostponedAt(),
+      now: Date.now(),
+    };
+    const isDue = storageTrouble === null && isReminderDue(times);
+    if (isDue === choices.isConnected) return;
+    status.textContent = isDue ? words.warning : "";
+    Object.assign(
+      region,
+      isDue ? { role: "region", ariaLabel: words.label } : { role: null, ariaLabel: null },
+    );
+    if (isDue) return region.append(choices);
+    if (region.contains(document.activeElement) && before instanceof HTMLElement)
+      before.focus({ preventScroll: true });
+    choices.remove();
+  }
+
+  const unsubscribe = store.subscribe(update);
+  addEventListener("storage", update, { signal: ended });
+  ended.addEventListener("abort", () => {
+    unsubscribe();
+    region.remove();
+  });
+  update();
+}
+
+/** When the reader last saved changed code or solved an exercise. Predictions, inputs and wins are too easy to repeat to count. */
+function lastWorkedAt({ cells, done }: LessonState): number | null {
+  const edits = Object.values(cells).flatMap((cell) => (isEdited(cell) ? cell.seen : []));
+  const solved = Object.values(done).filter(({ id }) => gameCellOf(id) === null);
+  const times = [...edits.map(({ savedAt }) => savedAt), ...solved.map(({ doneAt }) => doneAt)];
+  return times.length === 0 ? null : Math.max(...times);
+}
+
+function button(textContent: string, className: string, onclick: () => void): HTMLButtonElement {
+  return Object.assign(document.createElement("button"), { type: "button", textContent, className, onclick });
+}

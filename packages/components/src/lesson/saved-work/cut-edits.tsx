@@ -1,0 +1,23 @@
+"use client";
+import { useEffect, useState } from "react";
+import { useLesson } from "../../ui/page/context.ts";
+import type { Version } from "../../session/saved-work/work.ts";
+import { words } from "../../ui/words.ts";
+
+/**
+ * The reader's edits of cells that the page no longer has. They cannot run, but the reader can copy them.
+ * `cells` leaves out all other edits, such as those that belong to another half of a split lesson.
+ */
+export function CutEdits({ cells }: { readonly cells?: readonly string[] }) {
+  const { savedWork } = useLesson(null).session;
+  const [edits, setEdits] = useState<readonly Version[]>([]);
+  // The page already warns if saved work cannot be read.
+  useEffect(() => void savedWork.editsWithoutCell().then(setEdits, () => {}), [savedWork]);
+  const shown = edits.filter(({ cell }) => cells?.includes(cell) ?? true);
+  return shown.map(({ cell, id, source }) => (
+    <details className="lc-cut-edit" key={`${cell} ${id}`}>
+      <summary>{words.cutEdit(cell)}</summary>
+      <pre>{source}</pre>
+    </details>
+  ));
+}

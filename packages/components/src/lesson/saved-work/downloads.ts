@@ -1,0 +1,31 @@
+import type { EntryPoints } from "../../session/entry-points/entry-points.ts";
+import { offerFile } from "../../ui/offer-file.ts";
+import { postponeReminder } from "../../session/saved-work/copies.ts";
+import type { Work } from "../../session/saved-work/work.ts";
+import { writeWorkFile } from "../../session/saved-work/work-file.ts";
+import { sourcesSeenBy } from "../../session/environment.ts";
+import type { LessonSession } from "../../session/session.ts";
+
+/** Downloads all saved work as one file. */
+export async function exportWork(everything: () => Promise<Work>): Promise<void> {
+  const now = new Date();
+  const name = `lightcone-saved-work-${now.toISOString().slice(0, 10)}.json`;
+  offerFile(name, writeWorkFile(await everything(), now), "application/json");
+  postponeReminder(now.getTime());
+}
+
+/** Downloads the lesson, with the reader's changes, as a TypeScript project with the sources of the modules that it imports. */
+export async function downloadLesson(
+  { lesson, store }: LessonSession,
+  entryPoints: EntryPoints,
+): Promise<void> {
+  const { projectZip, sourcesFor } = await import("@lightcone/notebook-files/project");
+  // The sources that later cells see, so that the project runs: an answer that has not passed is left out.
+  const seen = new Map(sourcesSeenBy(lesson.cells, store.get(), "").map((cell) => [cell.id, cell]));
+  const inputs = Object.entries(store.get().inputs).map(([id, { label }]) => ({ id, title: label }));
+  const cells = [...inputs, ...lesson.cells]
+    .filter(({ id }) => seen.has(id))
+    .map(({ id, title }) => ({ ...seen.get(id)!, title }));
+  const sources = await sourcesFor(cells, entryPoints);
+  offerFile(`${lesson.slug}.zip`, projectZip({ slug: lesson.slug, cells }, sources), "application/zip");
+}

@@ -1,0 +1,157 @@
+import { hashOf } from "@lightcone/notebook/exercises";
+import { useEffect, useRef, type ReactNode } from "react";
+import { PanelFrame } from "../../ui/page/panel-frame.tsx";
+import { isOutdated, setAside, type CellWork } from "../../session/saved-work/cell-work.ts";
+import { DiffView, summary } from "./diff-view.tsx";
+import { diff } from "../../session/saved-work/merge.ts";
+import { MergeForm } from "./merge-form.tsx";
+import { panelWords } from "./panel-words.ts";
+import type { Text } from "../../session/saved-work/versions.ts";
+import type { Version } from "../../session/saved-work/work.ts";
+
+export type PanelProps = {
+  readonly panel: PanelOf;
+  readonly work: CellWork;
+  readonly onChoose: (text: Text) => void;
+  readonly onDiscard: (version: Version) => void;
+  readonly onPanel: (panel: PanelOf) => void;
+  readonly onClose: () => void;
+};
+
+/** The panel under a cell, opened from its menu or a notice. */
+export function Panel(props: PanelProps) {
+  const { panel, work, onClose } = props;
+  switch (panel.kind) {
+    case "compare":
+      return <Compare work={work} onClose={onClose} />;
+    case "versions":
+      return <Versions {...props} />;
+    case "merge":
+      return <Merge {...props} versionId={panel.versionId} />;
+  }
+}
+
+type BoxProps = { readonly title: string; readonly onClose: () => void; readonly children: ReactNode };
+
+/** The frame of a panel. It takes the focus when it opens, and Escape closes it. */
+function Box({ title, onClose, children }: BoxProps) {
+  const box = useRef<HTMLElement>(null);
+  useEffect(() => box.current?.focus({ preventScroll: true }), []);
+  return (
+    <PanelFrame ref={box} title={title} onClose={onClose}>
+      {children}
+    </PanelFrame>
+  );
+}
+
+function Compare({ work, onClose }: Pick<PanelProps, "work" | "onClose">) {
+  const lines = diff(work.original, work.source);
+  return (
+    <Box title={panelWords.compareTitle} onClose={onClose}>
+      <p>
+        {isOutdated(work) ? panelWords.outdatedCompareLead : panelWords.compareLead} {summary(lines)}
+      </p>
+      <DiffView lines={lines} label={panelWords.compareTitle} />
+    </Box>
+  );
+}
+
+function Versions({ work, onChoose, onDiscard, onPanel, onClose }: PanelProps) {
+  const versions = setAside(work);
+  return (
+    <Box title={panelWords.versionsTitle} onClose={onClose}>
+      <p>{versions.length === 0 ? panelWords.noVersions : panelWords.versionsLead}</p>
+      <ul className="lc-versions">
+        {versions.map((version) => {
+          const name = panelWords.version(version.savedAt);
+          const lines = diff(work.source, version.source);
+          return (
+            <li key={version.id}>
+              <details>
+                <summary>
+                  {name}. {summary(lines)}
+                </summary>
+                <DiffView lines={lines} label={name} />
+              </details>
+              <p className="lc-choices">
+                <Button
+                  text={panelWords.bringBack}
+                  of={name}
+                  onClick={() => {
+                    onChoose(version);
+                    onClose();
+                  }}
+                />
+                <Button
+                  text={panelWords.merge}
+                  of={name}
+                  onClick={() => onPanel({ kind: "merge", versionId: version.id })}
+                />
+                <Button
+                  text={panelWords.delete}
+                  of={name}
+                  onClick={(button) => {
+                    button.closest<HTMLElement>(".lc-panel")?.focus(); // the button disappears
+                    onDiscard(version);
+                  }}
+                />
+              </p>
+            </li>
+          );
+        })}
+      </ul>
+    </Box>
+  );
+}
+
+type ButtonProps = {
+  readonly text: string;
+  readonly of: string;
+  readonly onClick: (button: HTMLElement) => void;
+};
+
+/** A button in a list. Its accessible name includes the list item. */
+function Button({ text, of, onClick }: ButtonProps) {
+  return (
+    <button
+      type="button"
+      className="lc-button"
+      aria-label={`${text}: ${of}`}
+      onClick={({ currentTarget }) => onClick(currentTarget)}
+    >
+      {text}
+    </button>
+  );
+}
+
+function Merge({ work, versionId, onChoose, onClose }: PanelProps & { readonly versionId: string | null }) {
+  const other = work.others.find(({ id }) => id === versionId);
+  const what = versionId === null ? "lesson" : "version";
+  const isGone = what === "version" && other === undefined;
+  return (
+    <Box title={panelWords.mergeTitle[what]} onClose={onClose}>
+      {isGone ? (
+        <p>{panelWords.noVersions}</p>
+      ) : (
+        <MergeForm
+          key={hashOf(`${work.source}\n${other?.source ?? work.original}`)} // new texts need new choices
+          base={other?.original ?? work.basedOn}
+          mine={work.source}
+          theirs={other?.source ?? work.original}
+          what={what}
+          onMerged={(source) => {
+            onChoose({ source, original: other ? work.basedOn : work.original });
+            onClose();
+          }}
+          onCancel={onClose}
+        />
+      )}
+    </Box>
+  );
+}
+
+/** The panels of a cell: the difference from the lesson's code, the other versions, or a merge with one of them. */
+export type PanelOf =
+  | { readonly kind: "compare" }
+  | { readonly kind: "versions" }
+  | { readonly kind: "merge"; readonly versionId: string | null /* null: the lesson's code */ };

@@ -1,0 +1,193 @@
+/** Saved work in a real browser: database, tabs and storage limits. */
+import type { Download } from "@playwright/test";
+import { unzipSync } from "fflate";
+import { readFile } from "node:fs/promises";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { showNew, openLesson, setStage, type Stage } from "../../../test/stage.ts";
+
+type Lesson = Awaited<ReturnType<typeof openLesson>>;
+
+let stage: Stage;
+let shared: Lesson;
+beforeAll(async () => {
+  stage = await setStage();
+  shared = await openLesson(await stage.reader());
+});
+afterAll(() => stage.close());
+
+/** An untouched lesson in the tab that the tests share. */
+async function openAnew(): Promise<Lesson & { readonly name: string }> {
+  return { ...shared, name: await showNew(shared.page) };
+}
+
+/** A reader with empty storage, for tests that change the browser or read all saved work. */
+async function newReader() {
+  const reader = await stage.reader();
+  onTestFinished(() => reader.close());
+  return reader;
+}
+
+const newVote = "const votes = 9;\n\nvotes >= quorum;";
+const sources = async (lesson: Lesson) => (await lesson.edits()).map(({ source }) => source);
+const textOf = async (download: Download) => readFile(await download.path(), "utf8");
+
+describe("an edit", () => {
+  test("survives if the reader leaves in the middle of a word", async () => {
+    const { page, cell } = await openAnew();
+    const address = page.url();
+    await cell("vote").write(newVote);
+    await page.goto("about:blank");
+    await page.goto(address);
+    await expect.poll(() => cell("vote").code()).toContain("votes = 9");
+  });
+
+  test("can be restored after Reset, even on a later visit", { tags: "deep" }, async () => {
+    const lesson = await openAnew();
+    const vote = lesson.cell("vote");
+    await vote.write(newVote);
+    await vote.button("Reset").click();
+    await expect.poll(() => vote.code()).toContain("votes = 3");
+    const kept = async () => (await lesson.edits()).find((edit) => edit.lesson === lesson.name);
+    await expect.poll(async () => (await kept())?.isAside).toBe(true);
+    await lesson.page.reload();
+    await vote.button("Undo reset").click();
+    await expect.poll(() => vote.code()).toContain("votes = 9");
+  });
+});
+
+describe("two tabs", () => {
+  test(
+    "offer both versions of simultaneous edits, and merge them without conflicts",
+    { tags: "deep" },
+    async () => {
+      const reader = await newReader();
+      const one = await openLesson(reader);
+      const two = await openLesson(reader);
+      for (const { page, cell } of [one, two]) {
+        await page.clock.install();
+        await cell("quorum").write("const nodes = 5;\nconst crashed = 1;\nconst quorum = 3; ");
+      }
+      // The test decides when a pause in typing ends. Otherwise a slow second tab would take over the first one's edit.
+      for (const { page } of [one, two]) await page.clock.pauseAt(Date.now() + 600_000);
+      await one.cell("quorum").write("const nodes = 7;\nconst crashed = 1;\nconst quorum = 3;");
+      await two.cell("quorum").write("const nodes = 5;\nconst crashed = 1;\nconst quorum = 4;");
+      for (const { page } of [one, two]) await page.clock.runFor(1_000);
+      for (const { page } of [one, two]) await page.clock.resume();
+      for (const { cell } of [one, two])
+        await expect.poll(() => cell("quorum").root.textContent()).toContain("at the same time");
+      await one.cell("quorum").button("Compare and merge").click();
+      await one.cell("quorum").button("Use the merged code").click();
+      for (const { cell } of [one, two])
+        await expect
+          .poll(() => cell("quorum").code())
+          .toBe("const nodes = 7;\nconst crashed = 1;\nconst quorum = 4;");
+    },
+  );
+});
+
+describe("a changed lesson", () => {
+  test("can be merged with the edit, with a choice if both changed the same line", async () => {
+    const { page, cell, name } = await openAnew();
+    const vote = cell("vote");
+    await vote.write("const votes = 9;\nconst mine = true;\nvotes >= quorum;");
+    await page.goto(`/?changed&what=${name}`);
+    await expect.poll(() => vote.root.textContent()).toContain("has changed since you edited it");
+    await vote.button("Compare and merge").click();
+    const panel = vote.panel;
+    await panel.getByRole("group", { name: /Conflict/ }).waitFor();
+    await panel.getByRole("radio", { name: "Both, mine first" }).check();
+    await vote.button("Use the merged code").click();
+    await expect.poll(() => vote.root.textContent()).not.toContain("has changed since");
+    const merged = (await vote.code()).split("\n");
+    expect(merged).toEqual(
+      expect.arrayContaining(["const votes = 9;", "const mine = true;", "const votes = 2;"]),
+    );
+    expect(merged.at(-1)).toBe("votes >= quorum; // wins");
+    await vote.choose("Other versions (1)");
+    await panel.getByRole("button", { name: /^Restore/ }).click();
+    await expect.poll(() => vote.code()).toBe("const votes = 9;\nconst mine = true;\nvotes >= quorum;");
+  });
+});
+
+describe("a browser that cannot save work", () => {
+  test("because it has no space left: the page says so, works and exports", { tags: "deep" }, async () => {
+    const reader = await newReader();
+    const lesson = await openLesson(reader);
+    const debug = await reader.newCDPSession(lesson.page);
+    await debug.send("Storage.overrideQuotaForOrigin", { origin: stage.site, quotaSize: 1 });
+    const vote = lesson.cell("vote");
+    await vote.write(newVote);
+    const said = lesson.page.getByRole("alert");
+    await expect.poll(() => said.textContent()).toContain("no space left");
+    const downloading = lesson.page.waitForEvent("download");
+    await lesson.page.locator(".lc-trouble").getByRole("button").click();
+    expect(JSON.parse(await textOf(await downloading))).toMatchObject({ edits: [{ source: newVote }] });
+    await debug.send("Storage.overrideQuotaForOrigin", { origin: stage.site });
+    await vote.write(`${newVote}\n`);
+    await expect.poll(() => sources(lesson)).toEqual([`${newVote}\n`]);
+    await expect.poll(() => said.count()).toBe(0);
+  });
+
+  test("because it refuses a database: the page says so, works and exports", { tags: "deep" }, async () => {
+    const reader = await newReader();
+    await reader.addInitScript(() => {
+      indexedDB.open = () => {
+        throw new DOMException("The operation is insecure.", "SecurityError");
+      };
+    });
+    const lesson = await openLesson(reader);
+    const vote = lesson.cell("vote");
+    await vote.write(newVote);
+    await expect.poll(() => lesson.page.getByRole("alert").textContent()).toContain("the browser refuses");
+    const downloading = lesson.page.waitForEvent("download");
+    await vote.choose("Export all saved work");
+    expect(JSON.parse(await textOf(await downloading))).toMatchObject({ edits: [{ source: newVote }] });
+  });
+});
+
+describe("a file", () => {
+  test("moves work to another browser, which asks before it overwrites anything and can undo the import", async () => {
+    const lesson = await openLesson(await newReader());
+    await lesson.cell("vote").write(newVote);
+    await lesson.cell("quorum").write("const quorum = 2;");
+    const downloading = lesson.page.waitForEvent("download");
+    await lesson.page.getByRole("button", { name: "Export all saved work" }).click();
+    const file = await (await downloading).path();
+
+    const there = await openLesson(await newReader());
+    await there.cell("vote").write("const votes = 1;");
+    await there.page.locator("input[type=file]").setInputFiles(file);
+    const form = there.page.getByRole("region", { name: "Import" });
+    await expect.poll(() => form.textContent()).toContain("New: 1 edit.");
+    await form.getByRole("radio", { name: "Use the one from the file" }).check();
+    await form.getByRole("button", { name: "Import" }).click();
+    await expect.poll(() => there.cell("vote").code()).toBe(newVote);
+    await expect.poll(() => there.cell("quorum").code()).toBe("const quorum = 2;");
+    await form.getByRole("button", { name: "Undo the import" }).click();
+    await expect.poll(() => there.cell("vote").code()).toBe("const votes = 1;");
+    await expect.poll(() => there.cell("quorum").code()).toContain("const nodes = 5;");
+  });
+
+  test("without saved work is refused with a reason", { tags: "deep" }, async () => {
+    const lesson = await openAnew();
+    const buffer = Buffer.from("{}");
+    await lesson.page
+      .locator("input[type=file]")
+      .setInputFiles({ name: "work.json", mimeType: "application/json", buffer });
+    const form = lesson.page.getByRole("region", { name: "Import" });
+    await expect.poll(() => form.textContent()).toContain("contains no saved work");
+  });
+});
+
+test("the downloaded project has the current code of the cells", async () => {
+  const lesson = await openAnew();
+  await lesson.cell("vote").write(`import { quarter } from "@lightcone/protocols/toy";\n\n${newVote}`);
+  const downloading = lesson.page.waitForEvent("download");
+  await lesson.cell("vote").choose("Download the lesson as a project");
+  const download = await downloading;
+  expect(download.suggestedFilename()).toBe(`${lesson.name}.zip`);
+  const files = unzipSync(await readFile(await download.path()));
+  const file = (path: string) => Buffer.from(files[`${lesson.name}/${path}`] ?? []).toString();
+  expect(file("cells/vote.ts")).toContain("const votes = 9;\n\nshow(votes >= quorum);");
+  expect(file("lightcone/protocols/toy/index.ts")).toBe('export * from "../src/toy/index.ts";\n');
+});

@@ -1,0 +1,68 @@
+import { exerciseOfTest } from "@lightcone/notebook/exercises";
+import { useDeferredValue, useMemo } from "react";
+import { EditorSlot } from "../cell/editor-slot.tsx";
+import { showLine } from "../../ui/page/show-line.ts";
+import { outlineOf } from "../../session/syntax/handler-place.ts";
+import type { WantedPlace } from "../../ui/editor.ts";
+import { Menu } from "../../ui/menu.tsx";
+import { useNotebook } from "../../ui/page/context.ts";
+
+type CodePaneProps = {
+  readonly cell: string;
+  readonly wanted: WantedPlace | null;
+  readonly onCell: (cell: string) => void;
+  readonly onLeave: () => void;
+};
+
+/** The editor of a workbench, with the choice of a cell and of a place in it. */
+export function CodePane({ cell, wanted, onCell, onLeave }: CodePaneProps) {
+  const { session, state } = useNotebook(null);
+  const name = session.cells().find(({ id }) => id === cell)?.title ?? cell;
+  const source = useDeferredValue(state.cells[cell]!.source);
+  const outline = useMemo(() => outlineOf(source), [source]);
+  return (
+    <>
+      <div className="lc-pane-head">
+        <CellChoice label="Code of" cell={cell} onCell={onCell} />
+        <Menu
+          text="Go to…"
+          label="Go to a handler or a definition"
+          items={[{ name: "Top", line: 1, column: 1 }, ...outline].map((entry) => ({
+            label: `${entry.name}, line ${entry.line}`,
+            onChoose: () => showLine(cell, entry.line, entry.column),
+          }))}
+        />
+      </div>
+      <div className="lc-code">
+        <EditorSlot
+          key={cell}
+          fillsPane
+          {...{ cell, name, wanted, onLeave }}
+          source={state.cells[cell]!.source}
+        />
+      </div>
+    </>
+  );
+}
+
+type CellChoiceProps = Pick<CodePaneProps, "cell" | "onCell"> & { readonly label: string };
+
+/** Chooses one of the page's cells, if it has several. */
+export function CellChoice({ label, cell, onCell }: CellChoiceProps) {
+  const cells = useNotebook(null)
+    .session.cells()
+    .filter(({ id }) => exerciseOfTest(id) === null);
+  if (cells.length < 2) return null;
+  return (
+    <label className="lc-cell-choice">
+      <span>{label}</span>
+      <select value={cell} onChange={({ currentTarget }) => onCell(currentTarget.value)}>
+        {cells.map(({ id, title }) => (
+          <option key={id} value={id}>
+            {title ?? id}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}

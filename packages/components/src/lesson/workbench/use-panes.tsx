@@ -1,0 +1,60 @@
+import { useId, useState, type KeyboardEvent } from "react";
+import { useMedia } from "../../ui/use-media.ts";
+
+const names = { task: "Task", code: "Code", result: "Result" } as const;
+
+export type Pane = keyof typeof names;
+
+/** The style sheet uses the same width. */
+const narrow = "(width < 56rem)";
+
+/** The tabs of a workbench. A narrow window shows one pane. A wide one shows the code, and the task or the result beside it. */
+export function usePanes(hasTask: boolean, first: Pane) {
+  const id = useId();
+  const isNarrow = useMedia(narrow);
+  const [front, setFront] = useState(first);
+  const [side, setSide] = useState<Pane>(hasTask ? "task" : "result");
+  const show = (pane: Pane) => {
+    setFront(pane);
+    if (pane !== "code") setSide(pane);
+  };
+  const others: readonly Pane[] = isNarrow ? ["code", "result"] : hasTask ? ["result"] : [];
+  const tabbed: readonly Pane[] = hasTask ? ["task", ...others] : others;
+  const selected = isNarrow ? front : side;
+
+  const onKeyDown = (event: KeyboardEvent) => {
+    const at = tabbed.indexOf(selected);
+    const to = { ArrowLeft: at - 1, ArrowRight: (at + 1) % tabbed.length, Home: 0, End: -1 }[event.key];
+    if (to === undefined) return;
+    event.preventDefault();
+    show(tabbed.at(to)!);
+    [...event.currentTarget.querySelectorAll("button")].at(to)!.focus();
+  };
+  const tabs = tabbed.length > 0 && (
+    <div className="lc-workbench-tabs" role="tablist" aria-label="Panes" onKeyDown={onKeyDown}>
+      {tabbed.map((pane) => (
+        <button
+          key={pane}
+          type="button"
+          role="tab"
+          aria-selected={pane === selected}
+          aria-controls={`${id}${pane}`}
+          tabIndex={pane === selected ? 0 : -1}
+          onClick={() => show(pane)}
+        >
+          {names[pane]}
+        </button>
+      ))}
+    </div>
+  );
+  /** The attributes of a pane's element. */
+  const pane = (name: Pane) => ({
+    id: `${id}${name}`,
+    className: `lc-pane lc-pane-${name}`,
+    role: tabbed.includes(name) ? "tabpanel" : "region",
+    tabIndex: name === "code" ? undefined : 0,
+    "aria-label": names[name],
+    "data-front": name === front,
+  });
+  return { tabs, pane, side, show };
+}

@@ -1,0 +1,128 @@
+import { useEffect, useLayoutEffect, useRef, useState, type KeyboardEvent, type MouseEvent } from "react";
+import { loans } from "../cell/borrowed-result.tsx";
+import { CellOutput } from "../cell/cell-output.tsx";
+import { Announcement, Status } from "../cell/status.tsx";
+import { useCells } from "../../ui/page/context.ts";
+import type { CellResult } from "../../session/result.ts";
+import { useIsPrinting } from "../../ui/use-printing.ts";
+import { words } from "../../ui/words.ts";
+import { CellChoice } from "./code-pane.tsx";
+import { coverPage } from "../../ui/page/covered.ts";
+import { useBackToClose } from "../../ui/page/use-back-to-close.ts";
+import { Workbench, type WorkbenchProps } from "./workbench.tsx";
+
+type WorkbenchDialogProps = Pick<WorkbenchProps, "cell" | "task" | "result"> & {
+  readonly name: string;
+  readonly recorded?: CellResult | null;
+  /** The check of an exercise. Without one, the main button runs the cell. */
+  readonly check?: WorkbenchProps["action"];
+  readonly onClose: () => void;
+};
+
+/** A cell or an exercise in a workbench that covers the page. */
+export function WorkbenchDialog({
+  cell,
+  name,
+  result,
+  recorded = null,
+  check,
+  onClose,
+  ...rest
+}: WorkbenchDialogProps) {
+  const { session, state } = useCells();
+  const dialog = useRef<HTMLDialogElement>(null);
+  // A protocol and its runs are often in different cells, so the reader can choose which cell runs.
+  const [chosen, setChosen] = useState(cell);
+  const shown = chosen in state.cells ? chosen : cell;
+  useLayoutEffect(() => {
+    if (!dialog.current!.open) dialog.current!.showModal();
+    return coverPage();
+  }, []);
+  useLayoutEffect(() => {
+    if (shown !== cell) loans.make(dialog, [{ cell: shown, slot: null }]);
+    return () => loans.end(dialog);
+  }, [shown, cell]);
+  useBackToClose(dialog);
+  const isPrinting = useIsPrinting();
+  useEffect(() => {
+    if (isPrinting) onClose(); // browsers print only one page of a dialog
+  }, [isPrinting, onClose]);
+
+  const choose = (id: string) => {
+    setChosen(id);
+    if (id !== cell && state.cells[id]!.run.phase === "none") session.run(id);
+  };
+  const { phase } = state.cells[shown]!.run;
+  const run = {
+    label: "Run",
+    run: () => session.run(shown),
+    stop: phase === "running" ? () => session.stopRun(shown) : null,
+  };
+  return (
+    <dialog
+      ref={dialog}
+      className="lc-workbench-dialog"
+      aria-label={`Workbench: ${name}`}
+      onClose={({ target, currentTarget }) => target === currentTarget && onClose()}
+      onKeyDown={keepOpen}
+      onClick={closeForLink}
+    >
+      <Workbench
+        {...rest}
+        cell={shown}
+        firstPane={state.cells[cell]?.editing ? "code" : undefined}
+        title={<h2>{name}</h2>}
+        action={check ?? run}
+        onGame={check === undefined ? setChosen : undefined}
+        tools={
+          <button
+            type="button"
+            className="lc-button"
+            aria-label="Close the workbench"
+            onClick={() => dialog.current!.close()}
+          >
+            {words.close}
+          </button>
+        }
+        result={
+          <>
+            {check === undefined && (
+              <div className="lc-pane-head">
+                <CellChoice label="Result of" cell={shown} onCell={choose} />
+                <Status id={shown} recorded={shown === cell ? recorded : null} />
+              </div>
+            )}
+            {shown === cell ? result : <CellOutput key={shown} id={shown} recorded={null} />}
+            {check !== undefined && (
+              <>
+                <div className="lc-bar lc-own-run">
+                  <button type="button" className="lc-button" onClick={run.stop ?? run.run}>
+                    {run.stop === null ? "Run without checks" : "Stop the run"}
+                  </button>
+                  {phase !== "none" && <Status id={cell} recorded={null} />}
+                </div>
+                <CellOutput id={cell} recorded={null} />
+              </>
+            )}
+          </>
+        }
+      />
+      <Announcement id={shown} />
+    </dialog>
+  );
+}
+
+/** Escape has its own meaning in these parts, and must not close the workbench as well. */
+function keepOpen(event: KeyboardEvent): void {
+  const part = (event.target as Element).closest(
+    ".lc-editor, .lc-stage, .lc-popover, .lc-menu-items, .lc-panel",
+  );
+  if (event.key === "Escape" && part !== null) event.preventDefault();
+}
+
+/** A link to a place in the page, such as a question, would lead behind the workbench. */
+function closeForLink(event: MouseEvent<HTMLDialogElement>): void {
+  const id = (event.target as Element).closest<HTMLAnchorElement>('a[href^="#"]')?.hash.slice(1);
+  if (id === undefined || event.defaultPrevented) return;
+  if (!event.currentTarget.contains(document.getElementById(id))) event.currentTarget.close();
+}

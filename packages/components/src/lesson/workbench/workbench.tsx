@@ -1,0 +1,168 @@
+"use client";
+import { handlerOf, type Execution } from "@lightcone/diagrams/executions";
+import { useCallback, useEffect, useRef, useState, type MouseEvent, type ReactNode } from "react";
+import { AttackButton } from "../cell/attack-button.tsx";
+import { onCellKeyCapture } from "../cell/cell-keys.ts";
+import { RunButton } from "../cell/run-button.tsx";
+import { useLineLinks } from "../../ui/page/show-line.ts";
+import { OnSelectContext } from "../../figures/selection.ts";
+import type { WantedPlace } from "../../ui/editor.ts";
+import { cellAnchor } from "../../ui/page/anchors.ts";
+import { IsInPaneContext, useNotebook } from "../../ui/page/context.ts";
+import { isEdited } from "../../session/saved-work/cell-work.ts";
+import { isOfCourse } from "../../session/session.ts";
+import "../../styles/workbench.css";
+import "../../styles/workbench-panes.css";
+import { CodePane } from "./code-pane.tsx";
+import { Divider } from "./divider.tsx";
+import { isKeyboardOpen } from "../../editor/light/above-keyboard.ts";
+import { CellTools, useCellTools } from "../cell/cell-tools.tsx";
+import { type Pane, usePanes } from "./use-panes.tsx";
+
+export type WorkbenchProps = {
+  /** The cell whose code produces the result. The editor starts with it. */
+  readonly cell: string;
+  readonly title: ReactNode;
+  /** More controls for the top line. */
+  readonly tools?: ReactNode;
+  readonly task?: ReactNode;
+  /** The task comes to the front whenever this changes. */
+  readonly taskKey?: string | number;
+  readonly result: ReactNode;
+  /** The pane that a narrow window shows first. By default, that is the task if there is one, and otherwise the code. */
+  readonly firstPane?: Pane | undefined;
+  /** The main button, which Ctrl+Enter also presses. `stop` is null while nothing runs. */
+  readonly action: { readonly label: string; readonly run: () => void; readonly stop: (() => void) | null };
+  /** Makes a cell's game the result. Without it, the workbench offers no attack. */
+  readonly onGame?: ((cell: string) => void) | undefined;
+};
+
+/** Code and result side by side, or as tabs in a narrow window. It fills its parent, inside a notebook. */
+export function Workbench({
+  cell,
+  title,
+  tools,
+  task,
+  taskKey,
+  result,
+  firstPane = task === undefined ? "code" : "task",
+  action,
+  onGame,
+}: WorkbenchProps) {
+  const { session, project, state } = useNotebook(null);
+  const root = useRef<HTMLDivElement>(null);
+  const [code, setCode] = useState<{ cell: string; wanted: WantedPlace | null }>({ cell, wanted: null });
+  const edited = code.cell in state.cells ? code.cell : cell; // another tab may delete a cell
+  const { tabs, pane, side, show } = usePanes(task !== undefined, firstPane);
+  const [shownTask, setShownTask] = useState(taskKey);
+  if (shownTask !== taskKey) {
+    setShownTask(taskKey);
+    show("task");
+  }
+  useEffect(() => fitAboveKeyboard(root.current!), []);
+  const resultPane = useRef<HTMLDivElement>(null);
+
+  const showCode = (id: string, wanted: WantedPlace | null = null) => {
+    if (!project.cells().some((each) => each.id === id) || !(id in state.cells)) return;
+    setCode({ cell: id, wanted });
+    show("code");
+  };
+  useLineLinks(showCode);
+  const followCellLink = (event: MouseEvent) => {
+    const href = (event.target as Element).closest("a")?.getAttribute("href");
+    const linked = session.cells().find(({ id }) => href === `#${cellAnchor(id)}`);
+    if (linked === undefined || event.defaultPrevented) return;
+    event.preventDefault();
+    showCode(linked.id);
+  };
+  const revealHandler = useCallback(
+    async (execution: Execution, event: number) => {
+      const jump = await import("../../figures/jump.ts").catch(() => null);
+      // A new result may select an event by itself, and must not move the code under the reader's hands.
+      if (document.activeElement?.closest(".lc-editor")) return;
+      const handler = handlerOf(execution, event);
+      const found = handler && jump && jump.findHandler(project.cells(), cell, handler);
+      setCode((now) => ({ cell: found?.cell ?? now.cell, wanted: found && { ...found, takesFocus: false } }));
+    },
+    [project, cell],
+  );
+  const run = () => {
+    show("result");
+    resultPane.current!.scrollTo({ top: 0, behavior: "instant" }); // the verdict is at the top
+    action.run();
+  };
+  const actions = { run, runAll: run, stop: action.stop, next: () => {} };
+
+  return (
+    <div
+      ref={root}
+      className="lc-workbench"
+      onKeyDownCapture={(event) => onCellKeyCapture(event, actions)}
+      onClick={followCellLink}
+    >
+      <div className="lc-workbench-head">
+        <div className="lc-workbench-title">{title}</div>
+        <RunButton actions={actions} label={action.label} />
+        {onGame && isEdited(state.cells[edited]!) && (
+          <AttackButton
+            id={edited}
+            onGame={(game) => {
+              show("result");
+              onGame(game);
+            }}
+          />
+        )}
+        {tools}
+      </div>
+      <div className="lc-panes" data-side={side}>
+        {tabs}
+        <div {...pane("code")}>
+          <CodePane
+            cell={edited}
+            wanted={code.wanted}
+            onCell={showCode}
+            onLeave={() => root.current!.querySelector<HTMLElement>(".lc-run")!.focus()}
+          />
+          {isOfCourse(session) && <SavedWorkBar key={edited} cell={edited} />}
+        </div>
+        <Divider />
+        {task !== undefined && (
+          <div key={taskKey} {...pane("task")}>
+            {task}
+          </div>
+        )}
+        <div ref={resultPane} {...pane("result")}>
+          <OnSelectContext value={revealHandler}>
+            <IsInPaneContext value>{result}</IsInPaneContext>
+          </OnSelectContext>
+        </div>
+      </div>
+    </div>
+  );
+}
+
+/** Reset, the menu and the notices of the cell in the editor. */
+function SavedWorkBar({ cell }: { readonly cell: string }) {
+  const root = useRef<HTMLDivElement>(null);
+  const tools = useCellTools(cell, root);
+  return (
+    <div ref={root} className="lc-pane-foot">
+      <CellTools {...tools} recorded={null} actions={null} />
+    </div>
+  );
+}
+
+/** Fits a workbench into the part of the screen that an on-screen keyboard leaves. Returns a function that ends this. */
+function fitAboveKeyboard(workbench: HTMLElement): () => void {
+  const view = visualViewport;
+  if (view === null) return () => {};
+  const fit = () => {
+    workbench.toggleAttribute("data-above-keyboard", isKeyboardOpen(view));
+    workbench.style.top = isKeyboardOpen(view) ? `${view.offsetTop}px` : "";
+    workbench.style.height = isKeyboardOpen(view) ? `${view.height}px` : "";
+  };
+  const ended = new AbortController();
+  view.addEventListener("resize", fit, { signal: ended.signal });
+  view.addEventListener("scroll", fit, { signal: ended.signal });
+  return () => ended.abort();
+}

@@ -1,9 +1,0 @@
-import type { LessonInput } from "@lightcone/lessons";
-import { Choice, Editors, SeedStepper, Slider, Toggle } from "../inputs/inputs.tsx";
-
-const controls = { slider: Slider, choice: Choice, toggle: Toggle, seed: SeedStepper, editors: Editors };
-
-export function InputControl({ input: { kind, name } }: { readonly input: LessonInput }) {
-  const Control = controls[kind];
-  return <Control name={name} />;
-}

@@ -1,9 +1,0 @@
-import { isLesson } from "../session/session.ts";
-import { useNotebook } from "./context.ts";
-
-/** The cells with the titles that the page shows. A notebook shows the id of an untitled cell. `here` is the cell that asks. */
-export function useNamedCells(here: string | null = null) {
-  const { session } = useNotebook(here);
-  const showsIds = !isLesson(session);
-  return session.cells().map(({ id, title }) => ({ id, title: title ?? (showsIds ? id : null) }));
-}

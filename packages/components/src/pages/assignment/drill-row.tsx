@@ -1,0 +1,103 @@
+import { counted } from "@lightcone/base";
+import {
+  assignedSeed,
+  drillScore,
+  plainName,
+  solvedVariants,
+  type DrillTry,
+} from "@lightcone/notebook/exercises";
+import { useRef, useState, type KeyboardEvent } from "react";
+import type { AssignedDrill } from "../../session/assignment/assignment.ts";
+import type { Urls } from "../../session/lesson.ts";
+import { useLoaded } from "../../ui/use-loaded.ts";
+import { words } from "../../ui/words.ts";
+import { keepDraft, readDraft } from "./drill-draft.ts";
+import { Earned } from "./part-row.tsx";
+
+type Props = {
+  readonly assignment: string;
+  readonly drill: AssignedDrill;
+  readonly urls: Urls;
+  readonly student: string;
+  /** Missing until the saved work has been read. */
+  readonly tries: readonly DrillTry[] | undefined;
+  readonly onTry: (given: DrillTry) => void;
+};
+
+/** A drill in an assignment, with the student's next variant. A variant takes one answer, so guessing costs tries. */
+export function DrillRow({ assignment, drill, urls, student, tries: saved, onTry }: Props) {
+  const { terms } = drill;
+  const tries = saved ?? [];
+  // The next variant waits, so that a second click cannot land in it.
+  const [isPaused, setPaused] = useState(false);
+  const status = useRef<HTMLParagraphElement>(null);
+  const last = tries.at(-1);
+  const next = { student, number: (last?.number ?? 0) + 1 };
+  const seed = assignedSeed(assignment, drill.id, next);
+  const solved = solvedVariants(terms, tries);
+  const left = terms.tries - next.number + 1;
+  const hasName = plainName(student) !== "";
+  const isOpen = solved < terms.variants && left > 0 && hasName;
+  const card = useLoaded(isOpen, () => import("../../lesson/drill/drill-card.tsx"));
+  const draftName = `${assignment}/${drill.slug}/${drill.id}/${drill.hash}/${seed}`;
+
+  function pause(isOn: boolean) {
+    setPaused(isOn);
+    status.current?.focus();
+  }
+
+  return (
+    <li className="lc-assigned-drill">
+      <p className="lc-assignment-line">
+        <b {...drill.language}>{drill.title}</b>{" "}
+        <Earned earned={saved ? drillScore(terms, tries) : null} possible={terms.points} />
+      </p>
+      <p className="lc-remark" role="status" tabIndex={-1} ref={status}>
+        {last && (
+          <b data-right={last.isRight}>
+            Variant {last.number} was {last.isRight ? "right" : "not right"}.{" "}
+          </b>
+        )}
+        You have solved {solved} of {counted(terms.variants, "variant")}
+        {solved < terms.variants && `, and have ${left} ${left === 1 ? "try" : "tries"} left`}.{" "}
+        {saved && !hasName && "Your variants appear when you enter your name on this page. "}
+        <a href={drill.href}>Practice in the lesson</a>
+      </p>
+      {isOpen && isPaused && (
+        <p className="lc-quiz-bar">
+          <button type="button" className="lc-button lc-check" onClick={() => pause(false)}>
+            Next variant
+          </button>
+        </p>
+      )}
+      {card === "failed" && <p role="alert">{words.notLoaded}</p>}
+      {isOpen && card !== null && card !== "failed" && (
+        <div data-paused={isPaused} onKeyDownCapture={ignoreEnter}>
+          <card.DrillCard
+            key={seed}
+            drill={{ ...drill, recorded: null }}
+            urls={urls}
+            seed={seed}
+            isGraded
+            head={() => (
+              <p className="lc-remark">
+                Variant {next.number} for {student}. Your first answer counts.
+              </p>
+            )}
+            initialAnswer={readDraft(draftName)}
+            onDraft={(answer) => keepDraft(draftName, answer)}
+            onAnswer={({ fingerprint, answer, isRight }) => {
+              onTry({ ...next, seed, hash: drill.hash, fingerprint, answer, isRight });
+              pause(true);
+            }}
+          />
+        </div>
+      )}
+    </li>
+  );
+}
+
+/** Enter in a field would spend a try on an answer that may be unfinished. */
+function ignoreEnter(event: KeyboardEvent) {
+  if (event.key === "Enter") event.stopPropagation();
+}

@@ -1,0 +1,31 @@
+/** Which block of the course the code in a cell is meant for. All functions are pure. */
+import type { Block } from "@lightcone/lessons/blocks";
+import type { Text } from "../../session/saved-work/versions.ts";
+
+export type Part = Block["part"];
+
+/** `base` is the code that the file had when the edit began. */
+export type Edit = { readonly part: Part; readonly base: string; readonly source: string };
+
+/**
+ * An exercise has one editor for its starter and its solution. The base of a solution is stored with this prefix, so that no reload,
+ * other tab or restored version can take it for a starter.
+ */
+const solutionPrefix = "/* lightcone: solution */\n";
+
+export function editOf({ source, original }: Text, isExercise: boolean): Edit {
+  if (isExercise && original.startsWith(solutionPrefix))
+    return { part: "solution", base: original.slice(solutionPrefix.length), source };
+  return { part: isExercise ? "start" : "cell", base: original, source };
+}
+
+export const textOf = ({ part, base, source }: Edit): Text => ({
+  source,
+  original: part === "solution" ? solutionPrefix + base : base,
+});
+
+/** A starter or a solution is a whole file, which keeps its final newline. */
+export function withFinalNewline(edit: Edit): Edit {
+  const isDropped = edit.part !== "cell" && edit.base.endsWith("\n") && !edit.source.endsWith("\n");
+  return isDropped ? { ...edit, source: `${edit.source}\n` } : edit;
+}

@@ -1,0 +1,45 @@
+/** Compares the work from an embed with the reader's saved work. All functions are pure. */
+import { exerciseOfTest } from "@lightcone/notebook/exercises";
+import { inputId, type InputValue } from "@lightcone/notebook/inputs";
+import { isInputChanged } from "../../session/current-inputs.ts";
+import { valueOf, valueText } from "../../session/inputs.ts";
+import type { LessonState } from "../../session/lesson-state.ts";
+import { isEdited } from "../../session/saved-work/cell-work.ts";
+import type { CarriedWork } from "./carried-work.ts";
+
+/** The saved work that the carried work would replace. */
+export type Conflicts = {
+  readonly code: { readonly saved: string; readonly carried: string } | null;
+  readonly inputs: readonly { readonly label: string; readonly saved: string; readonly carried: string }[];
+};
+
+export type Arrival = {
+  /** The carried values that the lesson allows. */
+  readonly inputs: readonly { readonly name: string; readonly value: InputValue }[];
+  /** The number of the other carried values. */
+  readonly leftOut: number;
+  /** Null if no saved work would be replaced. */
+  readonly conflicts: Conflicts | null;
+};
+
+/** What the carried work would change; null if the lesson has no such cell. */
+export function arrivalOf({ id, source, inputs }: CarriedWork, state: LessonState): Arrival | null {
+  if (!Object.hasOwn(state.cells, id) || exerciseOfTest(id) !== null) return null;
+  const cell = state.cells[id]!;
+  const allowed = Object.entries(inputs).flatMap(([name, value]) => {
+    const input = state.inputs[inputId(name)];
+    return input !== undefined && valueOf(input, value) === value ? [{ name, value, input }] : [];
+  });
+  const replaced = allowed.flatMap(({ name, value, input }) => {
+    const saved = valueOf(input, state.answers[inputId(name)]);
+    if (!isInputChanged(state, inputId(name)) || saved === value) return [];
+    return [{ label: input.label, saved: valueText(input, saved), carried: valueText(input, value) }];
+  });
+  const isReplaced = source !== null && isEdited(cell) && cell.source !== source;
+  const code = isReplaced ? { saved: cell.source, carried: source } : null;
+  return {
+    inputs: allowed.map(({ name, value }) => ({ name, value })),
+    leftOut: Object.keys(inputs).length - allowed.length,
+    conflicts: code === null && replaced.length === 0 ? null : { code, inputs: replaced },
+  };
+}

@@ -1,0 +1,73 @@
+/** The work that "Open in the course" takes from an embed to its lesson, and its form in an address. */
+import type { InputValue } from "@lightcone/notebook/inputs";
+import { isInputChanged } from "../../session/current-inputs.ts";
+import { valueOf } from "../../session/inputs.ts";
+import type { LessonState } from "../../session/lesson-state.ts";
+import { isEdited } from "../../session/saved-work/cell-work.ts";
+
+export type CarriedWork = {
+  /** The id of the cell or the exercise. */
+  readonly id: string;
+  /** The reader's code; null if the reader has not changed it. */
+  readonly source: string | null;
+  /** The values of the changed inputs, by their names. */
+  readonly inputs: Readonly<Record<string, InputValue>>;
+};
+
+/** The work on a cell or an exercise; null if the reader has changed nothing. */
+export function workOn(state: LessonState, id: string): CarriedWork | null {
+  const cell = state.cells[id]!;
+  const inputs = Object.entries(state.inputs)
+    .filter(([key]) => isInputChanged(state, key))
+    .map(([key, input]) => [input.name, valueOf(input, state.answers[key])] as const);
+  if (!isEdited(cell) && inputs.length === 0) return null;
+  return { id, source: isEdited(cell) ? cell.source : null, inputs: Object.fromEntries(inputs) };
+}
+
+/** The number is the version of the format. The rest is JSON in UTF-8 and base64url. */
+const prefix = "#work=1.";
+
+/** The longest fragment, in characters. It has room for about 70,000 characters of code. */
+export const longestFragment = 100_000;
+
+/** The end of the lesson's address, from `#`; null if the work is too long for it. */
+export function fragmentOf(work: CarriedWork): string | null {
+  if ((work.source?.length ?? 0) > longestFragment) return null;
+  const bytes = new TextEncoder().encode(JSON.stringify(work));
+  const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
+  const fragment = prefix + base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+  return fragment.length > longestFragment ? null : fragment;
+}
+
+/** The work in a fragment, or a message that says why it cannot be read. Anyone can write a fragment. */
+export function readFragment(fragment: string): CarriedWork | string {
+  if (fragment.length > longestFragment) return refusals.tooLong;
+  if (!fragment.startsWith(prefix)) return /^#work=\d+\./.test(fragment) ? refusals.newer : refusals.damaged;
+  try {
+    const base64 = fragment.slice(prefix.length).replaceAll("-", "+").replaceAll("_", "/");
+    const bytes = Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
+    const work: unknown = JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(bytes));
+    return isWork(work) ? work : refusals.damaged;
+  } catch {
+    return refusals.damaged;
+  }
+}
+
+function isWork(value: unknown): value is CarriedWork {
+  const { id, source, inputs } = (value ?? {}) as Record<string, unknown>;
+  return (
+    typeof id === "string" &&
+    (source === null || typeof source === "string") &&
+    typeof inputs === "object" &&
+    inputs !== null &&
+    Object.values(inputs).every((each) => ["number", "boolean", "string"].includes(typeof each))
+  );
+}
+
+const refusals = {
+  tooLong:
+    "The work in this link is too long to open. Copy your code from the embedded cell and paste it here.",
+  newer: "This link was made by a newer version of the course. Reload the page while you are online.",
+  damaged:
+    "The work in this link is incomplete or damaged. Go back to the embedded cell and choose “Open in the course” again.",
+} as const;

@@ -1,0 +1,101 @@
+import { encodingOf } from "@lightcone/lessons/decode-text";
+import { answerInFile, labAnswer, mostAnswerBytes } from "@lightcone/notebook/exercises";
+import { useRef, useState, type ChangeEvent, type ReactNode } from "react";
+import { Note } from "../../ui/page/note.tsx";
+import { Menu } from "../../ui/menu.tsx";
+import { useCourseCode } from "../../ui/page/context.ts";
+import { useDownloads } from "../../lesson/saved-work/use-downloads.ts";
+import { offerFile } from "../../ui/offer-file.ts";
+import { ImportForm } from "../../lesson/saved-work/import-form.tsx";
+import { words } from "../../ui/words.ts";
+import { HandIn } from "./hand-in.tsx";
+import { answerIn, type LabData } from "../../session/lab/lab.ts";
+
+/** Moves the answer between the page and files. */
+export function FileMenu({ lab, isChecking }: { readonly lab: LabData; readonly isChecking: boolean }) {
+  const { session, state } = useCourseCode(null);
+  const { savedWork } = session;
+  const downloads = useDownloads();
+  const root = useRef<HTMLDivElement>(null);
+  const code = useRef<HTMLInputElement>(null);
+  const work = useRef<HTMLInputElement>(null);
+  const [panel, setPanel] = useState<ReactNode>(null);
+  const [wasChecking, setWasChecking] = useState(isChecking);
+  if (wasChecking !== isChecking) {
+    setWasChecking(isChecking);
+    if (isChecking) setPanel(null); // it would cover the result
+  }
+  function close() {
+    setPanel(null);
+    root.current!.querySelector("button")!.focus();
+  }
+  const show = (title: string, content: ReactNode) =>
+    setPanel(
+      <Note title={title} onClose={close}>
+        {content}
+      </Note>,
+    );
+
+  async function open(file: File) {
+    const read = await readAnswer(file, lab.name);
+    if (typeof read === "string") return show("The file was not opened", <p>{read}</p>);
+    savedWork.trust.noteLink(labAnswer);
+    savedWork.choose(labAnswer, { source: read.answer, original: lab.start });
+    show(
+      `${file.name} is in the editor`,
+      <p>Replaced code stays under “More”, “Other versions”, below the editor.</p>,
+    );
+  }
+  const importWork = (file: File) =>
+    setPanel(
+      <ImportForm key={`${file.name} ${file.lastModified}`} {...savedWork} file={file} onClose={close} />,
+    );
+
+  const name = `${lab.name}.ts`;
+  const items = [
+    {
+      label: `Download ${name}`,
+      onChoose: () => offerFile(name, answerIn(state), "application/octet-stream"),
+    },
+    { label: "Open a file…", onChoose: () => code.current!.click() },
+    { label: "Hand in…", onChoose: () => show("Hand in", <HandIn lab={lab} />) },
+    { label: words.exportAll, onChoose: downloads.exportWork },
+    { label: words.importWork, onChoose: () => work.current!.click() },
+  ];
+  return (
+    <div ref={root}>
+      <Menu text="File" label="File" items={items} />
+      <input ref={code} type="file" name="code" hidden onChange={(event) => withFile(event, open)} />
+      <input
+        ref={work}
+        type="file"
+        name="work"
+        accept=".json"
+        hidden
+        onChange={(event) => withFile(event, importWork)}
+      />
+      <div className="lc-lab-panel">
+        {downloads.trouble !== null && (
+          <p className="lc-panel" role="alert">
+            {downloads.trouble}
+          </p>
+        )}
+        {panel}
+      </div>
+    </div>
+  );
+}
+
+function withFile({ currentTarget }: ChangeEvent<HTMLInputElement>, take: (file: File) => unknown) {
+  const file = currentTarget.files?.[0];
+  currentTarget.value = ""; // the same file may be chosen again
+  if (file) take(file);
+}
+
+async function readAnswer(file: File, lab: string): Promise<ReturnType<typeof answerInFile>> {
+  if (file.size > mostAnswerBytes)
+    return `${file.name} is too large for an answer. Choose your TypeScript file.`;
+  const buffer = await file.arrayBuffer().catch(() => null);
+  if (buffer === null) return `${file.name} cannot be read. Choose it again.`;
+  return answerInFile(file.name, new TextDecoder(encodingOf(new Uint8Array(buffer))).decode(buffer), lab);
+}

@@ -1,0 +1,19 @@
+import { labAnswer } from "@lightcone/notebook/exercises";
+import { VerdictView } from "../../lesson/exercise/verdict-view.tsx";
+import { useNotebook } from "../../ui/page/context.ts";
+import { answerIn, runOf, testOf, type StageData } from "../../session/lab/lab.ts";
+import { PassingRun } from "./passing-run.tsx";
+
+const exercise = { id: labAnswer, wrong: [] };
+
+/** The findings of a stage. They need the parser and the debugger, so a lab loads them with its first check. */
+export function Findings({ stage, isChecking }: { readonly stage: StageData; readonly isChecking: boolean }) {
+  const { state } = useNotebook();
+  const run = runOf(state, stage);
+  return (
+    <>
+      <VerdictView exercise={exercise} test={testOf(stage)} run={run} answer={answerIn(state)} />
+      {!isChecking && <PassingRun cell={testOf(stage)} run={run} />}
+    </>
+  );
+}

@@ -1,0 +1,113 @@
+"use client";
+import { hashOf, labAnswer, suppliedFiles } from "@lightcone/notebook/exercises";
+import { useContext, useLayoutEffect, useState, useSyncExternalStore } from "react";
+import { useTextLanguage } from "../../ui/page/language.tsx";
+import { AuthoringContext, useAuthoringTools } from "../../ui/page/authoring.ts";
+import { NotebookContext, useNotebook } from "../../ui/page/context.ts";
+import type { Urls } from "../../session/lesson.ts";
+import { openSession } from "../notebook/open-notebook.ts";
+import { YourWork } from "../../lesson/saved-work/your-work.tsx";
+import { SourceHost } from "../../ui/sources/source-view.tsx";
+import { Workbench } from "../../lesson/workbench/workbench.tsx";
+import "../../styles/lab.css";
+import { FileMenu } from "./file-menu.tsx";
+import { answerIn, type LabData, type StageData } from "../../session/lab/lab.ts";
+import { createLabSession, type LabSession } from "../../session/lab/lab-session.ts";
+import { Results, type Check } from "./results.tsx";
+import { Task } from "./task.tsx";
+
+export type { LabData };
+
+type Props = { readonly lab: LabData; readonly urls: Urls };
+
+/** The page of a lab. It fills its parent. A lab whose code its author has just changed gets a new session. */
+export function LabPage({ lab, urls }: Props) {
+  return (
+    <AuthoringContext value={useAuthoringTools()}>
+      <OpenLab key={hashOf(JSON.stringify([lab.start, lab.tests, urls]))} lab={lab} urls={urls} />
+    </AuthoringContext>
+  );
+}
+
+function OpenLab({ lab, urls }: Props) {
+  const [context] = useState(() => {
+    const opened = openSession((parts) => createLabSession(lab, parts), urls, true);
+    const files = suppliedFiles(lab.tests).map(([id, source]) => ({ id, source }));
+    return { ...opened, project: { ...opened.project, files } };
+  });
+  useLayoutEffect(() => context.session.attach(), [context]);
+  const authoring = useContext(AuthoringContext);
+  return (
+    <NotebookContext value={context}>
+      {authoring && <authoring.FollowFiles />}
+      <LabWorkbench lab={lab} session={context.session} />
+      <YourWork isExplained={false} />
+      <SourceHost view={context.sources} />
+    </NotebookContext>
+  );
+}
+
+function onHashChange(listener: () => void) {
+  addEventListener("hashchange", listener);
+  return () => removeEventListener("hashchange", listener);
+}
+
+const anchorOf = ({ id }: StageData) => `#stage-${id}`;
+
+function LabWorkbench({ lab, session }: { readonly lab: LabData; readonly session: LabSession }) {
+  const { state } = useNotebook(null);
+  const { stages } = lab;
+  const hash = useSyncExternalStore(
+    onHashChange,
+    () => location.hash,
+    () => "",
+  );
+  const stage =
+    stages.find((each) => anchorOf(each) === hash) ??
+    stages.find(({ id }) => !state.done[id]) ??
+    stages.at(-1)!;
+  const [check, setCheck] = useState<Check | null>(null);
+  const go = (to: StageData) => location.replace(anchorOf(to));
+  async function run() {
+    go(stage); // the page stays here when the stage is passed
+    const begun = { goal: stage, answer: answerIn(session.store.get()), isRunning: true };
+    setCheck(begun);
+    await session.checkStage(stage);
+    setCheck((now) => (now === begun ? { ...begun, isRunning: false } : now));
+  }
+  const language = useTextLanguage();
+  const tools = (
+    <div className="lc-lab-tools">
+      <select
+        aria-label="Stage"
+        value={stage.id}
+        onChange={({ currentTarget }) => go(stages[currentTarget.selectedIndex]!)}
+      >
+        {stages.map(({ id, number, title }) => (
+          <option
+            key={id}
+            value={id}
+            {...language}
+          >{`${number}. ${title}${state.done[id] ? " ✓" : ""}`}</option>
+        ))}
+      </select>
+      <span className="lc-progress" data-done={stages.every(({ id }) => state.done[id])}>
+        {stages.filter(({ id }) => state.done[id]).length} of {stages.length} passed
+      </span>
+      <FileMenu lab={lab} isChecking={check?.isRunning ?? false} />
+    </div>
+  );
+  return (
+    <div className="lc-lab">
+      <Workbench
+        cell={labAnswer}
+        title={<h1 {...language}>{lab.title}</h1>}
+        tools={tools}
+        task={<Task lab={lab} stage={stage} />}
+        taskKey={stage.id}
+        result={<Results lab={lab} check={check} onStage={go} />}
+        action={{ label: "Check", run: () => void run(), stop: check?.isRunning ? session.stop : null }}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,54 @@
+import { useState } from "react";
+import { RequestedRun, type RunRequest } from "../../figures/debug/requested-run.tsx";
+import { TestResult } from "../../figures/debug/test-result.tsx";
+import { judgmentIn, type Finding } from "../../session/judgment.ts";
+import type { Run } from "../../session/lesson-state.ts";
+
+const requestFor = ({ id, check }: Finding, seed: number): RunRequest => ({
+  title: `Seed ${seed} of “${check}”`,
+  of: { finding: id, seed },
+});
+
+/** Opens any seed of a check that passes, so that readers can also watch code that works. */
+export function PassingRun({ cell, run }: { readonly cell: string; readonly run: Run }) {
+  const [request, setRequest] = useState<RunRequest | null>(null);
+  const findings =
+    (run.phase === "ended" &&
+      judgmentIn(run.result)?.findings.filter(({ passes, canRerun }) => passes && canRerun)) ||
+    [];
+  if (findings.length === 0) return null;
+  return (
+    <div>
+      <p className="lc-remark">
+        You can also watch a run of a check that passes. After an edit, check your code first.
+      </p>
+      <form
+        className="lc-lab-watch"
+        onSubmit={(event) => {
+          event.preventDefault();
+          const fields = new FormData(event.currentTarget);
+          setRequest(requestFor(findings[Number(fields.get("check"))]!, Number(fields.get("seed"))));
+        }}
+      >
+        <select name="check" aria-label="Check to watch">
+          {findings.map(({ id, check }, place) => (
+            <option key={id} value={place}>
+              {check}
+            </option>
+          ))}
+        </select>
+        <label>
+          Seed <input name="seed" type="number" required min={0} max={999_999_999} defaultValue={1} />
+        </label>
+        <button type="submit" className="lc-button">
+          Watch this run
+        </button>
+      </form>
+      {request !== null && (
+        <TestResult cell={cell}>
+          <RequestedRun request={request} result={run} onClose={() => setRequest(null)} />
+        </TestResult>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,89 @@
+import { checkingOrder } from "@lightcone/notebook/exercises";
+import { useState } from "react";
+import { words } from "../../lesson/exercise/words.ts";
+import { useNotebook } from "../../ui/page/context.ts";
+import { runOf, statusOf, type LabData, type StageData, type StageStatus } from "../../session/lab/lab.ts";
+import { useLoaded } from "../../ui/use-loaded.ts";
+import { words as loadingWords } from "../../ui/words.ts";
+
+/** The latest check: the stage that the reader wants to pass, and the code at its start. */
+export type Check = { readonly goal: StageData; readonly answer: string; readonly isRunning: boolean };
+
+type Props = {
+  readonly lab: LabData;
+  readonly check: Check | null;
+  readonly onStage: (stage: StageData) => void;
+};
+
+const marks: Record<StageStatus, readonly [mark: string, text: string]> = {
+  open: ["", "not checked"],
+  running: ["…", "running"],
+  passes: ["✓", "passes"],
+  fails: ["✗", "fails"],
+  stopped: ["", "did not finish"],
+};
+
+/** The status of every stage in the latest check, and the findings of one of them. */
+export function Results({ lab, check, onStage }: Props) {
+  const { state } = useNotebook();
+  const [chosen, choose] = useState<{ readonly check: Check; readonly stage: StageData } | null>(null);
+  const views = useLoaded(check !== null, () => import("./findings.tsx"));
+  if (check === null) return <p className="lc-remark">{words.notChecked}</p>;
+  const goal = lab.stages[check.goal.number - 1]!;
+  const status = (stage: StageData) => statusOf(runOf(state, stage), check.answer);
+  const blocking = checkingOrder(lab.stages, goal).find((stage) => status(stage) !== "passes");
+  const shown = chosen?.check === check ? chosen.stage : (blocking ?? goal);
+  const next = lab.stages[goal.number];
+
+  function headline(): string {
+    if (check!.isRunning) return `Checking stage ${(blocking ?? goal).number}…`;
+    if (blocking === undefined)
+      return next ? `Stage ${goal.number} passes.` : "All stages pass. The lab is complete.";
+    if (status(blocking) !== "fails") return "The check did not finish.";
+    return blocking === goal
+      ? `Stage ${goal.number} fails.`
+      : `The new checks pass, but stage ${blocking.number} fails.`;
+  }
+  function goOn({ currentTarget }: { readonly currentTarget: HTMLElement }) {
+    // This button disappears with the result.
+    currentTarget.closest(".lc-workbench")!.querySelector<HTMLElement>("[role=tab]")!.focus();
+    onStage(next!);
+  }
+  return (
+    <>
+      <div className="lc-lab-status">
+        <p role="status">{headline()}</p>
+        {goal.number > 1 && (
+          <div role="group" aria-label="Results by stage">
+            {lab.stages.slice(0, goal.number).map((stage) => (
+              <button
+                key={stage.id}
+                type="button"
+                className="lc-button"
+                title={stage.title}
+                data-stage-status={status(stage)}
+                disabled={status(stage) === "open"}
+                aria-pressed={stage === shown}
+                aria-label={`Stage ${stage.number}: ${marks[status(stage)][1]}`}
+                onClick={() => choose({ check, stage })}
+              >
+                {stage.number} {marks[status(stage)][0]}
+              </button>
+            ))}
+          </div>
+        )}
+        {!check.isRunning && blocking === undefined && next && (
+          <button type="button" className="lc-button lc-button-main" onClick={goOn}>
+            Go to stage {next.number}
+          </button>
+        )}
+      </div>
+      <div key={shown.id}>
+        {views === "failed" && <p role="alert">{loadingWords.notLoaded}</p>}
+        {views !== null && views !== "failed" && status(shown) !== "open" && (
+          <views.Findings stage={shown} isChecking={check.isRunning} />
+        )}
+      </div>
+    </>
+  );
+}

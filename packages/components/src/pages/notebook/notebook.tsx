@@ -1,0 +1,52 @@
+"use client";
+import { hashOf } from "@lightcone/notebook/exercises";
+import { useContext, useLayoutEffect, useState, type ReactNode } from "react";
+import { SourceHost } from "../../ui/sources/source-view.tsx";
+import { AuthoringContext, useAuthoringTools } from "../../ui/page/authoring.ts";
+import { NotebookContext } from "../../ui/page/context.ts";
+import { AnswerViewsContext } from "../../ui/page/predictions.ts";
+import { answerViews } from "../../lesson/exercise/explanation.tsx";
+import type { Lesson, Urls } from "../../session/lesson.ts";
+import { openNotebook } from "./open-notebook.ts";
+import { YourWork } from "../../lesson/saved-work/your-work.tsx";
+
+export type NotebookProps = {
+  readonly lesson: Lesson;
+  readonly urls: Urls;
+  /** Whether the end of the page explains how work is saved and offers downloads; true by default. */
+  readonly tellsOfWork?: boolean;
+  /** Whether the page reads and saves the reader's work; true by default. If not, it uses no storage at all. */
+  readonly keepsWork?: boolean;
+  readonly children: ReactNode;
+};
+
+/** Holds the state of a lesson's cells and the one sandbox that runs them. Wraps the lesson's text. */
+export function Notebook(props: NotebookProps) {
+  // A lesson whose code or modules its author has just changed gets a new notebook, like another lesson.
+  const { cells, inputs = [], exercises = [] } = props.lesson;
+  const version = hashOf(
+    `${cells.map((cell) => `${cell.id}\n${cell.source}`).join("\n")}${JSON.stringify(inputs)}${JSON.stringify(exercises)}`,
+  );
+  const { entryPoints, choices } = props.urls;
+  return (
+    <AuthoringContext value={useAuthoringTools()}>
+      <OpenNotebook key={`${props.lesson.slug} ${version} ${entryPoints} ${choices}`} {...props} />
+    </AuthoringContext>
+  );
+}
+
+function OpenNotebook({ lesson, urls, tellsOfWork = true, keepsWork = true, children }: NotebookProps) {
+  // Another lesson has another key, and so another notebook.
+  const [context] = useState(() => openNotebook(lesson, urls, keepsWork));
+  // A layout effect, because a plain one may come after the reader's first event.
+  useLayoutEffect(() => context.session.attach(), [context]);
+  const authoring = useContext(AuthoringContext);
+  return (
+    <NotebookContext value={context}>
+      {authoring && <authoring.FollowFiles />}
+      <AnswerViewsContext value={answerViews}>{children}</AnswerViewsContext>
+      <YourWork isExplained={tellsOfWork} />
+      <SourceHost view={context.sources} />
+    </NotebookContext>
+  );
+}

@@ -1,0 +1,97 @@
+import { showLine } from "../../ui/page/show-line.ts";
+import { openEntryPoints, type EntryPoints } from "../../session/entry-points/entry-points.ts";
+import type { Project } from "../../ui/editor.ts";
+import { once } from "../../session/once.ts";
+import { deletesUnusedStorage } from "../../session/saved-work/copies.ts";
+import { pageLife } from "../../session/saved-work/page-life.ts";
+import { inBrowser, inMemory } from "../../session/saved-work/places.ts";
+import { createSourceView, type SourceView } from "../../ui/sources/source-view.tsx";
+import type { NotebookParts } from "../../ui/page/context.ts";
+import { sourcesSeenBy } from "../../session/environment.ts";
+import type { Lesson, Urls } from "../../session/lesson.ts";
+import type { RecordedChoice } from "../../session/recorded-choices.ts";
+import type { RunnerParts } from "../../session/runner.ts";
+import { createLessonSession } from "../../session/lesson-session.ts";
+import {
+  isLesson,
+  runsCells,
+  type CourseSession,
+  type Session,
+  type SessionParts,
+} from "../../session/session.ts";
+import { announcement, oldOutputText, statusOf } from "../../session/words.ts";
+
+/** The parts of a lesson's notebook. They use no browser until the session is attached. Without `keepsWork`, work stays in memory. */
+export const openNotebook = (lesson: Lesson, urls: Urls, keepsWork: boolean): NotebookParts =>
+  openSession((parts) => createLessonSession(lesson, parts), urls, keepsWork);
+
+/** The same for a lesson or a lab. */
+export function openSession<Own extends CourseSession>(
+  create: (parts: SessionParts) => Own,
+  urls: Urls,
+  keepsWork: boolean,
+): NotebookParts & { readonly session: Own } {
+  const sources = createSourceView();
+  const entryPoints = openEntryPoints(urls.entryPoints);
+  const { choices } = urls;
+  const session = create({
+    ...runnerParts(urls, entryPoints),
+    ...(keepsWork ? inBrowser() : inMemory()),
+    page: pageLife,
+    recordedChoices: choices === undefined ? undefined : once(() => loadChoices(choices)),
+  });
+  const attach = () => {
+    const ends = [session.attach(), ...(keepsWork ? [watchForLoss(session)] : [])];
+    if (keepsWork && isLesson(session) && location.hash.startsWith("#work="))
+      void import("../embed/receive-work.ts").then(({ receiveWork }) => receiveWork(session));
+    return () => ends.forEach((end) => end());
+  };
+  const about = { statusOf, announcement, oldOutputText };
+  const project = projectOf(session, entryPoints, sources);
+  return { session: { ...session, attach }, project, sources, about };
+}
+
+async function loadChoices(url: string): Promise<readonly RecordedChoice[]> {
+  const response = await fetch(url, { priority: "low" });
+  if (!response.ok) throw new Error(`${url} answered with status ${response.status}.`);
+  return (await response.json()) as readonly RecordedChoice[];
+}
+
+/** The code that runs cells. It is loaded at the first use. */
+export const runnerParts = (urls: Urls, entryPoints: EntryPoints): RunnerParts => ({
+  notebook: once(() => import("@lightcone/notebook")),
+  sandbox: async () => (await import("@lightcone/sandbox")).createSandbox({ url: urls.sandbox }),
+  entryPoints: entryPoints.codeOf,
+});
+
+/** Starts the reminder to keep a copy, if this browser deletes old work. Returns a function that ends it. */
+function watchForLoss(session: CourseSession): () => void {
+  if (!deletesUnusedStorage(navigator)) return () => {};
+  const ended = new AbortController();
+  import("../../lesson/saved-work/copy-reminder.ts").then(
+    ({ remindOfCopy }) => remindOfCopy(session, ended.signal),
+    () => {}, // the next page tries again
+  );
+  return () => ended.abort();
+}
+
+/** What the editors of a session need. */
+export function projectOf(session: Session, entryPoints: EntryPoints, sources: SourceView): Project {
+  const { store } = session;
+  const cells = () => sourcesSeenBy(session.cells(), store.get(), null);
+  return {
+    slug: session.slug,
+    entryPoints,
+    cells,
+    subscribe: store.subscribe,
+    openCell(cell, { line, column }) {
+      if (runsCells(session)) session.open(cell); // the editor of a lab is always open
+      showLine(cell, line, column);
+    },
+    edit: session.edit,
+    showSource(path, line, text) {
+      const files = async () => ({ [path]: text, ...(await entryPoints.sourcesOf(cells())) });
+      sources.open({ files, begin: () => ({ path, line }) });
+    },
+  };
+}

@@ -1,0 +1,76 @@
+/** "Open in notebook": a lesson, or one of its cells, as the reader has it now. */
+import type { LessonCell, LessonInput } from "@lightcone/lessons";
+import type { Block, NotebookDocument } from "@lightcone/lessons/notebook";
+import * as notebook from "@lightcone/notebook";
+import { inputId } from "@lightcone/notebook/inputs";
+import { chainFor } from "../../session/chain.ts";
+import { sourcesSeenBy } from "../../session/environment.ts";
+import { valueOf } from "../../session/inputs.ts";
+import type { LessonSession } from "../../session/session.ts";
+import { isEdited } from "../../session/saved-work/cell-work.ts";
+import { inBrowser } from "../../session/saved-work/places.ts";
+import { newId, put } from "../../session/saved-work/versions.ts";
+import { contentOf } from "../../session/own-notebook/draft.ts";
+import { pageAddress, savedHash } from "./routes.ts";
+import { storedText, versionOf } from "../../session/own-notebook/stored.ts";
+
+/** Saves a new notebook and goes there. With `cell` null, it has the whole lesson. Rejects with a sentence. */
+export async function openInNotebook(session: LessonSession, cell: string | null): Promise<void> {
+  const made = cell === null ? await wholeLesson(session) : oneCell(session, cell);
+  const id = newId();
+  try {
+    await (await inBrowser().store()).write([put(versionOf(id, storedText(contentOf(made))))]);
+  } catch {
+    return location.assign(await linkTo(made)); // the browser refuses to store
+  }
+  location.assign(pageAddress(`notebook/${savedHash(id)}`));
+}
+
+async function linkTo(made: NotebookDocument): Promise<string> {
+  const { encodeLink } = await import("@lightcone/lessons/notebook-link");
+  return pageAddress(
+    `notebook/#${encodeLink({ notebook: made, release: "", fingerprints: {}, faults: [] })}`,
+  );
+}
+
+function oneCell({ lesson, store }: LessonSession, cell: string): NotebookDocument {
+  const state = store.get();
+  const chain = chainFor(notebook, sourcesSeenBy(lesson.cells, state, cell), cell).cells;
+  const sources = new Map(chain.map(({ id, source }) => [id, source]));
+  const inputs = Object.entries(state.inputs).filter(([id]) => sources.has(id));
+  const cells = lesson.cells.filter(({ id }) => sources.has(id));
+  return {
+    title: cells.find(({ id }) => id === cell)?.title ?? cell,
+    blocks: [
+      ...inputs.map(([id, input]) => inputBlock(input, valueOf(input, state.answers[id]))),
+      ...cells.map((each) => codeBlock(each, sources.get(each.id)!)),
+    ],
+  };
+}
+
+async function wholeLesson({ lesson, store }: LessonSession): Promise<NotebookDocument> {
+  const response = await fetch(pageAddress(`lessons/${lesson.slug}/notebook.json`)).catch(() => null);
+  if (!response?.ok)
+    throw new Error("The text of the lesson could not be loaded. Check your connection and try again.");
+  const written = (await response.json()) as NotebookDocument;
+  const { cells, inputs, answers } = store.get();
+  const blocks = written.blocks.map((block): Block => {
+    if (block.kind === "text") return block;
+    if (block.kind === "code") {
+      const own = cells[block.id];
+      return own !== undefined && isEdited(own) ? { ...block, source: own.source } : block;
+    }
+    const id = inputId(block.input.name);
+    return inputs[id] === undefined ? block : inputBlock(inputs[id], valueOf(inputs[id], answers[id]));
+  });
+  return { ...written, blocks };
+}
+
+const inputBlock = ({ position: _, cell: __, ...input }: LessonInput, value: LessonInput["value"]) =>
+  ({ kind: "input", input: { ...input, value } }) as Block;
+
+const codeBlock = ({ position: _, ...cell }: LessonCell, source: string): Block => ({
+  kind: "code",
+  ...cell,
+  source,
+});

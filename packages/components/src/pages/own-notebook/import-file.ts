@@ -1,0 +1,20 @@
+import { words } from "../../ui/words.ts";
+import { contentOf, type Content } from "../../session/own-notebook/draft.ts";
+
+type Imported =
+  | { readonly ok: true; readonly content: Content; readonly leftOut: readonly string[] }
+  | { readonly ok: false; readonly message: string };
+
+/** Reads a notebook from a file of any supported kind. Never rejects. */
+export async function importFile(file: File): Promise<Imported> {
+  const importer = await import("@lightcone/notebook-files/import").catch(() => null);
+  if (importer === null) return { ok: false, message: words.notLoaded };
+  // One byte beyond the limit is enough for the importer to refuse the file.
+  const bytes = await file
+    .slice(0, importer.largestFile + 1)
+    .arrayBuffer()
+    .catch(() => null);
+  if (bytes === null) return { ok: false, message: `“${file.name}” cannot be read. Choose the file again.` };
+  const read = await importer.importNotebook(file.name, new Uint8Array(bytes));
+  return read.ok ? { ok: true, content: contentOf(read.notebook), leftOut: read.leftOut } : read;
+}

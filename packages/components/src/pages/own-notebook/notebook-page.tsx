@@ -1,0 +1,69 @@
+"use client";
+import { useEffect, useState } from "react";
+import { hasBackClosedDialog } from "../../ui/page/use-back-to-close.ts";
+import type { Urls } from "../../session/lesson.ts";
+import { storageTrouble } from "../../session/saved-work.ts";
+import { inBrowser } from "../../session/saved-work/places.ts";
+import { NotebookEditor } from "./notebook-editor.tsx";
+import { openRoute, type Opened } from "./opening.ts";
+import { routeOf } from "./routes.ts";
+import { openShelf } from "../../session/own-notebook/shelf.ts";
+
+export type NotebookPageProps = {
+  readonly urls: Urls;
+  /** The release of the library, which share links record. */
+  readonly release: string;
+};
+
+/** The page `/notebook/`. It opens the notebook that the address names after `#`. */
+export function NotebookPage({ urls, release }: NotebookPageProps) {
+  const [trouble, setTrouble] = useState<string | null>(null);
+  const [shelf] = useState(() =>
+    openShelf(inBrowser(), (cause) =>
+      setTrouble(storageTrouble(cause === null ? null : { failed: "write", cause })),
+    ),
+  );
+  const [open, setOpen] = useState<{
+    readonly visit: number;
+    readonly opened: Opened;
+    readonly leftOut: readonly string[];
+  } | null>(null);
+  useEffect(() => {
+    let visits = 0;
+    const recovered = shelf.recover();
+    const follow = async () => {
+      const visit = (visits += 1);
+      await recovered;
+      const opened = await openRoute(routeOf(location.hash), shelf);
+      if (visit !== visits) return;
+      setOpen((before) => ({ visit: (before?.visit ?? 0) + 1, opened, leftOut: [] }));
+      scrollTo(0, 0);
+    };
+    // A notebook gets its address when it is first saved, which may happen in the workbench.
+    const onChange = ({ oldURL }: HashChangeEvent) =>
+      hasBackClosedDialog() ? history.replaceState(history.state, "", oldURL) : void follow();
+    void follow();
+    addEventListener("hashchange", onChange);
+    return () => {
+      visits += 1;
+      removeEventListener("hashchange", onChange);
+    };
+  }, [shelf]);
+
+  if (open === null)
+    return (
+      <div className="lc-own-notebook">
+        <h1>Notebook</h1>
+        <noscript>The notebook needs JavaScript, because its cells run in your browser.</noscript>
+      </div>
+    );
+  const { visit, opened, leftOut } = open;
+  return (
+    <NotebookEditor
+      key={visit}
+      {...{ urls, release, shelf, opened, leftOut, trouble }}
+      isFirst={visit === 1}
+      onImported={(imported, leftOut) => setOpen({ visit: visit + 1, opened: imported, leftOut })}
+    />
+  );
+}

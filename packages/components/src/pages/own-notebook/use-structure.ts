@@ -1,0 +1,95 @@
+import { limits, type Block } from "@lightcone/lessons/notebook";
+import { useEffect, useMemo, useState } from "react";
+import { useCells } from "../../ui/page/context.ts";
+import { isTyping } from "../../ui/shortcuts/single-keys.ts";
+import type { Edit } from "../../session/own-notebook/draft.ts";
+import { useDraft, useOwnNotebook } from "./context.ts";
+
+export type Structure = ReturnType<typeof useStructure>;
+
+/** Adds, moves and deletes blocks. Every change moves the focus to a sensible place and is told in `news`. */
+export function useStructure() {
+  const { session } = useCells(null);
+  const { draft } = useOwnNotebook();
+  const now = useDraft();
+  const [wanted, setWanted] = useState<{ readonly selector: string } | null>(null);
+  const [news, setNews] = useState<{ text: string; deletion?: Edit | undefined; isSeen?: true }>({
+    text: "",
+  });
+  useEffect(() => {
+    const element = wanted && document.querySelector<HTMLElement>(wanted.selector);
+    if (element === null) return;
+    if (!element.matches(":disabled")) return element.focus();
+    // The buttons of a new cell are disabled in its first render. The focus waits for them in the cell.
+    element.closest<HTMLElement>("[data-entry] > *")?.focus();
+    const observer = new MutationObserver(() => {
+      observer.disconnect();
+      if (document.activeElement?.contains(element)) element.focus();
+    });
+    observer.observe(element, { attributeFilter: ["disabled"] });
+    return () => observer.disconnect();
+  }, [wanted]);
+  // These stay the same, so that a change of one block does not draw the others again.
+  const changes = useMemo(() => {
+    const focus = (key: number | undefined, part = ":is([data-first], .lc-run)") =>
+      setWanted({ selector: key === undefined ? "[data-add-code]" : `[data-entry="${key}"] ${part}` });
+    const focusAt = (at: number) => {
+      const { entries } = draft.get();
+      focus((entries[at] ?? entries.at(-1))?.key, ".lc-menu-button");
+    };
+    return {
+      focus,
+      focusAt,
+      add(at: number, block: Block) {
+        if (draft.get().entries.length >= limits.blocks)
+          return setNews({
+            text: `A notebook has at most ${limits.blocks} cells. Start another one.`,
+            isSeen: true,
+          });
+        const [added] = draft.splice(at, 0, [block]);
+        if (block.kind === "code") session.open(block.id);
+        setNews({ text: "" });
+        focus(added!.key, block.kind === "code" ? ".lc-editor textarea" : undefined);
+      },
+      move(from: number, to: number) {
+        draft.move(from, to);
+        setNews({ text: `The cell is now number ${to + 1} of ${draft.get().entries.length}.` });
+        focusAt(to);
+      },
+      remove(at: number) {
+        draft.splice(at, 1, []);
+        setNews({ text: "The cell is deleted.", deletion: draft.get().undos.at(-1) });
+        focusAt(at);
+      },
+    };
+  }, [draft, session]);
+
+  /** With `isFocusKept`, the reader is on the Undo or Redo button and may press it again. */
+  function travel(way: "undo" | "redo", isFocusKept = false) {
+    const edit = draft[way]();
+    if (edit === null) return setNews({ text: `There is nothing to ${way}.` });
+    setNews({ text: way === "undo" ? "The change is undone." : "The change is made again." });
+    if (!isFocusKept) changes.focusAt(edit.kind === "move" ? edit.to : edit.at);
+  }
+  useEffect(() => {
+    const listen = (event: KeyboardEvent) => {
+      if (!(event.ctrlKey || event.metaKey) || event.key.toLowerCase() !== "z" || event.defaultPrevented)
+        return;
+      if (isTyping(event.target)) return; // editors have their own history
+      event.preventDefault();
+      travel(event.shiftKey ? "redo" : "undo");
+    };
+    document.addEventListener("keydown", listen);
+    return () => document.removeEventListener("keydown", listen);
+  });
+
+  return {
+    changes,
+    travel,
+    news: news.text,
+    /** The news is a deletion that Undo would take back. */
+    canRestore: news.deletion !== undefined && news.deletion === now.undos.at(-1),
+    isNewsSeen: news.isSeen === true,
+    dismiss: () => setNews({ text: "" }),
+  };
+}

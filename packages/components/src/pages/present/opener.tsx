@@ -1,0 +1,28 @@
+"use client";
+/** With `presenting.ts`, the only part of the slides that a page loads at its start. */
+import { useIsHydrated } from "../../ui/hydration.ts";
+import { useLesson } from "../../ui/page/context.ts";
+import { useLoaded } from "../../ui/use-loaded.ts";
+import { words } from "../../ui/words.ts";
+import { slidePrefix, useIsPresenting } from "../../ui/presenting.ts";
+
+export function PresentButton() {
+  return (
+    <button
+      type="button"
+      className="lc-shortcuts-button lc-present"
+      disabled={!useIsHydrated()}
+      onClick={() => void (location.hash = `${slidePrefix}title`)}
+    >
+      Present
+    </button>
+  );
+}
+
+/** Shows the lesson around it as slides while the address names one. */
+export function Slides() {
+  const { session } = useLesson(null);
+  const loaded = useLoaded(useIsPresenting(), () => import("./presenter.tsx"));
+  if (loaded === "failed") return <p role="alert">{words.notLoaded}</p>;
+  return loaded && <loaded.Presenter data={session.lesson} />;
+}

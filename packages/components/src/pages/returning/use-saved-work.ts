@@ -1,0 +1,37 @@
+"use client";
+/** An entry point of its own: pages that import the other one would load this code, too. */
+import { useEffect, useState } from "react";
+import { inOwnTask } from "../../ui/hydration.ts";
+import { mayHaveWork } from "../../session/saved-work/may-have-work.ts";
+import { broadcastTabs } from "../../session/saved-work/tabs.ts";
+import type { Work } from "../../session/saved-work/work.ts";
+import { store } from "./store.ts";
+
+export { gameCellOf } from "../../session/saved-work/game-progress.ts";
+export { readingsIn } from "../../session/saved-work/reading.ts";
+export { saveReading } from "./save-reading.ts";
+export { SolvedCount } from "../../lesson/exercise/progress.tsx";
+export type { Work } from "../../session/saved-work/work.ts";
+
+/** The work on all lessons that this browser has saved; null until it is read. It follows changes in other tabs. */
+export function useSavedWork(): Work | null {
+  const [work, setWork] = useState<Work | null>(null);
+  useEffect(() => {
+    let isGone = false;
+    const look = async () => {
+      await inOwnTask();
+      if (!(await mayHaveWork())) return;
+      const saved = await (await store()).read();
+      if (!isGone) setWork(saved);
+    };
+    // If the saved work cannot be read, the page stays as it is. The lessons report the problem.
+    const refresh = () => void look().catch(() => {});
+    const end = broadcastTabs().listen(refresh);
+    refresh();
+    return () => {
+      isGone = true;
+      end();
+    };
+  }, []);
+  return work;
+}

@@ -1,0 +1,144 @@
+"use client";
+import { useEffect, useState, type ReactNode } from "react";
+import { WorkTransfer } from "../../lesson/saved-work/work-transfer.tsx";
+import type { Urls } from "../../session/lesson.ts";
+import { itemsOf, lessonsNamed, visitedLessons, type ReviewPart } from "../../session/review/items.ts";
+import type { Work } from "../../session/saved-work/work.ts";
+import { words } from "../../ui/words.ts";
+import { AnotherLook } from "./another-look.tsx";
+import { ChooseLessons } from "./choose-lessons.tsx";
+import { Practice } from "./practice.tsx";
+import { useSinglePress } from "./use-single-press.ts";
+import { useWork } from "./use-work.ts";
+
+export type { ReviewFile, ReviewLesson, ReviewPart } from "../../session/review/items.ts";
+
+type Props = {
+  readonly urls: Urls;
+  readonly parts: readonly ReviewPart[];
+  /** A link to the place where the reader stopped. */
+  readonly place: ReactNode;
+  /** The address of the key points; null if the course has none. */
+  readonly keyPoints: string | null;
+  readonly problems: readonly { readonly href: string; readonly lessons: readonly string[] }[];
+};
+
+/** The Review page. Its address may choose lessons: `?lessons=raft,paxos`. */
+export function Review({ urls, parts, place, keyPoints, problems }: Props) {
+  const { work, isRefused, change, importChanges } = useWork();
+  const singlePress = useSinglePress();
+  const [slugs, setSlugs] = useState<readonly string[]>([]);
+  const [isChoosing, setChoosing] = useState(false);
+  const [hasChosen, setHasChosen] = useState(false);
+  useEffect(() => setSlugs(new URLSearchParams(location.search).get("lessons")?.split(",") ?? []), []);
+
+  const lessons = parts.flatMap((part) => part.lessons);
+  const hasItems = lessons.some((lesson) => lesson.items.length > 0);
+  const allItems = work ? itemsOf(lessons, work, Date.now()) : [];
+  const chosen = lessonsNamed(lessons, slugs);
+  const scope = chosen.length > 0 || !work ? chosen : visitedLessons(lessons, work, allItems);
+  const items = allItems.filter(({ lesson }) => scope.includes(lesson));
+  const query = queryFor(chosen.map(({ slug }) => slug));
+  const problem =
+    problems.find((each) => chosen.some(({ slug }) => each.lessons.includes(slug))) ?? problems[0];
+
+  function choose(next: readonly string[]) {
+    history.replaceState(history.state, "", location.pathname + queryFor(next));
+    setSlugs(next);
+    setChoosing(false);
+    setHasChosen(true);
+  }
+
+  function main() {
+    if (!hasItems) return <p className="lc-review-card">This course has no questions to practice.</p>;
+    if (work === null)
+      return (
+        <noscript>
+          <p className="lc-review-card">
+            Practice needs JavaScript. The lessons show their questions and answers without it.
+          </p>
+        </noscript>
+      );
+    if (isChoosing || items.length === 0)
+      return (
+        <ChooseLessons
+          key={String(isChoosing)}
+          parts={parts}
+          initial={items.map(({ lesson }) => lesson.slug)}
+          takesFocus={isChoosing}
+          onChoose={choose}
+          onCancel={items.length > 0 ? () => choose(slugs) : null}
+        />
+      );
+    return (
+      <Practice
+        key={query}
+        choice={query}
+        urls={urls}
+        items={items}
+        takesFocus={hasChosen}
+        onChange={change}
+      />
+    );
+  }
+
+  return (
+    <div className="lc-review" {...singlePress}>
+      <h1>Review</h1>
+      <div className="lc-review-main">
+        {main()}
+        {slugs.some((slug) => slug !== "" && lessonsNamed(lessons, [slug]).length === 0) && (
+          <p className="lc-review-line">This address names a lesson that the course doesn’t have.</p>
+        )}
+        {isRefused && (
+          <p role="alert">
+            This browser isn’t saving your answers. To keep them, export your work before you close the page.
+          </p>
+        )}
+      </div>
+      <div className="lc-review-side" data-ready={work !== null}>
+        <h2>Where you are</h2>
+        {place}
+        {work && <AnotherLook lessons={chosen.length > 0 ? chosen : lessons} items={items} work={work} />}
+        {(hasItems || keyPoints || problem) && <h2>Before an exam</h2>}
+        {hasItems && work && (
+          <button type="button" className="lc-review-link" onClick={() => setChoosing(true)}>
+            Choose lessons to practice{chosen.length > 0 && ` (${chosen.length} chosen)`}
+          </button>
+        )}
+        {chosen.length > 0 && (
+          <button type="button" className="lc-review-link" onClick={() => choose([])}>
+            Practice everything you’ve read
+          </button>
+        )}
+        {keyPoints && <a href={keyPoints + query}>Key points, to print</a>}
+        {problem && <a href={problem.href}>Written problems</a>}
+      </div>
+      {work && <Backup work={work} change={importChanges} />}
+    </div>
+  );
+}
+
+const queryFor = (slugs: readonly string[]) => (slugs.length > 0 ? `?lessons=${slugs.join(",")}` : "");
+
+function Backup({ work, change }: { readonly work: Work } & Pick<ReturnType<typeof useWork>, "change">) {
+  const [trouble, setTrouble] = useState<string | null>(null);
+  const everything = async () => work;
+  function onExport() {
+    setTrouble(null);
+    import("../../lesson/saved-work/downloads.ts")
+      .then(({ exportWork }) => exportWork(everything))
+      .catch(() => setTrouble(words.notLoaded));
+  }
+  return (
+    <section className="lc-your-work" aria-label={words.yourWork}>
+      <p>Your answers stay in this browser.</p>
+      {/* A renamed lesson takes over its work when it is opened. */}
+      <WorkTransfer
+        savedWork={{ everything, change, placed: (file) => file }}
+        trouble={trouble}
+        onExport={onExport}
+      />
+    </section>
+  );
+}

@@ -1,0 +1,132 @@
+import { isDrillAnswer } from "@lightcone/diagrams/drill";
+import { useEffect, useId, useRef, useState, type ReactNode } from "react";
+import type { DrillData } from "../../lesson/drill/drill-card.tsx";
+import { AnswerField } from "../../lesson/exercise/answer-fields.tsx";
+import { Explanation } from "../../lesson/exercise/explanation.tsx";
+import { Html } from "../../lesson/exercise/html.tsx";
+import { words } from "../../lesson/exercise/words.ts";
+import { emptyAnswer, givenIn, isRight } from "../../session/answers.ts";
+import type { Urls } from "../../session/lesson.ts";
+import type { Item, ReviewFile, ReviewQuestion } from "../../session/review/items.ts";
+import type { Result, Step } from "../../session/review/round.ts";
+import { useLoaded } from "../../ui/use-loaded.ts";
+import { addressOf } from "./another-look.tsx";
+
+type Props = {
+  readonly urls: Urls;
+  readonly item: Item;
+  readonly step: Step;
+  readonly onResult: (result: Result) => void;
+  /** The reader wants this variant of the drill next. */
+  readonly onAnother: (seed: number) => void;
+  /** The buttons that lead on. */
+  readonly children: ReactNode;
+};
+
+async function load(item: Item) {
+  if (item.kind === "question") return fetchFile<ReviewFile>(item.lesson.file!);
+  const [drill, { DrillCard }] = await Promise.all([
+    fetchFile<DrillData>(item.file),
+    import("../../lesson/drill/drill-card.tsx"),
+  ]);
+  return { drill, DrillCard };
+}
+
+async function fetchFile<Content>(address: string): Promise<Content> {
+  const response = await fetch(address);
+  if (!response.ok) throw new Error(`${address} answered ${response.status}.`);
+  return (await response.json()) as Content;
+}
+
+/** Loads the file of an item, and asks it. */
+export function StepCard(props: Props) {
+  const { item, step, urls, onResult, onAnother, children } = props;
+  const file = useLoaded(true, () => load(item));
+  if (file === null || file === "failed")
+    return (
+      <section className="lc-review-card">
+        <p role="status">
+          {file === null
+            ? "Loading…"
+            : "This question could not be loaded. Check your connection, and reload the page."}
+        </p>
+        <p className="lc-quiz-bar">{children}</p>
+      </section>
+    );
+  if ("questions" in file)
+    return <Question {...props} question={file.questions.find(({ id }) => id === item.id)!} />;
+  const given = step.result?.answer;
+  const earlier = isDrillAnswer(given) ? given : undefined;
+  return (
+    <file.DrillCard
+      drill={file.drill}
+      urls={urls}
+      seed={step.seed}
+      initialAnswer={earlier}
+      checkedAnswer={earlier}
+      onAnswer={({ isRight, answer, isFirst }) => isFirst && onResult({ isRight, answer })}
+      onAnother={step.result === null ? undefined : onAnother}
+    >
+      {children}
+    </file.DrillCard>
+  );
+}
+
+function Question({
+  item,
+  step,
+  question,
+  onResult,
+  children,
+}: Props & { readonly question: ReviewQuestion }) {
+  const [given, setGiven] = useState(() => {
+    const saved = givenIn(question, step.result?.answer);
+    return saved === null || saved === "skipped" ? emptyAnswer(question) : saved;
+  });
+  const isOpen = step.result === null;
+  const [wasOpen] = useState(isOpen);
+  const askId = useId();
+  const verdict = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (wasOpen && !isOpen) verdict.current!.focus();
+  }, [wasOpen, isOpen]);
+  return (
+    <section className="lc-quiz lc-review-card" aria-labelledby={askId}>
+      {question.contextHtml !== "" && <Html html={question.contextHtml} />}
+      <div id={askId}>
+        <Html html={question.askHtml} />
+      </div>
+      {question.leadHtml !== "" && (
+        <details className="lc-review-lead">
+          <summary>What the lesson says before this</summary>
+          <Html html={question.leadHtml} />
+        </details>
+      )}
+      <AnswerField
+        question={question}
+        given={given}
+        isOpen={isOpen}
+        isJudged={!isOpen}
+        labelledBy={askId}
+        onChange={setGiven}
+      />
+      <div role="status" className="lc-quiz-verdict" ref={verdict} tabIndex={-1}>
+        {!isOpen && <Explanation question={question} given={given} isBelowOptions />}
+      </div>
+      <p className="lc-quiz-bar">
+        {isOpen && (
+          <button
+            type="button"
+            className="lc-button lc-check"
+            disabled={typeof given !== "number" && given.length === 0}
+            onClick={() => onResult({ isRight: isRight(question, given), answer: given })}
+          >
+            {words.answer}
+          </button>
+        )}
+        {children}
+        {!isOpen && question.cell !== null && <a href={addressOf(item)}>See it run in the lesson</a>}
+      </p>
+    </section>
+  );
+}

@@ -1,0 +1,43 @@
+import { useEffect, useState } from "react";
+import { createKeeper } from "../../session/saved-work/keeper.ts";
+import { pageLife } from "../../session/saved-work/page-life.ts";
+import { inBrowser } from "../../session/saved-work/places.ts";
+import { createTrust } from "../../session/saved-work/trust.ts";
+import { practiceSlug } from "../../session/saved-work/attempts.ts";
+import { apply, noWork, type Change, type Work } from "../../session/saved-work/work.ts";
+
+/** All saved work, which is null until it is read, and a way to change it. It follows other tabs. */
+export function useWork() {
+  const [work, setWork] = useState<Work | null>(null);
+  const [isRefused, setRefused] = useState(false);
+  const [place] = useState(inBrowser);
+  const [keeper] = useState(() =>
+    createKeeper({ ...place, onOutcome: (cause) => setRefused(cause !== null) }),
+  );
+
+  useEffect(() => {
+    const refresh = () =>
+      void keeper.read().then(setWork, () => {
+        setRefused(true);
+        setWork((known) => known ?? noWork);
+      });
+    const endListening = keeper.listen(refresh);
+    const endWatching = pageLife.watch({ left: keeper.leave, seen: refresh });
+    void keeper.recover();
+    refresh();
+    return () => {
+      endListening();
+      endWatching();
+    };
+  }, [keeper]);
+
+  function change(changes: readonly Change[]): Promise<void> {
+    setWork((known) => apply(known ?? noWork, changes));
+    return keeper.keep(changes);
+  }
+  function importChanges(changes: readonly Change[]): Promise<void> {
+    createTrust(practiceSlug, [], place.texts).noteImport(changes);
+    return change(changes);
+  }
+  return { work, isRefused, change, importChanges };
+}

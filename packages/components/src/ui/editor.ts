@@ -1,0 +1,98 @@
+import type { EntryPoints } from "../session/entry-points/entry-points.ts";
+import type { CellSource } from "../session/result.ts";
+import type { Place } from "../session/syntax/place.ts";
+
+/** An error that a run found in a source. Line and column start at 1. */
+export type Mark = { readonly line: number; readonly column: number | null; readonly message: string };
+
+/** The lines that the step of a scene has run, and the words that name its node. */
+export type StepMark = { readonly line: number; readonly lastLine: number; readonly label: string };
+
+/** A place that an editor should show and mark, up to `lastLine`. Without the focus, the cursor stays where it is. */
+export type WantedPlace = Place & { readonly takesFocus: boolean; readonly lastLine?: number };
+
+/** An error of the compiler, with its number. */
+export type TypeProblem = Place & { readonly code: number; readonly message: string };
+
+/** An editor on the page. */
+export type Editor = {
+  /** Replaces the text without calling `onChange`. */
+  setValue(source: string): void;
+  /** Replaces all marks. */
+  mark(marks: readonly Mark[]): void;
+  /** Marks the code of a step. The editor may scroll to it, but the page does not. */
+  markStep(mark: StepMark | null): void;
+  /** Scrolls to a line and highlights it until the next edit. Null removes the highlight. */
+  reveal(place: WantedPlace | null): void;
+  focus(): void;
+  /** Types a text at the cursor, while the editor has the focus. */
+  type(text: string): void;
+  dispose(): void;
+};
+
+/** All cells of the lesson, which an editor needs to check types. */
+export type Project = {
+  readonly slug: string;
+  /** The packages that cells may import. */
+  readonly entryPoints: EntryPoints;
+  /** All cells with their current code, in order, and with the lesson's code if the reader may have changed them. */
+  cells(): readonly (CellSource & { readonly original?: string | undefined })[];
+  /** Files that cells may import. Their ids are their paths. */
+  readonly files?: readonly CellSource[];
+  /** Calls back after every change; returns a function that ends this. */
+  subscribe(listener: () => void): () => void;
+  /** Opens the editor of a cell at a place. */
+  openCell(cell: string, place: Place): void;
+  /** Changes the code of a cell, as if the reader had typed it. */
+  edit(cell: string, source: string): void;
+  /** Shows source code of a package or of TypeScript, read only. */
+  showSource(path: string, line: number, text: string): void;
+};
+
+export type EditorOptions = {
+  readonly cell: string;
+  readonly source: string;
+  /** The accessible name. */
+  readonly label: string;
+  /** The id of the element that explains how to leave the editor by keyboard. */
+  readonly describedBy: string;
+  readonly project: Project;
+  /** Whether the editor has the height of its element, and not that of its text. */
+  readonly fillsPane?: boolean;
+  /** Only the light editor calls this. Monaco can change several cells at once, and so calls `project.edit`. */
+  onChange(source: string): void;
+  onBlur(): void;
+  /** The reader pressed Escape and nothing in the editor used it. */
+  onLeave(): void;
+};
+
+/** The reader's place in an editor, so that another editor can go on from there. */
+export type View = {
+  /** The two ends of the selection, as indexes in the text. */
+  readonly anchor: number;
+  readonly caret: number;
+  readonly hasFocus: boolean;
+  /** A visible line, and its distance in pixels from the top of the editor. Two editors may wrap other lines differently. */
+  readonly line: number;
+  readonly top: number;
+  readonly scrollLeft: number;
+  readonly highlighted: WantedPlace | null;
+};
+
+export type EditorKind<Own extends Editor = Editor> = {
+  /** Explains how to leave the editor by keyboard. */
+  readonly leaving: string;
+  mount(element: HTMLElement, options: EditorOptions): Own;
+};
+
+/** The message to show beside a line: only its start, since the whole message is under the code. */
+export const inlineText = ({ message }: Mark): string => {
+  const [first = ""] = message.split("\n");
+  return first.length <= mostLetters ? first : `${first.slice(0, mostLetters - 1)}…`;
+};
+
+const mostLetters = 140;
+
+/** The length of a marked line, in characters: the message is shown after it. */
+export const columnsOf = (source: string, { line }: Mark): number =>
+  source.split("\n")[line - 1]?.replaceAll("\t", "  ").length ?? 0;

@@ -1,0 +1,49 @@
+import { useSyncExternalStore } from "react";
+import type { Sources } from "../../session/entry-points/entry-points.ts";
+import { useLoaded } from "../use-loaded.ts";
+
+/** The place to show first; null as the line is the top of the file. */
+export type Beginning = { readonly path: string; readonly line: number | null };
+
+/** Files to show, and the one to start with. */
+export type Opened = {
+  /** Source files by path on the editor's virtual disk. */
+  readonly files: () => Promise<Sources>;
+  readonly begin: (sources: Sources) => Beginning | null;
+};
+
+/** The dialog that shows source code; a lesson has one. `get` is null while it is closed. */
+export type SourceView = {
+  get(): Opened | null;
+  subscribe(listener: () => void): () => void;
+  open(opened: Opened): void;
+  close(): void;
+};
+
+export function createSourceView(): SourceView {
+  let opened: Opened | null = null;
+  const listeners = new Set<() => void>();
+  const set = (next: Opened | null) => {
+    opened = next;
+    for (const listener of listeners) listener();
+  };
+  return {
+    get: () => opened,
+    subscribe(listener) {
+      listeners.add(listener);
+      return () => listeners.delete(listener);
+    },
+    open: set,
+    close: () => set(null),
+  };
+}
+
+const closed = () => null;
+
+/** Renders the dialog. Its code is loaded when it first opens. */
+export function SourceHost({ view }: { readonly view: SourceView }) {
+  const opened = useSyncExternalStore(view.subscribe, view.get, closed);
+  const dialog = useLoaded(opened !== null, () => import("./source-dialog.tsx"));
+  if (opened === null || dialog === null || dialog === "failed") return null;
+  return <dialog.SourceDialog opened={opened} onClose={view.close} />;
+}
