@@ -11,7 +11,7 @@ import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { greeting } from "@lightcone/notebook-files/test/greeting";
 
-const folder = new URL("../styles/", import.meta.url);
+const folder = new URL("../", import.meta.url);
 const header = "/* The style sheet of @lightcone/diagrams; `npx vitest run -u` writes it again. */";
 const bare = (css: string) => css.replaceAll(/\s/g, "");
 
@@ -22,7 +22,7 @@ test.each([
   ["chart-drawing.css", chartStyleSheet],
   ["scene-drawing.css", sceneStyleSheet],
 ])("%s has the rules of drawings as the diagrams package writes them", async (name, rules) => {
-  const file = new URL(name, folder);
+  const file = new URL(`generated/${name}`, import.meta.url);
   const present = await readFile(file, "utf8").catch(() => "");
   const wanted = `${header}${rules}`;
   // Formatting may differ, because the repository's formatter handles every file.
@@ -30,7 +30,8 @@ test.each([
 });
 
 test("components and drawings share one class prefix, but no class by accident", async () => {
-  const ours = (await readdir(folder)).filter((name) => !name.includes("drawing.css"));
+  const files = await readdir(folder, { recursive: true });
+  const ours = files.filter((name) => name.endsWith(".css") && !name.includes("generated"));
   const texts = await Promise.all(ours.map((name) => readFile(new URL(name, folder), "utf8")));
   const names = (text: string) => new Set(text.match(/\blc-[\w-]+/g));
   const withoutProperties = (text: string) => text.replaceAll("--lc-", "");

@@ -8,7 +8,7 @@ import type { Urls } from "../../session/lesson.ts";
 import { runnerParts } from "../notebook/open-notebook.ts";
 import { pageLife } from "../../session/saved-work/page-life.ts";
 import { inBrowser } from "../../session/saved-work/places.ts";
-import "../../styles/assignment.css";
+import "./assignment.css";
 import type { AssignmentData, Part } from "../../session/assignment/assignment.ts";
 import { createAssignmentSession } from "../../session/assignment/assignment-session.ts";
 import { DrillRow } from "./drill-row.tsx";

@@ -9,7 +9,7 @@ import { openSession } from "../notebook/open-notebook.ts";
 import { YourWork } from "../../lesson/saved-work/your-work.tsx";
 import { SourceHost } from "../../ui/sources/source-view.tsx";
 import { Workbench } from "../../lesson/workbench/workbench.tsx";
-import "../../styles/lab.css";
+import "./lab.css";
 import { FileMenu } from "./file-menu.tsx";
 import { answerIn, type LabData, type StageData } from "../../session/lab/lab.ts";
 import { createLabSession, type LabSession } from "../../session/lab/lab-session.ts";

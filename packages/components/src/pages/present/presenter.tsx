@@ -12,10 +12,10 @@ import { openScreen } from "./screen.ts";
 import { type Position, type Show, startShow } from "./show.ts";
 import { SlideBar } from "./slide-bar.tsx";
 import { useNotesWindows } from "./use-notes-windows.ts";
-import "../../styles/slides.css";
-import "../../styles/slide-text.css";
-import "../../styles/slide-cells.css";
-import "../../styles/slide-notes.css";
+import "./slides.css";
+import "./slide-text.css";
+import "./slide-cells.css";
+import "./slide-notes.css";
 
 type Props = { readonly data: Lesson };
 

@@ -231,7 +231,7 @@ describe("every kind of input", () => {
 test("without scripts, the value is text", async () => {
   const plain = await stage.reader({ javaScriptEnabled: false });
   const page = await plain.newPage();
-  const css = await readFile(new URL("../../styles/inputs.css", import.meta.url), "utf8");
+  const css = await readFile(new URL("./inputs.css", import.meta.url), "utf8");
   await page.setContent(`<style>${css}</style>${served()}`);
   const lines = await page.locator(".lc-input").allInnerTexts();
   expect(lines.map((line) => line.replace(/\s+/g, " "))).toEqual([
