@@ -33,6 +33,9 @@ const files = {
   "twice/exercises/half/test.ts": judging("undoes: () => half(double(3)) === 3, halves: () => half(2) === 1"),
   "twice/exercises/half/solution.ts":
     'console.log("canaryprint");\nconst half = (canaryhalf: number) => canaryhalf / 2;\n',
+  "twice/exercises/half/explanation.md": "canaryassigned ![A picture](../../why.svg)\n",
+  "twice/why.svg": '<svg xmlns="http://www.w3.org/2000/svg"><text>canarypicture</text></svg>',
+  "twice/exercises/double/explanation.md": "canaryexplanation\n",
   "twice/exercises/double/start.ts": "const double = (canarystart: number) => canarystart;\n",
   "twice/exercises/double/test.ts": judging("canarytest: () => double(1) === 2"),
   "twice/exercises/double/final-test.ts": judging("canaryfinal: () => double(50) === 100"),

@@ -36,7 +36,7 @@ const gradedNote = ({ finalTest }: LessonExercise, isAssigned: boolean) =>
 
 /** Everything that the site publishes of an exercise's files. */
 export async function exerciseData(lesson: LessonIR, exercise: LessonExercise): Promise<ExerciseData> {
-  const { id, title, seed, budget, usedBy, position, start, test, hints, wrong } = exercise;
+  const { id, title, seed, budget, usedBy, position, start, test, explanation, hints, wrong } = exercise;
   // Hints and feedback have their own files, which may use escaped parentheses differently.
   const notation = lesson.notation && { ...lesson.notation, parentheses: undefined };
   const html = (text: string) => htmlOf(text, start.file, { ...lesson, ...(notation && { notation }) });
@@ -59,6 +59,7 @@ export async function exerciseData(lesson: LessonIR, exercise: LessonExercise): 
     testWordings: recorded?.test?.wordings ?? [],
     ...(recorded?.untested && { excusedChecks: recorded.untested }),
     solution: publishedSolution(exercise),
+    ...(explanation && !exercise.isGraded && { explanationHtml: html(explanation.text) }),
     ...(exercise.isGraded && { gradedNote: gradedNote(exercise, assignments.length > 0) }),
     ...(assignments.length > 0 && { assignments }),
     hintsHtml: hints.map(html),

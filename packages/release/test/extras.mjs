@@ -89,6 +89,7 @@ function addExtras({ path }) {
   });
   edit("lessons/first-lesson/lesson.mdx", (text) => text.replace("<Exercise ", "<Exercise graded "));
   edit(`${exercise}/solution.ts`, (text) => `${text}// ${secret}\n`);
+  edit(`${exercise}/explanation.md`, (text) => `${text}\n${secret}\n`);
   writeFileSync(
     path(`${exercise}/final-test.ts`),
     `import { judge } from "lightcone/checkers/judge";\njudge({ "${secret}": () => patienceFor(1000) > 2000 || "She is hasty." });\n`,

@@ -19,7 +19,14 @@ export function neededDocs({
   const lessons = [opening ?? [], ...parts.map((part) => part.lessons)].flat();
   // The imports of a solution would give it away.
   const texts = JSON.stringify([
-    lessons.map(({ body, exercises }) => [body, exercises.map(({ start, hints }) => [start.text, hints])]),
+    lessons.map(({ body, exercises }) => [
+      body,
+      exercises.map(({ start, hints, isGraded, explanation }) => [
+        start.text,
+        hints,
+        isGraded ? "" : explanation?.text,
+      ]),
+    ]),
     labs.map(({ overview, tests, stages }) => [
       overview.text,
       tests.imports,

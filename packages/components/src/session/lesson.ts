@@ -55,6 +55,8 @@ export type ExerciseData = Pick<
   readonly excusedChecks?: readonly string[];
   /** The reference solution. For a graded exercise, it is the initial code. */
   readonly solution: string;
+  /** Why the solution works. A graded exercise has none. */
+  readonly explanationHtml?: string;
   /** Tells students how a graded exercise is judged. Other exercises have no such note. */
   readonly gradedNote?: string;
   /** The assignments that give points for it. */

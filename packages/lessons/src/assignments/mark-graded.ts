@@ -6,18 +6,19 @@ import { positionOf, remember } from "../diagnostics/positions.ts";
 import type { Loaded } from "../diagnostics/problem.ts";
 import { ownerOf } from "./tasks.ts";
 
-const secretNames = (course: Loaded<Course>, key: "exercises" | "labs") =>
-  (course.ok ? (course.value.assignments ?? []) : []).flatMap((assignment) =>
-    assignment.showSolutions ? [] : Object.keys(assignment[key]),
-  );
+const secretNames = ({ assignments = [] }: Course, key: "exercises" | "labs") =>
+  assignments.flatMap((assignment) => (assignment.showSolutions ? [] : Object.keys(assignment[key])));
+
+/** Whether an assignment keeps the solution of an exercise off the site. */
+export const isGradedIn = (course: Course, slug: string, exercise: string): boolean =>
+  secretNames(course, "exercises").includes(`${slug}/${exercise}`);
 
 /** The lesson with its assigned exercises marked, or the reasons why it would not work without their solutions. */
 export function markGradedExercises(loaded: Loaded<LessonIR>, course: Loaded<Course>): Loaded<LessonIR> {
   if (!loaded.ok) return loaded;
   const { slug, file, cells, exercises: written } = loaded.value;
-  const names = secretNames(course, "exercises");
   const exercises = written.map((each) =>
-    names.includes(`${slug}/${each.id}`) ? { ...each, isGraded: true } : each,
+    course.ok && isGradedIn(course.value, slug, each.id) ? { ...each, isGraded: true } : each,
   );
   const problems = gradedProblems(file, cells, exercises);
   if (problems.length > 0) return { ok: false, problems };
@@ -29,6 +30,6 @@ export function markGradedExercises(loaded: Loaded<LessonIR>, course: Loaded<Cou
 
 /** The reference of a stage contains all earlier stages, so one assigned stage makes the whole lab graded. */
 export const markGradedLab = (loaded: Loaded<Lab>, course: Loaded<Course>): Loaded<Lab> =>
-  loaded.ok && secretNames(course, "labs").map(ownerOf).includes(loaded.value.name)
+  loaded.ok && course.ok && secretNames(course.value, "labs").map(ownerOf).includes(loaded.value.name)
     ? { ...loaded, value: { ...loaded.value, isGraded: true } }
     : loaded;

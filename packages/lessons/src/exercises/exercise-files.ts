@@ -1,13 +1,16 @@
 import type { LessonProblem, Notation } from "../text/ir.ts";
 import { isKebabCase, toKebabCase } from "../course/names.ts";
 import { nearest } from "../diagnostics/nearest.ts";
-import { hintProblems } from "./hint-problems.ts";
+import { explanationProblems, hintProblems } from "./hint-problems.ts";
 import type { LessonExercise, RightAnswer, WrongAnswer } from "./types.ts";
 
 /** The texts in the folder `exercises` of a lesson, by their paths from the lesson: `exercises/vote-once/start.ts`. */
 export type ExerciseFiles = Readonly<Record<string, string>>;
 
-type Texts = Pick<LessonExercise, "start" | "test" | "finalTest" | "solution" | "right" | "wrong" | "hints">;
+type Texts = Pick<
+  LessonExercise,
+  "start" | "test" | "finalTest" | "solution" | "explanation" | "right" | "wrong" | "hints"
+>;
 
 const needed = {
   start: "the initial code of the reader",
@@ -71,7 +74,7 @@ export function readExerciseFolder(
         report(`there is no wrong-${like}.ts`, "Name a wrong answer of this exercise after `@like`.");
       const feedback = like === null && comment !== "@evidence" ? comment : "";
       wrong.push({ ...source, name: answer, feedback, like });
-    } else if (!/^(?:start|solution|test|final-test)\.ts$|^hints\.md$/.test(name))
+    } else if (!/^(?:start|solution|test|final-test)\.ts$|^(?:hints|explanation)\.md$/.test(name))
       report(
         `the exercise \`${id}\` does not use the file ${name}`,
         adviceFor(name, renamed.get(name) ?? null),
@@ -79,6 +82,8 @@ export function readExerciseFolder(
   }
   const hintsFile = `${folder}hints.md`;
   problems.push(...hintProblems(files[hintsFile] ?? "", `${base}${hintsFile}`, notation));
+  const explanation = own.includes("explanation.md") ? sourceOf("explanation.md") : null;
+  if (explanation) problems.push(...explanationProblems(explanation.text, explanation.file, notation));
   if (problems.length > 0) return { texts: null, problems };
   const hints = (files[hintsFile] ?? "").split(/^---[ \t]*$/m).map((hint) => hint.trim());
   return {
@@ -87,6 +92,7 @@ export function readExerciseFolder(
       test: sourceOf("test.ts"),
       ...(own.includes("final-test.ts") && { finalTest: sourceOf("final-test.ts") }),
       solution: sourceOf("solution.ts"),
+      ...(explanation && { explanation }),
       right,
       wrong,
       hints: hints.filter((hint) => hint !== ""),
@@ -125,7 +131,9 @@ function meantBy(name: string, own: readonly string[]): string | null {
   const stem = name.replace(/\.[a-z]+$/i, "");
   const isFinal = /final|hidden|secret|private/i.test(stem) && /test|^final$/i.test(stem);
   if (isFinal) return own.includes("final-test.ts") ? null : "final-test.ts";
-  const known = ["start.ts", "solution.ts", "test.ts", "hints.md"].filter((each) => !own.includes(each));
+  const known = ["start.ts", "solution.ts", "test.ts", "hints.md", "explanation.md"].filter(
+    (each) => !own.includes(each),
+  );
   return (
     known.find((each) =>
       stem
@@ -140,7 +148,7 @@ function meantBy(name: string, own: readonly string[]): string | null {
 function adviceFor(name: string, meant: string | null): string {
   if (/(?:\bcopy\b.*|\(\d+\)| \d)\.\w+$/i.test(name)) return "Remove this copy, or rename it.";
   return meant === null
-    ? "Its files are start.ts, solution.ts, test.ts, right-NAME.ts, wrong-NAME.ts and hints.md."
+    ? "Its files are start.ts, solution.ts, test.ts, right-NAME.ts, wrong-NAME.ts, hints.md and explanation.md."
     : `Rename it to ${meant}.`;
 }
 

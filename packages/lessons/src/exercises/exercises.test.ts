@@ -76,6 +76,14 @@ describe("an exercise", () => {
     ]);
   });
 
+  test("may have an explanation, which is Markdown without elements", () => {
+    const explained = (text: string) => ({ ...folder, "exercises/vote-once/explanation.md": text });
+    expect(lessonOf(exercise, explained("One vote.")).exercises[0]!.explanation?.text).toBe("One vote.");
+    expect(problemsOf(exercise, explained("One <Term />."))).toEqual([
+      expect.stringContaining("explanation.md:1:5 explanations have no elements"),
+    ]);
+  });
+
   test("reports missing files, unknown files, wrong answers without feedback, and folders without an exercise", () => {
     const { "exercises/vote-once/test.ts": _, ...rest } = folder;
     expect(
@@ -86,7 +94,7 @@ describe("an exercise", () => {
         "exercises/vote-twice/start.ts": "",
       }),
     ).toEqual([
-      "votes/exercises/vote-once/notes.txt:1:1 the exercise `vote-once` does not use the file notes.txt — Its files are start.ts, solution.ts, test.ts, right-NAME.ts, wrong-NAME.ts and hints.md.",
+      "votes/exercises/vote-once/notes.txt:1:1 the exercise `vote-once` does not use the file notes.txt — Its files are start.ts, solution.ts, test.ts, right-NAME.ts, wrong-NAME.ts, hints.md and explanation.md.",
       "votes/exercises/vote-once/wrong-mute.ts:1:1 this wrong answer has no feedback — Begin the file with a comment, `/** ... */`. Readers who give this answer see its text.",
       'votes/lesson.mdx:1:1 the lesson has no exercise for the folder exercises/vote-twice — Write `<Exercise id="vote-twice" title="...">` in the lesson, or remove the folder.',
       "votes/lesson.mdx:9:1 the exercise `vote-once` has no test.ts — Write votes/exercises/vote-once/test.ts: the test, whose last expression is `judge({ ... })`.",

@@ -11,6 +11,19 @@ import { markdown } from "./markdown-html.ts";
 export function hintProblems(text: string, file: string, notation?: Notation): LessonProblem[] {
   // The rules between hints would make headings of the text before them.
   const source = text.replace(/^---[ \t]*$/gm, (rule) => " ".repeat(rule.length));
+  return asideProblems("hints", source, file, notation);
+}
+
+/** The same for the explanation of a solution. */
+export const explanationProblems = (text: string, file: string, notation?: Notation): LessonProblem[] =>
+  asideProblems("explanations", text, file, notation);
+
+function asideProblems(
+  kind: "hints" | "explanations",
+  source: string,
+  file: string,
+  notation?: Notation,
+): LessonProblem[] {
   const tree = markdown.parse(source);
   markDisplayed(tree, source);
   const problems = [...formulaProblems(tree, file, notation), ...markdownProblems(tree, source, file)];
@@ -20,12 +33,12 @@ export function hintProblems(text: string, file: string, notation?: Notation): L
       problems.push({ file, line: at.line, column: at.column, message, hint });
     if (node.type === "html" && !/^<\/|^<!--/.test(node.value))
       report(
-        "hints have no elements, so this one would disappear",
+        `${kind} have no elements, so this one would disappear`,
         "Write only Markdown, or `\\<` for the character.",
       );
     if (markerOf(node) !== null)
       report(
-        "a hint cannot contain this box",
+        `${kind} cannot contain this box`,
         "Move it into the lesson, and refer to it with `[](#anchor)`.",
       );
     if (node.type === "link" && node.children.length === 0 && !notation?.theorems[decoded(node.url.slice(1))])
@@ -33,7 +46,7 @@ export function hintProblems(text: string, file: string, notation?: Notation): L
         "this link has no text",
         "Write `[text](address)`, or the anchor of one of the lesson's theorems.",
       );
-    if (node.type === "thematicBreak")
+    if (kind === "hints" && node.type === "thematicBreak")
       report("this line does not separate two hints", "Write `---`: three hyphens and nothing else.");
   });
   return problems;

@@ -39,6 +39,8 @@ export type LessonExercise = {
   /** More checks for a graded exercise. The site never contains them. */
   readonly finalTest?: ExerciseSource;
   readonly solution: ExerciseSource;
+  /** Markdown that says why the solution works. The site has it only if it has the solution. */
+  readonly explanation?: ExerciseSource;
   readonly right: readonly RightAnswer[];
   readonly wrong: readonly WrongAnswer[];
   /** Markdown. The first hint says least. */

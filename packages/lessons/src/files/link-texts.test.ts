@@ -62,6 +62,21 @@ test("frames and videos of a note load only from the course and from allowed hos
   expect(html).toMatch(/<video src="\/files\/a.mp4"[^>]*><track src="\/files\/a.vtt"/);
 });
 
+const assignment = { id: "first", title: "First", exercises: { "a/e": 1 } };
+
+test.each([
+  ["is published", "", {}, 1],
+  ["of a graded exercise is secret", "graded", {}, 0],
+  ["of an assigned exercise is secret", "", { assignments: [assignment] }, 0],
+  ["is published with the solutions", "", { assignments: [{ ...assignment, showSolutions: true }] }, 1],
+])("a picture in the explanation %s", async (_, attribute, options, count) => {
+  const text = `${mdx}<Exercise id="e" title="E" ${attribute}>\n\nSolve it.\n\n</Exercise>\n`;
+  const files = ["start", "solution", "test"].map((name) => `exercises/e/${name}.ts`);
+  const folder = courseWith({ "a.mdx": text }, [...files, "why.png"], options);
+  writeFileSync(join(folder, "exercises/e/explanation.md"), "![The reason](../../why.png)");
+  expect((await first(folder)).published).toHaveLength(count);
+});
+
 test("the text of a lab links to lessons and handouts", async () => {
   const folder = courseWith({ "a.md": "" }, ["lab/start.ts", "lab/solution.ts", "lab/stages/01-a/a.pdf"], {
     labs: ["lab"],
@@ -110,7 +125,12 @@ test("no link publishes a private file, not even through a symbolic link", { tag
       "a.md.bak",
       "course.json",
     ],
-    ...["x/exercises/e/solution.ts", "x/exercises/e/final-test.ts", "x/recorded/exercises/e.json"],
+    ...[
+      "x/exercises/e/solution.ts",
+      "x/exercises/e/explanation.md",
+      "x/exercises/e/final-test.ts",
+      "x/recorded/exercises/e.json",
+    ],
     ...["lab/solution.ts", "lab/right-b.ts", "lab/stages/01-a/reference.ts", "lab/stages/01-a/bugs.md"],
   ];
   const names = [...secrets, ...secrets.map((_, i) => `${i}.png`), "%2e%2e/outside.txt", "/../outside.txt"];

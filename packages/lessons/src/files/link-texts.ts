@@ -1,6 +1,7 @@
 /** Connects the texts of lessons and labs with the other pages and the files of their course. */
 import { posix } from "node:path";
 import { addressMistake } from "../text/addresses.ts";
+import { isGradedIn } from "../assignments/mark-graded.ts";
 import { ownerOf } from "../assignments/tasks.ts";
 import type { CourseFolder } from "../course/course-folder.ts";
 import { textsOf } from "../course/course.ts";
@@ -71,7 +72,9 @@ export function openLinker(folder: CourseFolder, course: Course, drafts: readonl
   return {
     async lesson(lesson) {
       const isNote = lesson.format === "markdown";
-      const asides = lesson.exercises.flatMap(({ start, hints, wrong }) => [
+      const asides = lesson.exercises.flatMap(({ id, isGraded, start, explanation, hints, wrong }) => [
+        // The pictures of a secret explanation are secret too.
+        ...(explanation && !isGraded && !isGradedIn(course, lesson.slug, id) ? [explanation] : []),
         ...hintsBeside(start, hints),
         ...wrong.map(({ file, feedback }) => ({ file, text: feedback })),
       ]);

@@ -112,7 +112,7 @@ export const exercises: readonly Mistake[] = [
     broken: exercise({ "notes.txt": "Later.\n" }),
     fixed: exercise({}),
     message:
-      "lessons/clocks/exercises/vote/notes.txt:1:1 the exercise `vote` does not use the file notes.txt — Its files are start.ts, solution.ts, test.ts, right-NAME.ts, wrong-NAME.ts and hints.md.",
+      "lessons/clocks/exercises/vote/notes.txt:1:1 the exercise `vote` does not use the file notes.txt — Its files are start.ts, solution.ts, test.ts, right-NAME.ts, wrong-NAME.ts, hints.md and explanation.md.",
   },
   {
     name: "a wrong answer without feedback",

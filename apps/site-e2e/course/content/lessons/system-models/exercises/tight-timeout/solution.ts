@@ -1,2 +1,2 @@
-// A Ping and its Pong take up to 40 ms each; two messages to each of two nodes every 200 ms are 20 a second.
+// Every message of this system arrives within 40 ms.
 const settings = { periodMs: 200, timeoutMs: 80 };
