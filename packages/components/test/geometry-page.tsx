@@ -4,9 +4,10 @@ import { momentAt, panelAt, sizeOf } from "@lightcone/diagrams/scene";
 import type { ReactNode } from "react";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
-import { Caption, captionNodes, isGame } from "../src/figures/player/frame.tsx";
+import { Frame } from "../src/figures/frame.tsx";
+import { Caption, captionNodes } from "../src/figures/player/frame.tsx";
 import { Panel } from "../src/figures/player/panel.tsx";
-import { readRuns, toldRuns } from "../src/diagram/scene/read-runs.ts";
+import { sceneOfPicture } from "../src/session/play/scene.ts";
 import { View } from "../src/figures/shown/views.tsx";
 import { SketchView } from "../src/figures/sketch.tsx";
 import { words } from "../src/ui/words.ts";
@@ -17,12 +18,12 @@ const place = document.querySelector(".lc-output")!;
 const root = createRoot(place);
 
 function stepsOf(data: unknown, caption?: string): ReactNode[] {
-  const runs = readRuns(Array.isArray(data) ? data : [{ name: "", execution: data }])!;
-  const { panels, stagings, story } = toldRuns(runs, { caption, failing: null });
+  const { panels, story, isGame } = sceneOfPicture({ data: data as object, caption, origin: "cell" })!;
+  const stagings = panels.map(({ staging }) => staging);
   const { columns, ...size } = sizeOf(stagings, place.clientWidth - 2);
   return story.steps.map((told, step) => (
     <figure className="lc-scene">
-      <Caption story={story} isOpenEnded={isGame(panels)}>
+      <Caption story={story} isOpenEnded={isGame}>
         {captionNodes(told)}
       </Caption>
       <div className="lc-sc-picture">
@@ -53,13 +54,13 @@ function picturesOf({ shown: { type, data }, caption }: Figure): ReactNode[] {
   const counterexample = Object(data).verdict?.counterexample?.execution;
   return [
     ...(counterexample ? stepsOf(counterexample) : []),
-    <figure className="lc-shown">
+    <Frame caption={caption}>
       {type === "sketch" ? (
         <SketchView sketch={data as Sketch} />
       ) : (
-        <View kind={type} data={data} isLive={false} />
+        <View kind={type} data={data} part="picture" isLive={false} />
       )}
-    </figure>,
+    </Frame>,
   ];
 }
 

@@ -1,6 +1,7 @@
 /** A page with one picture, named by `?what`, for browser tests. */
 import { useState } from "react";
 import { AskRunContext } from "../src/figures/context.ts";
+import { CellPartsContext } from "../src/figures/frame.tsx";
 import { Scene } from "../src/figures/player/scene.tsx";
 import { OnSelectContext } from "../src/figures/selection.ts";
 import { ShownView } from "../src/figures/shown/shown-view.tsx";
@@ -46,7 +47,36 @@ function Failing() {
   );
 }
 
+/** A chart whose caption grows with its slider. */
+function WithSlider() {
+  const [count, setCount] = useState(1);
+  const inputs = (
+    <input
+      type="range"
+      min={1}
+      max={5}
+      value={count}
+      onChange={({ target }) => setCount(target.valueAsNumber)}
+    />
+  );
+  return (
+    <CellPartsContext value={{ inputs }}>
+      <ShownView
+        kind="chart"
+        data={{ chart: "bars", x: "x", y: "y", points: [[1, count]] }}
+        caption={"This sentence nearly fills a line of the caption. ".repeat(count)}
+      />
+    </CellPartsContext>
+  );
+}
+
 const pictures = {
+  slider: <WithSlider />,
+  openable: (
+    <AskRunContext value={() => new Promise(() => {})}>
+      <ShownView kind="sweep" data={swept} />
+    </AskRunContext>
+  ),
   failing: <Failing />,
   violated: <Scene execution={{ ...greeting, violations: [{ property: "all is well", event: 3 }] }} />,
   followed: <Scene execution={requested} followed={{ event: 3, request: "c1-1" }} />,

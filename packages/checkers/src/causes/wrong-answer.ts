@@ -34,7 +34,7 @@ export function lateRefusalIn(history: readonly HistoryEvent[], { blocking }: Ev
   return isLate ? history[found.witness.ended]! : null;
 }
 
-function wrongCallIn(history: readonly HistoryEvent[], blocking: Evidence["blocking"]) {
+export function wrongCallIn(history: readonly HistoryEvent[], blocking: Evidence["blocking"]) {
   const calls = callsOf(history);
   const wrong = calls.find(({ client, id }) => client === blocking.client && id === blocking.id);
   return { wrong, found: wrong && contradictionOf(wrong, calls) };

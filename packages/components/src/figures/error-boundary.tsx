@@ -1,7 +1,7 @@
 import { Component, type ReactNode } from "react";
 import { words } from "../ui/words.ts";
 
-type Props = { readonly data: unknown; readonly children: ReactNode };
+type Props = { readonly data: unknown; readonly isSilent?: boolean; readonly children: ReactNode };
 type State = { readonly data: unknown; readonly hasFailed: boolean };
 
 /** Data can have the right form and still be invalid. If drawing fails, the rest of the page stays, and new data is drawn again. */
@@ -17,6 +17,7 @@ export class ErrorBoundary extends Component<Props, State> {
   }
 
   override render() {
-    return this.state.hasFailed ? <p>{words.cannotDraw}</p> : this.props.children;
+    if (!this.state.hasFailed) return this.props.children;
+    return !this.props.isSilent && <p>{words.cannotDraw}</p>;
   }
 }

@@ -47,7 +47,8 @@ export function Frame({ caption, verdict, actions, details, children }: FramePro
       <figure className="lc-frame" translate="no">
         {(title || words || verdict) && (
           <figcaption className="lc-frame-caption">
-            {title && <b>{title}</b>} {!isTitle && words} {verdict}
+            {title && <b className={isTitle ? undefined : "lc-frame-title"}>{title}</b>} {!isTitle && words}{" "}
+            {verdict}
           </figcaption>
         )}
         <div className="lc-frame-picture">{children}</div>

@@ -38,7 +38,8 @@ function holdInPlace(row: HTMLElement): () => void {
       outer.scrollBy({ top: top() - wanted, behavior: "instant" });
     resized = hasMoved() ? (row.previousElementSibling as HTMLElement | null) : null;
     if (resized === null) return;
-    resized.style.height = `${Math.max(0, resized.offsetHeight + wanted - top())}px`;
+    const slideScale = row.getBoundingClientRect().width / row.offsetWidth;
+    resized.style.height = `${Math.max(0, resized.offsetHeight + (wanted - top()) / slideScale)}px`;
     resized.style.overflowY = "auto";
   });
   observer.observe(document.body, { subtree: true, childList: true, characterData: true });

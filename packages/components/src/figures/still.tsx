@@ -6,10 +6,10 @@ import { View, type ViewProps } from "./shown/views.tsx";
 
 export { StillScene } from "./player/still-scene.tsx";
 
-export function StillView({ kind, data }: Pick<ViewProps, "kind" | "data">) {
+export function StillView(props: Omit<ViewProps, "isLive">) {
   return (
     <div>
-      <View kind={kind} data={data} isLive={false} />
+      <View {...props} isLive={false} />
     </div>
   );
 }

@@ -4,7 +4,7 @@ import { type Extent, extentOf, linearScale, logarithmicScale, type Scale, type 
 import { numberText } from "./words.ts";
 
 /** In pixels: the width of the plot on a phone, and the width and height of a character of a label. */
-export const measures = { narrow: 240, character: 6.4, line: 14 };
+export const measures = { narrow: 240, character: 6.4, line: 16 };
 
 export type XLabel = { readonly at: number; readonly lines: readonly string[] };
 

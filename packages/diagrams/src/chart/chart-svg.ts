@@ -28,11 +28,7 @@ export type ChartDrawing = {
 
 export function drawChart(chart: Chart): ChartDrawing {
   const { x, y } = axesOf(chart);
-  const spots = chart.series.map(({ points }) =>
-    points
-      .filter((point) => !chart.x.isLogarithmic || Number(point[0]) > 0)
-      .map((point) => ({ x: x.at(point[0]), y: isDrawn(chart, point) ? y.at(point[1]!) : null })),
-  );
+  const spots = spotsOf(chart, { x, y });
   const known = spots.map((each) => each.filter((spot) => spot.y !== null));
   const count = chart.series.length;
   const symbols =
@@ -73,6 +69,14 @@ export function drawChart(chart: Chart): ChartDrawing {
     ],
   };
 }
+
+/** The points of each series, as shares of the plot's width and height. */
+export const spotsOf = (chart: Chart, { x, y }: ReturnType<typeof axesOf>): Spot[][] =>
+  chart.series.map(({ points }) =>
+    points
+      .filter((point) => !chart.x.isLogarithmic || Number(point[0]) > 0)
+      .map((point) => ({ x: x.at(point[0]), y: isDrawn(chart, point) ? y.at(point[1]!) : null })),
+  );
 
 /** The axes with marks on them. The x axis crosses at the share `base` of the height. */
 export const drawPlot = (
@@ -185,7 +189,7 @@ const xAxis = ({ labels, isSlanted }: XAxis): SvgElement[] =>
           "text",
           isSlanted
             ? { class: "lc-plot-end", transform: "translate(4 12) rotate(-60)" }
-            : { y: 18 + row * measures.line },
+            : { y: 20 + row * measures.line },
           [text],
         ),
       ),

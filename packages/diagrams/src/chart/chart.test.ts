@@ -5,6 +5,7 @@ import { axesOf } from "./axes.ts";
 import { standaloneChartSvg } from "./chart-file.ts";
 import { drawChart } from "./chart-svg.ts";
 import { type Chart, readChart } from "./chart.ts";
+import { lineNames } from "./line-names.ts";
 import { chartSentence, chartTable } from "./words.ts";
 
 const plain = { chart: "line", x: { label: "Time", unit: "s" }, y: { label: "Window", unit: "kB" } };
@@ -169,8 +170,34 @@ describe("the words", () => {
 
   test("describe the picture", () => {
     expect(chartSentence(chartOf({ series }))).toBe(
-      "Line chart: Window (kB) by Time (s). Reno ranges from 0.333333 at 1 to 8 at 2. Limit is 9 at every point.",
+      "Line chart: Window (kB) by Time (s). Reno starts with 4 at 0, falls to a low of 0.333333 at 1, and ends with 8 at 2. Limit is 9 at 0.5.",
     );
+  });
+
+  test.each([
+    [
+      counted(10, 90, 0, 0).reverse(),
+      "starts with 10 at 0, rises to a peak of 90 at 1, falls to a low of 0 at 2, and ends with 0 at 3",
+    ],
+    [counted(1, 2, 3, null), "starts with 1 at 0, and ends with 3 at 2"],
+    [counted(7, 7), "is 7 at every point"],
+    [[...counted(1, 2), ...counted(3, 4)], "ranges from 1 at 0 to 4 at 1"],
+    [Object.entries({ Raft: 2, Paxos: 1 }), "is 2 at Raft and 1 at Paxos"],
+  ])("tell a shape from left to right: %j", (points, shape) => {
+    expect(chartSentence(chartOf({ points }))).toContain(`Window ${shape}.`);
+  });
+
+  test("name each line beside it, unless one has no room or hides behind another", () => {
+    const apart = [
+      { name: "High", points: counted(9, 9) },
+      { name: "Low", points: counted(1, 1) },
+    ];
+    const names = lineNames(chartOf({ series: apart }), 500, 15);
+    const yOf = (name: string) => names.find(({ children }) => children[0] === name).attributes["y"];
+    expect(yOf("High")).toBeLessThan(50);
+    expect(yOf("Low")).toBeGreaterThan(170);
+    expect(lineNames(chartOf({ series: apart }), 20, 15)).toBeNull();
+    expect(lineNames(chartOf({ series: named("A", "B") }), 500, 15)).toBeNull();
   });
 
   test("include a table with a row for each x", () => {

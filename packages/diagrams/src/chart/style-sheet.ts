@@ -7,10 +7,11 @@ export const chartStyleSheet = `
 .lc-plot text { font-size: 12px; font-variant-numeric: lining-nums tabular-nums; }
 .lc-diagram.lc-plot text { fill: var(--lc-quiet); }
 .lc-diagram.lc-plot .lc-plot-value { fill: var(--lc-ink); }
+.lc-diagram.lc-plot .lc-plot-name { fill: color-mix(in srgb, var(--lc-node) 85%, var(--lc-ink)); stroke: var(--floor, var(--lc-paper)); stroke-width: 4; paint-order: stroke; font-weight: 600; }
 .lc-diagram .lc-plot-end { text-anchor: end; }
 .lc-diagram .lc-plot-start { text-anchor: start; }
 .lc-plot-axis { stroke: var(--lc-quiet); stroke-width: 1; }
-.lc-plot-line { stroke: var(--lc-node); stroke-width: 2; vector-effect: non-scaling-stroke; }
+.lc-plot-line { stroke: var(--lc-node); stroke-width: 2.5; vector-effect: non-scaling-stroke; }
 .lc-plot-bar { fill: var(--lc-node); fill-opacity: 0.55; stroke: var(--lc-node); stroke-width: 1; }
 .lc-plot-histogram .lc-plot-bar { --lc-node: var(--lc-quiet); fill-opacity: 0.25; stroke-width: 0.5; }
 .lc-plot-interval { fill: var(--lc-node); fill-opacity: 0.14; }

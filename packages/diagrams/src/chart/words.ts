@@ -1,5 +1,5 @@
 /** A chart in words: its numbers, a description of the picture, and a table. */
-import { counted, groupDigits } from "@lightcone/base";
+import { counted, groupDigits, listed } from "@lightcone/base";
 import { grouped } from "../shown/numbers.ts";
 import { type Chart, type ChartAxis, type ChartPoint, isDrawn } from "./chart.ts";
 
@@ -22,18 +22,36 @@ const yText = (y: number | null) => (y === null ? "no value" : numberText(y, 6))
 
 const kindNames = { line: "Line chart", points: "Scatter plot", bars: "Bar chart" } as const;
 
-/** Describes the picture: its kind, its axes, and the lowest and highest point of each series. */
-export function chartSentence({ kind, x, y, series }: Chart): string {
-  const ranges = series.map(({ name, points }) => {
-    const known = points.filter(([, value]) => value !== null);
-    if (known.length === 0) return `${name} has no values.`;
-    const lowest = known.reduce((a, b) => (b[1]! < a[1]! ? b : a));
-    const highest = known.reduce((a, b) => (b[1]! > a[1]! ? b : a));
-    if (lowest === highest) return `${name} is ${yText(lowest[1])} at every point.`;
-    const told = (point: ChartPoint) => `${yText(point[1])} at ${xText(point[0])}`;
-    return `${name} ranges from ${told(lowest)} to ${told(highest)}.`;
-  });
-  return [`${kindNames[kind]}: ${withUnit(y.label, y)} by ${withUnit(x.label, x)}.`, ...ranges].join(" ");
+/** Describes the picture: its kind, its axes, and the shape of each series from left to right. */
+export function chartSentence(chart: Chart): string {
+  const { kind, x, y, series } = chart;
+  const shapes = series.map(({ name, points }) => `${name} ${shapeOf(chart, points)}.`);
+  return [`${kindNames[kind]}: ${withUnit(y.label, y)} by ${withUnit(x.label, x)}.`, ...shapes].join(" ");
+}
+
+const told = ([x, y]: ChartPoint) => `${yText(y)} at ${xText(x)}`;
+
+/** Up to this number, all categories are read out. */
+const FEW_CATEGORIES = 6;
+
+/** The start, the highest and the lowest point in their order, and the end. */
+function shapeOf({ categories }: Chart, all: readonly ChartPoint[]): string {
+  const placeOf = ([x]: ChartPoint) => categories?.indexOf(String(x)) ?? Number(x);
+  const points = all.filter(([, y]) => y !== null).sort((a, b) => placeOf(a) - placeOf(b));
+  if (points.length === 0) return "has no values";
+  if (points.length === 1 || (categories !== null && points.length <= FEW_CATEGORIES))
+    return `is ${listed(points.map(told))}`;
+  const lowest = points.reduce((a, b) => (b[1]! < a[1]! ? b : a));
+  const highest = points.reduce((a, b) => (b[1]! > a[1]! ? b : a));
+  if (lowest === highest) return `is ${yText(lowest[1])} at every point`;
+  // Points above each other form a cloud, which has no course.
+  if (new Set(points.map(([x]) => x)).size <= points.length / 2)
+    return `ranges from ${told(lowest)} to ${told(highest)}`;
+  const turns = points
+    .slice(1, -1)
+    .filter((point) => point === lowest || point === highest)
+    .map((point) => `${point === highest ? "rises to a peak" : "falls to a low"} of ${told(point)}`);
+  return [`starts with ${told(points[0]!)}`, ...turns, `and ends with ${told(points.at(-1)!)}`].join(", ");
 }
 
 /** Says which points the picture cannot show. */

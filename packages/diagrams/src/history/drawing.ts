@@ -16,12 +16,16 @@ export type HistoryDrawing = {
   readonly effects: readonly EffectMark[];
   /** Why no order exists; null if there is one or no check was requested. */
   readonly refutation: Refutation | null;
+  /** The operation that contradicts the unexplained response, if a single one does. */
+  readonly conflict?: ConflictMark;
+  /** Where the diagram says which way time runs. */
+  readonly timeAt?: Point;
   /** Says how many operations are not drawn. */
   readonly note: { readonly text: string; readonly at: Point } | null;
 };
 
 export type HistoryLane = {
-  /** The number of the client, which selects its color. */
+  /** The number of the client. */
   readonly client: number;
   readonly name: string;
   readonly fullName: string;
@@ -59,7 +63,14 @@ export type EffectMark = {
   readonly state: { readonly text: string; readonly at: Point; readonly from: Point } | null;
 };
 
-/** A line at the response that nothing explains, and the sentence below the diagram. */
+type ConflictMark = {
+  readonly operation: number;
+  /** From its end to the start of the unexplained operation; null if their order is not the reason. */
+  readonly arrow: { readonly from: Point; readonly to: Point } | null;
+  readonly label: { readonly text: string; readonly at: Point } | null;
+};
+
+/** The place of the response that nothing explains, and the sentence below the diagram. */
 export type Refutation = {
   readonly from: Point;
   readonly to: Point;

@@ -95,7 +95,7 @@ describe("in words", () => {
       "13 | 15 | alice | read() → 2 |  | ",
     ]);
     expect(tell(refuted, verdict, describeCall)[4]!.sentence).toBe(
-      "read() → 1 by client dora, from 10 ms to 12 ms. read() → 1 by client dora cannot be placed: every order that explains the earlier responses leaves the state 2 or 3, so the operation would have returned 2 or 3.",
+      "read() → 1 by client dora, from 10 ms to 12 ms. No order of the operations explains this answer.",
     );
   });
 
@@ -184,7 +184,7 @@ describe("what is drawn", () => {
           for (const other of bars) {
             if (other === bar || other.at.y !== bar.at.y || other.at.x < bar.at.x) continue;
             expect(bar.at.x + bar.width).toBeLessThan(other.at.x);
-            expect(bar.labelAt.x + textWidth(bar.label, "label")).toBeLessThan(other.at.x);
+            expect(bar.labelAt.x + textWidth(bar.label, "name")).toBeLessThan(other.at.x);
           }
         }
         let last = -Infinity;

@@ -6,8 +6,11 @@ import { shortened, textWidth, wrap } from "../space-time/type-size.ts";
 import { isRecord } from "../words/inspect.ts";
 import { brief } from "../words/visible.ts";
 import { aligned } from "./aligned.ts";
+import { type Axis, axisOf, type Span } from "./axis.ts";
+import { conflictOf } from "./conflict.ts";
 import type { EffectMark, HistoryDrawing, HistoryLane, OperationBar, Refutation } from "./drawing.ts";
 import { effectsOf } from "./effects.ts";
+import { hasFailed } from "./failed.ts";
 import { rowsOf } from "./rows.ts";
 import { type Selection, selectionOf } from "./selection.ts";
 import { type Describe, describePlainly, fieldWords, summaryOf, tell, type Told } from "./words.ts";
@@ -15,7 +18,7 @@ import { type Describe, describePlainly, fieldWords, summaryOf, tell, type Told 
 export type HistoryDiagramOptions = {
   /** The minimum width in pixels. The diagram becomes wider if its events need the room. */
   readonly width?: number;
-  /** Keeps to that width, as a phone needs it, and makes room for labels with more rows. */
+  /** Keeps to that width, as a phone needs it, with labels above thin bars and more rows. */
   readonly isNarrow?: boolean;
   /**
    * The maximum number of operations in the diagram. For a history that is not linearizable, these are the last ones
@@ -33,14 +36,17 @@ export type HistoryDiagramOptions = {
   readonly explains?: boolean;
 };
 
-/** A row contains bars with their labels above. Each event has a column. */
-const ROW = { height: 34, bar: 10, label: 15 };
-const COLUMN = 30;
-const EDGE = { top: 12, right: 16, name: 130 };
+/** A row has boxes with their labels inside, or thin bars with their labels above. `top` is the space above them. */
+const ROWS = { wide: { height: 56, top: 20, bar: 32 }, narrow: { height: 38, top: 22, bar: 10 } };
+/** The least distance between two events, and the room for an arrow and around a label. */
+const ROOM = { event: 10, arrow: 44, label: 12 };
+const LONGEST_LABEL = 260;
+const LINE = 18;
+const EDGE = { top: 6, right: 12, name: 130 };
 
 /**
  * The diagram of a history: a lane for each client, a bar from each invocation to its response, and the verdict of a
- * checker. Events are spaced evenly in their order, because only the order matters. The times are in the operations'
+ * checker. Events are placed in their order, because only the order matters. The times are in the operations'
  * sentences.
  */
 export function historyDiagram(
@@ -60,76 +66,82 @@ export function historyDiagram(
   const names = rowsOf(selection.operations).clients.map((client) => brief(client, 24));
   const left =
     Math.ceil(Math.min(EDGE.name, Math.max(0, ...names.map((name) => textWidth(name, "name"))))) + 24;
-  const columns = selection.places.length + 1;
-  const column = Math.max(isNarrow ? 0 : COLUMN, (width - left - EDGE.right) / columns);
-  const axis: Axis = { left, right: left + columns * column, column, places: selection.places };
-  const told = tell(history, verdict, describe, selection.operations);
+  const told = tell(history, verdict, describe, selection.operations).map((one) => ({
+    ...one,
+    text: shortened(one.fate === "blocking" ? `✗ ${one.text}` : one.text, LONGEST_LABEL, "name"),
+  }));
+  const { places } = selection;
+  const room = { left, right: width - EDGE.right, gap: isNarrow ? 0 : ROOM.event };
+  const axis = axisOf(places, isNarrow ? [] : spansOf(told, selection), room);
   const labels = isNarrow ? new Map(told.map((one) => [one.operation.index, wholeLabel(axis, one)])) : null;
   const collide = (earlier: Operation, later: Operation) =>
     labels !== null && labels.get(earlier.index)!.to + 4 > labels.get(later.index)!.from;
   const rows = rowsOf(selection.operations, collide);
+  const row = isNarrow ? ROWS.narrow : ROWS.wide;
   const frame: Frame = {
     ...axis,
-    rowAt: (row) => EDGE.top + row * ROW.height,
-    bottom: EDGE.top + rows.count * ROW.height,
+    places,
+    isNarrow,
+    barHeight: row.bar,
+    barAt: (number) => EDGE.top + number * row.height + row.top,
+    bottom: EDGE.top + rows.count * row.height,
   };
   const bars = told.map((one) => barOf(frame, rows, one, labels?.get(one.operation.index)));
-  const effects = effectMarks(frame, rows, bars, drawn);
-  const hasStates = effects.some(({ state }) => state !== null);
-  const below = frame.bottom + (hasStates ? 30 : 8);
-  const refutation = refutationOf(frame, drawn, below, explains);
-  const noted = below + (refutation === null ? 0 : refutation.lines.length * LINE + 8);
-  const note = noteOf(selection, { x: left - 12, y: tenth(noted + LINE) });
+  const conflict = conflictMark(frame, bars, selection.witness);
+  const effects = effectMarks(frame, bars, drawn, conflict === undefined);
+  const below = frame.bottom + (effects.some(({ state }) => state !== null) ? 26 : 4);
+  const reason =
+    explains && verdict?.kind === "illegal" ? conflictOf(history, verdict.evidence).sentence : null;
+  const refutation = refutationOf(frame, drawn, below, reason);
+  const lastLine = below + ((refutation?.lines.length ?? 0) + 1) * LINE;
   return {
     width: tenth(frame.right + EDGE.right),
-    height: tenth(noted + (note === null ? 0 : LINE) + 12),
+    height: lastLine + 12,
     summary: summaryOf(history, verdict, describe),
     lanes: lanesOf(frame, rows, names),
     bars,
     effects,
     refutation,
-    note,
+    ...(conflict && { conflict }),
+    timeAt: { x: isNarrow ? 12 : left, y: lastLine },
+    note: noteOf(selection, frame.right, lastLine),
   };
 }
 
 type Rows = ReturnType<typeof rowsOf>;
 
-type Axis = {
-  readonly left: number;
-  readonly right: number;
-  readonly column: number;
+type Frame = Axis & {
   readonly places: readonly number[];
+  readonly isNarrow: boolean;
+  readonly barHeight: number;
+  readonly barAt: (row: number) => number;
+  readonly bottom: number;
 };
-
-type Frame = Axis & { readonly rowAt: (row: number) => number; readonly bottom: number };
 
 const keyOf = (operation: Value): string => {
   if (typeof operation !== "object" || operation === null || !("key" in operation)) return "";
   return typeof operation.key === "string" ? operation.key : JSON.stringify(operation.key);
 };
 
-/**
- * The horizontal position of a moment, which is given in event indexes. Moments outside the diagram are placed at its
- * edge.
- */
-function along({ left, column, places }: Axis, moment: number): number {
-  const next = places.findIndex((place) => place >= moment);
-  if (next < 0)
-    return (
-      left + (places.length + (moment - places.at(-1)! < 1 ? moment - places.at(-1)! - 0.5 : 0.5)) * column
-    );
-  if (places[next] === moment) return left + (next + 0.5) * column;
-  // Between two drawn events, a moment keeps its relative position even if events between them are not drawn.
-  const before = places[next - 1] ?? places[next]! - 1;
-  const after = places[next]!;
-  return left + (next - 0.5 + (moment - before) / (after - before)) * column;
-}
+/** Whether the witness contradicts the other operation by ending before it begins. */
+const isEarlier = (witness: Operation, { invoked }: Operation) =>
+  !hasFailed(witness) && witness.returned !== null && witness.returned < invoked;
+
+/** Each box holds its label, and an arrow fits between the operations that conflict. */
+const spansOf = (told: readonly Told[], { places, witness }: Selection): Span[] =>
+  told.flatMap(({ operation, text, fate }) => {
+    const { invoked, returned } = operation;
+    const to = returned !== null && places.includes(returned) ? returned : null;
+    const box = { from: invoked, to, length: textWidth(text, "name") + ROOM.label };
+    const hasArrow = fate === "blocking" && witness !== undefined && isEarlier(witness, operation);
+    return hasArrow ? [box, { from: witness.returned!, to: invoked, length: ROOM.arrow }] : [box];
+  });
 
 /** A label that begins at its bar, or further left if it would pass the edge. */
 function wholeLabel(axis: Axis, { operation: { invoked }, text: whole }: Told) {
-  const text = shortened(whole, axis.right - axis.left, "label");
-  const width = textWidth(text, "label");
-  const from = Math.min(axis.places.includes(invoked) ? along(axis, invoked) : axis.left, axis.right - width);
+  const text = shortened(whole, axis.right - axis.left, "name");
+  const width = textWidth(text, "name");
+  const from = Math.min(axis.at(invoked), axis.right - width);
   return { text, from, to: from + width };
 }
 
@@ -142,30 +154,29 @@ function barOf(
   const { invoked, returned } = operation;
   const isOpenLeft = !frame.places.includes(invoked);
   const isOpenRight = returned === null || !frame.places.includes(returned);
-  const from = isOpenLeft ? frame.left : along(frame, invoked);
-  const to = isOpenRight ? frame.right : along(frame, returned);
-  const y = frame.rowAt(rows.rowOf(operation));
-  const next = rows.nextInRow(operation);
-  const room = (next === undefined ? frame.right : along(frame, next.invoked)) - from - 4;
+  const from = isOpenLeft ? frame.left : frame.at(invoked);
+  const to = isOpenRight ? frame.right : frame.at(returned);
+  const y = frame.barAt(rows.rowOf(operation));
   return {
     operation,
     client: rows.clientOf(operation),
     fate,
-    at: { x: tenth(from), y: tenth(y + ROW.label + 3) },
+    at: { x: tenth(from), y },
     width: tenth(to - from),
-    height: ROW.bar,
+    height: frame.barHeight,
     isOpenLeft,
     isOpenRight,
-    label: label?.text ?? shortened(text, room, "label"),
-    labelAt: { x: tenth(label?.from ?? from), y: tenth(y + ROW.label) },
+    label: label?.text ?? text,
+    labelAt: label
+      ? { x: tenth(label.from), y: y - 5 }
+      : { x: tenth((from + to - textWidth(text, "name")) / 2), y: y + 20 },
     sentence,
   };
 }
 
 function lanesOf(frame: Frame, rows: Rows, names: readonly string[]): HistoryLane[] {
   return rows.clients.map((fullName, client) => {
-    const first = frame.rowAt(rows.firstRow(client));
-    const y = tenth(first + ROW.label + 3 + ROW.bar / 2);
+    const y = frame.barAt(rows.firstRow(client)) + frame.barHeight / 2;
     return {
       client,
       name: shortened(names[client]!, EDGE.name, "name"),
@@ -177,11 +188,28 @@ function lanesOf(frame: Frame, rows: Rows, names: readonly string[]): HistoryLan
   });
 }
 
+function conflictMark(
+  frame: Frame,
+  bars: readonly OperationBar[],
+  witness: Operation | undefined,
+): HistoryDrawing["conflict"] {
+  const first = bars.find(({ operation }) => operation === witness);
+  const second = bars.find(({ fate }) => fate === "blocking");
+  if (first === undefined || second === undefined) return undefined;
+  const operation = first.operation.index;
+  if (!isEarlier(first.operation, second.operation)) return { operation, arrow: null, label: null };
+  const from = { x: tenth(first.at.x + first.width), y: first.at.y + first.height / 2 };
+  const to = { x: tenth(second.at.x - 2), y: second.at.y + second.height / 2 };
+  const text = `ends before ${brief(second.operation.client, 24)} asks`;
+  const at = { x: tenth(Math.max(frame.left, from.x - 0.9 * textWidth(text, "name"))), y: first.at.y - 7 };
+  return { operation, arrow: { from, to }, label: frame.isNarrow ? null : { text, at } };
+}
+
 function effectMarks(
   frame: Frame,
-  rows: Rows,
   bars: readonly OperationBar[],
   verdict: Verdict | null,
+  hasStates: boolean,
 ): EffectMark[] {
   const drawn = new Map(bars.map((bar) => [bar.operation.index, bar]));
   const isOne = new Set(bars.map(({ operation }) => keyOf(operation.operation))).size === 1;
@@ -189,19 +217,19 @@ function effectMarks(
   return effectsOf(verdict).flatMap(({ placement: { operation, state }, order, moment }) => {
     const bar = drawn.get(operation.index);
     if (bar === undefined || moment > frame.places.at(-1)! + 1) return [];
-    const x = tenth(along(frame, moment));
+    const x = tenth(frame.at(moment));
     const text = brief(
       isRecord(state as Value) ? fieldWords(state as Value) : (JSON.stringify(state) ?? ""),
       12,
     );
-    const half = textWidth(text, "tick") / 2;
-    const hasRoom = isOne && x - half > free;
+    const half = textWidth(text, "name") / 2;
+    const hasRoom = hasStates && isOne && x - half > free;
     if (hasRoom) free = x + half + 4;
     return {
       operation: operation.index,
-      client: rows.clientOf(operation),
+      client: bar.client,
       order,
-      at: { x, y: tenth(bar.at.y + ROW.bar / 2) },
+      at: { x, y: bar.at.y + (frame.isNarrow ? bar.height / 2 : bar.height) },
       state: hasRoom
         ? { text, at: { x, y: tenth(frame.bottom + 18) }, from: { x, y: tenth(frame.bottom + 6) } }
         : null,
@@ -209,19 +237,17 @@ function effectMarks(
   });
 }
 
-const LINE = 16;
-
 function refutationOf(
   frame: Frame,
   verdict: Verdict | null,
   below: number,
-  explains: boolean,
+  reason: string | null,
 ): Refutation | null {
   if (verdict?.kind !== "illegal") return null;
-  const { blocking, why } = verdict.evidence;
-  const x = tenth(along(frame, blocking.returned!));
-  const start = frame.left - 12;
-  const text = explains ? wrap(brief(why, 600), frame.right - start, "label") : [];
+  const { blocking } = verdict.evidence;
+  const x = tenth(frame.at(blocking.returned!));
+  const start = frame.left;
+  const text = reason === null ? [] : wrap(reason, frame.right - start, "name");
   return {
     from: { x, y: EDGE.top },
     to: { x, y: tenth(frame.bottom) },
@@ -232,7 +258,8 @@ function refutationOf(
   };
 }
 
-function noteOf({ left }: Selection, at: { x: number; y: number }): HistoryDrawing["note"] {
+function noteOf({ left }: Selection, right: number, y: number): HistoryDrawing["note"] {
   if (left === 0) return null;
-  return { text: `${plainCount(left, "more operation is", "more operations are")} not drawn.`, at };
+  const text = `${plainCount(left, "more operation is", "more operations are")} not drawn.`;
+  return { text, at: { x: tenth(right - textWidth(text, "name")), y } };
 }

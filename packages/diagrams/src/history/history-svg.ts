@@ -5,7 +5,7 @@ import { element, type SvgElement } from "../svg/element.ts";
 import { renderSvg } from "../svg/render-svg.ts";
 import { nodeClass, styleSheet } from "../svg/style-sheet.ts";
 import { textElement } from "../svg/text.ts";
-import type { EffectMark, HistoryDrawing, HistoryLane, OperationBar, Refutation } from "./drawing.ts";
+import type { EffectMark, HistoryDrawing, HistoryLane, OperationBar } from "./drawing.ts";
 import { historyDiagram, type HistoryDiagramOptions } from "./history-diagram.ts";
 import { historyStyleSheet } from "./style-sheet.ts";
 
@@ -21,26 +21,32 @@ export function historySvg({
   bars,
   effects,
   refutation,
+  conflict,
+  timeAt,
   note,
 }: HistoryDrawing): SvgElement {
   const hidden = { "aria-hidden": "true" };
+  const witness = bars.find(({ operation }) => operation.index === conflict?.operation);
+  // Dots explain what a witness has read. Any other conflict is clearer without them.
+  const dots = witness?.operation.result === null ? [] : effects;
   const groups = [
     element("g", { class: "lc-lanes", ...hidden }, lanes.map(laneElement)),
-    element("g", { class: "lc-bars", role: "list", "aria-label": "Operations" }, bars.map(barElement)),
-    element("g", { class: "lc-effects", ...hidden }, [
-      ...(effects.length < 2 ? [] : [element("path", { class: "lc-order", d: orderPath(effects) })]),
-      ...effects.map(effectElement),
-    ]),
+    element("g", { class: "lc-conflict", ...hidden }, conflict ? conflictElements(conflict) : []),
+    element(
+      "g",
+      { class: "lc-bars", role: "list", "aria-label": "Operations" },
+      bars.map((bar) => barElement(bar, bar === witness)),
+    ),
+    element("g", { class: "lc-effects", ...hidden }, dots.map(effectElement)),
     element(
       "g",
       { class: "lc-refutation", ...hidden },
-      refutation === null ? [] : refutationElements(refutation),
+      refutation?.lines.map(({ text, at }) => textElement(text, at, { class: "lc-label lc-why" })),
     ),
-    element(
-      "g",
-      { class: "lc-note", ...hidden },
-      note === null ? [] : [textElement(note.text, note.at, { class: "lc-label" })],
-    ),
+    element("g", { class: "lc-note", ...hidden }, [
+      ...(timeAt ? [textElement("time →", timeAt, { class: "lc-label" })] : []),
+      ...(note ? [textElement(note.text, note.at, { class: "lc-label" })] : []),
+    ]),
   ];
   return element(
     "svg",
@@ -92,12 +98,12 @@ function laneElement({ client, name, fullName, nameAt, from, to }: HistoryLane):
   ]);
 }
 
-function barElement(bar: OperationBar): SvgElement {
+function barElement(bar: OperationBar, isWitness: boolean): SvgElement {
   const { operation, client, fate, label, labelAt, sentence } = bar;
   return element(
     "g",
     {
-      class: `lc-operation lc-fate-${fate} ${nodeClass(client)}`,
+      class: `lc-operation lc-fate-${fate} ${nodeClass(client)}${isWitness ? " lc-witness" : ""}`,
       "data-operation": operation.index,
       role: "listitem",
       "aria-label": sentence,
@@ -110,21 +116,31 @@ function barElement(bar: OperationBar): SvgElement {
         y: bar.at.y,
         width: bar.width,
         height: bar.height,
-        rx: 3,
+        rx: radiusOf(bar),
       }),
       element("path", { class: "lc-outline", d: outline(bar) }),
-      textElement(label, labelAt, { class: "lc-label" }),
+      labelAt.y > bar.at.y
+        ? textElement(
+            label,
+            { x: tenth(bar.at.x + bar.width / 2), y: labelAt.y },
+            { class: "lc-label lc-inside" },
+          )
+        : textElement(label, labelAt, { class: "lc-label" }),
     ],
   );
 }
 
+const radiusOf = ({ width, height }: OperationBar) => Math.floor(Math.min(width / 2, height / 4));
+
 /** The outline of a bar. An end that is outside the diagram, or that never came, stays open. */
-function outline({ at: { x, y }, width, height, isOpenLeft, isOpenRight }: OperationBar): string {
-  const end = tenth(x + width);
-  const bottom = tenth(y + height);
-  const left = isOpenLeft ? `M${x} ${y}` : `M${x} ${bottom} V${y}`;
-  const right = isOpenRight ? `H${end} M${end} ${bottom}` : `H${end} V${bottom}`;
-  return `${left} ${right} H${x}`;
+function outline(bar: OperationBar): string {
+  const { at, width, height, isOpenLeft, isOpenRight } = bar;
+  const r = radiusOf(bar);
+  const length = tenth(width - 2 * r);
+  const side = height - 2 * r;
+  const right = isOpenRight ? `m0 ${height}` : `q${r} 0 ${r} ${r}v${side}q0 ${r} ${-r} ${r}`;
+  const left = isOpenLeft ? "" : `q${-r} 0 ${-r} ${-r}v${-side}q0 ${-r} ${r} ${-r}`;
+  return `M${tenth(at.x + r)} ${at.y}h${length}${right}h${-length}${left}`;
 }
 
 function effectElement({ operation, client, at, state }: EffectMark): SvgElement {
@@ -136,13 +152,12 @@ function effectElement({ operation, client, at, state }: EffectMark): SvgElement
   );
 }
 
-/** A line through the effects in their order. */
-const orderPath = (effects: readonly EffectMark[]): string =>
-  effects.map(({ at }, i) => `${i === 0 ? "M" : "L"}${at.x} ${at.y}`).join(" ");
-
-function refutationElements({ from, to, lines }: Refutation): SvgElement[] {
+function conflictElements({ arrow, label }: NonNullable<HistoryDrawing["conflict"]>): SvgElement[] {
+  if (arrow === null) return [];
+  const { from, to } = arrow;
+  const curve = `M${from.x} ${from.y}C${tenth(from.x + 30)} ${from.y} ${tenth(to.x - 36)} ${to.y} ${to.x} ${to.y}`;
   return [
-    element("line", { class: "lc-refuted", x1: from.x, y1: from.y, x2: to.x, y2: to.y }),
-    ...lines.map(({ text, at }) => textElement(text, at, { class: "lc-label lc-why" })),
+    element("path", { d: `${curve}m-7-5l7 5-7 5` }),
+    ...(label ? [textElement(label.text, label.at, { class: "lc-label" })] : []),
   ];
 }

@@ -26,6 +26,6 @@ it.each([1, 6, 40])("a narrow history of %i operations has whole labels that do 
   ] of bars.entries()) {
     const next = bars.slice(value + 1).find(({ labelAt }) => labelAt.y === y);
     expect(label).toContain(`write(${value})`);
-    expect(x + textWidth(label, "label")).toBeLessThan(next?.labelAt.x ?? width);
+    expect(x + textWidth(label, "name")).toBeLessThan(next?.labelAt.x ?? width);
   }
 });

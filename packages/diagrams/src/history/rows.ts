@@ -34,9 +34,5 @@ export function rowsOf(
     clientOf: ({ client }: Operation): number => numbers.get(client)!,
     rowOf: ({ index }: Operation): number => rowOf.get(index)!,
     firstRow: (client: number): number => first[client]!,
-    nextInRow: ({ index }: Operation): Operation | undefined => {
-      const row = all[rowOf.get(index)!]!;
-      return row[row.findIndex((operation) => operation.index === index) + 1];
-    },
   };
 }

@@ -1,10 +1,13 @@
 import { type Operation, operationsOf, type Verdict } from "@lightcone/histories";
 import type { HistoryEvent } from "@lightcone/simulation";
+import { conflictOf, isSameCall } from "./conflict.ts";
 import { byInvocation, dirtySource, failedIn } from "./failed.ts";
 
 /** The operations to draw, and the events that they cover. */
 export type Selection = {
   readonly operations: readonly Operation[];
+  /** The one of them that contradicts the unexplained response. */
+  readonly witness: Operation | undefined;
   /** The indexes of the events that get a column, in order. */
   readonly places: readonly number[];
   /** The number of operations that are not drawn. */
@@ -14,7 +17,7 @@ export type Selection = {
 /**
  * Selects at most `most` operations. For a linearizable history these are the first ones. Otherwise they are those
  * nearest to the response that nothing explains, on the part of the object that shows the violation. Failed
- * operations get the room that is left, and one whose value was read is always selected.
+ * operations get the room that is left, and the one that contradicts the response is always selected.
  */
 export function selectionOf(
   history: readonly HistoryEvent[],
@@ -31,10 +34,13 @@ export function selectionOf(
   const pick = (from: readonly Operation[], count: number) =>
     evidence === null ? from.slice(0, count) : nearest(from, end, count);
   const failed = failedIn(history);
-  const dirty = most > 1 ? dirtySource(all, failed, verdict) : undefined;
-  const own = all.filter(isOwn);
-  const first = dirty === undefined ? pick(own, most) : [dirty, ...pick(own, most - 1)];
-  const others = failed.filter((operation) => operation !== dirty && isOwn(operation));
+  const named = evidence && conflictOf(history, evidence).witness;
+  const isWitness = (operation: Operation) => isSameCall(operation, named);
+  const witness =
+    most > 1 ? ([...all, ...failed].find(isWitness) ?? dirtySource(all, failed, verdict)) : undefined;
+  const own = all.filter((operation) => operation !== witness && isOwn(operation));
+  const first = witness === undefined ? pick(own, most) : [witness, ...pick(own, most - 1)];
+  const others = failed.filter((operation) => operation !== witness && isOwn(operation));
   const operations = [...first, ...pick(others, most - first.length)].sort(byInvocation);
   const last = first.length < own.length && evidence === null ? lastPlace(operations) : end;
   const places = new Set(
@@ -44,6 +50,7 @@ export function selectionOf(
   );
   return {
     operations,
+    witness,
     places: [...places].sort((a, b) => a - b),
     left: all.length + failed.length - operations.length,
   };

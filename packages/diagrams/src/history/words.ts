@@ -1,10 +1,12 @@
 import { plainCount } from "@lightcone/base";
 import { describeCall, type Operation, operationsOf, type Verdict } from "@lightcone/histories";
 import type { HistoryEvent, Value } from "@lightcone/simulation";
+import type { Finding } from "../shown/finding.ts";
 import { duration, trimmed } from "../words/duration.ts";
 import { inspect, isRecord } from "../words/inspect.ts";
 import { brief } from "../words/visible.ts";
 import { aligned, uncheckedIn } from "./aligned.ts";
+import { conflictOf } from "./conflict.ts";
 import type { OperationFate } from "./drawing.ts";
 import { effectsOf } from "./effects.ts";
 import { byInvocation, dirtySource, failedIn, hasFailed } from "./failed.ts";
@@ -44,7 +46,7 @@ export function tell(
     if (hasFailed(operation)) {
       const failed = {
         operation,
-        text: `✗ ${callText(operation, describe)}`,
+        text: `${callText(operation, describe)} failed`,
         fate: "failed",
         effect: null,
       } as const;
@@ -78,8 +80,7 @@ function sentenceOf(
       ? `invoked at ${duration(invokedAt)}, and never answered`
       : `from ${duration(invokedAt)} to ${duration(returnedAt)}`;
   const what = `${text} by client ${brief(client, 24)}, ${time}.`;
-  if (fate === "blocking" && verdict?.kind === "illegal")
-    return `${what} ${brief(verdict.evidence.why, 400)}`;
+  if (fate === "blocking") return `${what} No order of the operations explains this answer.`;
   if (effect !== null)
     return `${what} It took effect as number ${effect.order} of ${count} and left ${effect.state}.`;
   if (fate === "failed") return `${what} It failed, so it must have no effect.`;
@@ -137,7 +138,7 @@ export function summaryOf(
   const operations = operationsOf(history);
   const failed = failedIn(history);
   const clients = new Set(history.map(({ client }) => client)).size;
-  const beginning = `History of ${plainCount(operations.length + failed.length, "operation")} by ${plainCount(clients, "client")}${failed.length === 0 ? "" : ` (${failed.length} failed, marked ✗)`}`;
+  const beginning = `History of ${plainCount(operations.length + failed.length, "operation")} by ${plainCount(clients, "client")}${failed.length === 0 ? "" : ` (${failed.length} failed)`}`;
   if (verdict === null) return `${beginning}.`;
   if (verdict.kind === "ok") {
     const unchecked = uncheckedIn(operations, verdict.linearization);
@@ -151,5 +152,26 @@ export function summaryOf(
     dirty === undefined
       ? ""
       : ` It returns the value of ${brief(dirty.client, 24)}'s ${callText(dirty, describe)}, which failed: this suggests a dirty read.`;
-  return `${beginning}: not linearizable. ${brief(verdict.evidence.why, 400)}${cause}`;
+  return `${beginning}: not linearizable. ${conflictOf(history, verdict.evidence).sentence}${cause}`;
+}
+
+/** The verdict on a history, for its caption. */
+export function historyFinding(history: readonly HistoryEvent[], verdict: Verdict): Finding {
+  if (verdict.kind === "unknown")
+    return { tone: "open", verdict: "Not decided.", reason: brief(verdict.why, 200) };
+  if (verdict.kind === "illegal")
+    return {
+      tone: "bad",
+      verdict: "Not linearizable:",
+      reason: conflictOf(history, verdict.evidence).sentence,
+    };
+  const unchecked = uncheckedIn(operationsOf(history), verdict.linearization);
+  return {
+    tone: "good",
+    verdict:
+      unchecked === 0
+        ? "Linearizable."
+        : `Linearizable, apart from ${plainCount(unchecked, "answer")} that the check left out.`,
+    reason: verdict.linearization.length > 0 ? "The dots show one order that explains it." : "",
+  };
 }

@@ -6,7 +6,9 @@ import {
   wordsOf,
 } from "@lightcone/histories/examine";
 import type { TransactionVerdict } from "@lightcone/histories/transactions";
+import { conflictOf } from "../history/conflict.ts";
 import { type Child, foldedTable, html, type Markup, sentences } from "../markup/markup.ts";
+import type { MarkupFigure } from "../shown/finding.ts";
 import { transactionParts } from "../transactions/transactions-view.ts";
 import { brief } from "../words/visible.ts";
 import { historyExcerpt } from "./history-excerpt.ts";
@@ -20,7 +22,7 @@ export type ReportViewOptions = {
   readonly namesSource?: boolean;
 };
 
-const tones = { "✓": "good", "✗": "bad", "?": "open", "!": "open" };
+const tones = { "✓": "good", "✗": "bad", "?": "open", "!": "open" } as const;
 const mostSentences = 30;
 
 const displayed = (text: string) => brief(text, 2000);
@@ -48,6 +50,38 @@ export function reportView(
     ...(draws && report.kind === "checked" ? evidenceOf(report, words) : []),
     listsChoices && sentences("lc-notes", firstOf(choices)),
     sentences("lc-notes lc-aside", firstOf(notes)),
+  );
+}
+
+/** The same for a frame. The source, the tables and the wider window are details. */
+export function reportFigure(
+  report: Report,
+  { listsChoices = true }: Pick<ReportViewOptions, "listsChoices"> = {},
+): MarkupFigure {
+  const words = wordsOf(report);
+  const evidence = report.kind === "checked" ? evidenceOf(report, words) : [];
+  const isDetail = (part: Child) => typeof part === "object" && part?.attributes["class"] === "lc-more";
+  const [reason = "", ...others] = firstOf(withConflict(report, words.details));
+  return {
+    finding: { tone: tones[words.mark], verdict: reportGist(report).replace(/(?<![.:?!])$/, "."), reason },
+    picture: html(
+      "div",
+      "lc-report",
+      ...others.map((text) => html("p", "lc-reason", text)),
+      ...evidence.filter((part) => !isDetail(part)),
+      listsChoices && sentences("lc-notes", firstOf(words.choices)),
+      sentences("lc-notes lc-aside", firstOf(words.notes)),
+    ),
+    details: html("div", "lc-report", html("p", {}, displayed(words.headline)), ...evidence.filter(isDetail)),
+  };
+}
+
+/** Replaces the checker's reason by the conflict that the picture shows. */
+function withConflict(report: Report, reasons: readonly string[]): readonly string[] {
+  if (report.kind !== "checked" || report.linearizability?.kind !== "illegal") return reasons;
+  const { evidence } = report.linearizability;
+  return reasons.map((text) =>
+    text.replace(evidence.why, () => conflictOf(report.history, evidence).sentence),
   );
 }
 

@@ -21,7 +21,7 @@ test("operations that never return cannot push the violation out of the window",
   const lost = Array.from({ length: 30 }, (_, i) => operation(i + 2, "cas", `[${i + 100} 7]`, "info")).flat();
   const { history, linearizability } = checked([...lost, staleAfter(20)].join("\n"));
   const fates = historyDiagram(history, linearizability, { most: 16 }).bars.map(({ fate }) => fate);
-  expect(fates.filter((fate) => fate === "open")).toHaveLength(8);
+  expect(fates.filter((fate) => fate === "open")).toHaveLength(7); // half of the room beside the missed write
   expect(fates.at(-1)).toBe("blocking");
 });
 

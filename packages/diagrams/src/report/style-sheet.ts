@@ -18,7 +18,7 @@ export const reportStyleSheet = `
 .lc-tone-open, .lc-levels .lc-is-unknown { --lc-tone: var(--warn, #850); }
 .lc-report p { margin: 0; }
 .lc-report .lc-gist { font-weight: 600; }
-.lc-report .lc-gist span, .lc-levels td b { color: var(--lc-tone); }
+.lc-report .lc-gist span, .lc-levels b { color: var(--lc-tone); }
 .lc-report :is(.lc-aside, small) { color: var(--ink-soft, #555); font-size: 0.875rem; }
 .lc-report .lc-reason { margin-block-start: 0.4rem; }
 .lc-report .lc-notes { margin: 0.5rem 0 0; padding-inline-start: 1.1rem; }
@@ -63,9 +63,9 @@ export const reportStyleSheet = `
 .lc-excerpt .lc-clients { position: absolute; top: 0; left: 0; }
 .lc-excerpt-end { direction: rtl; }
 .lc-excerpt .lc-diagram { --lc-paper: var(--paper, #fff); --lc-ink: var(--ink, #1f2328); --lc-quiet: var(--ink-soft, #5b636d); --lc-hair: var(--rule, #e4e7eb); --lc-trouble: var(--danger, #b3123f); --lc-font: var(--sans, sans-serif); display: block; max-width: none; margin-right: auto; direction: ltr; }
-.lc-excerpt .lc-operation:is(:hover, :focus) .lc-bar { opacity: 0.6; }
+.lc-excerpt .lc-operation:is(:hover, :focus) .lc-bar { fill: var(--lc-hair); }
 .lc-told { display: grid; }
-.lc-told > p { z-index: 1; grid-area: 1 / 1; background: var(--paper, #fff); visibility: hidden; }
+.lc-told > p { z-index: 1; grid-area: 1 / 1; background: var(--floor, var(--paper, #fff)); visibility: hidden; }
 .lc-told > :last-child { z-index: 0; visibility: visible; }
 ${sentenceOf("focus")} { visibility: visible; }
 ${sentenceOf("hover")} { z-index: 2; visibility: visible; }

@@ -18,7 +18,7 @@ const rules = `
 .lc-diagram.lc-transactions text { font-size: 13px; text-anchor: start; white-space: pre; }
 .lc-transactions .lc-strong { font-weight: 600; }
 .lc-transactions .lc-soft { fill: var(--lc-quiet); }
-.lc-transactions .lc-frame { fill: none; stroke: var(--lc-quiet); }
+.lc-transactions .lc-transaction-box { fill: none; stroke: var(--lc-quiet); }
 .lc-transactions .lc-cause { fill: var(--lc-accent); font-weight: 600; }
 .lc-transactions .lc-by-ww, .lc-transactions .lc-by-gap { color: var(--lc-ink); }
 .lc-transactions .lc-by-wr { color: var(--lc-accent); }
@@ -87,7 +87,7 @@ function drawBox(sheet: Sheet, { name, about, lines }: Box): void {
   for (const { text, roles } of lines) write(sheet, text, X.box + 12, roles.length > 0 ? "lc-cause" : "");
   sheet.y += 8;
   const size = { width: WIDTH - EDGE - X.box, height: sheet.y - y };
-  sheet.elements.push(element("rect", { class: "lc-frame", x: X.box, y, ...size, rx: 6 }));
+  sheet.elements.push(element("rect", { class: "lc-transaction-box", x: X.box, y, ...size, rx: 6 }));
 }
 
 /** Draws an arrow to the next box, or back up to the first one at the height `backTo`. */

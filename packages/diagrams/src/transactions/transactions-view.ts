@@ -1,7 +1,8 @@
-import { counted } from "@lightcone/base";
+import { counted, listed } from "@lightcone/base";
 import { levelsThat, type TransactionVerdict, verdictSummary } from "@lightcone/histories/transactions";
 import type { HistoryEvent } from "@lightcone/simulation";
 import { folded, html, type Markup, tableHead } from "../markup/markup.ts";
+import type { Finding, MarkupFigure } from "../shown/finding.ts";
 import { grouped } from "../shown/numbers.ts";
 import { brief } from "../words/visible.ts";
 import { levelRows } from "./levels.ts";
@@ -20,23 +21,71 @@ export const transactionsSummary = (verdict: TransactionVerdict): string =>
  * transactions of `history`. The page needs `reportStyleSheet` and no script.
  */
 export function transactionsView(verdict: TransactionVerdict, history: readonly HistoryEvent[] = []): Markup {
-  const has = (kind: "violated" | "unknown") => levelsThat(kind, verdict).length > 0;
-  const tone = has("violated") || verdict.anomalies.length > 0 ? "bad" : has("unknown") ? "open" : "good";
-  const { transactions, committed, failed, unknown } = verdict.counts;
-  const counts = `${counted(transactions, "transaction")}: ${grouped(committed)} committed, ${grouped(failed)} failed, ${grouped(unknown)} with an unknown outcome.`;
   return html(
     "div",
-    `lc-report lc-tone-${tone}`,
+    `lc-report lc-tone-${toneOf(verdict)}`,
     html("p", "lc-gist", transactionsSummary(verdict)),
-    html("p", "lc-aside", counts),
+    countsOf(verdict),
     ...transactionParts(verdict),
     history.length > 0 && transactionTable(history),
   );
 }
 
+/** The same for a frame. The picture has the anomalies and the names of the levels; the reasons and counts are details. */
+export function transactionsFigure(
+  verdict: TransactionVerdict,
+  history: readonly HistoryEvent[],
+): MarkupFigure {
+  const rows = levelRows(verdict);
+  const levels = [...new Set(rows.map(({ kind }) => kind))].map((kind) => {
+    const names = rows.filter((row) => row.kind === kind).map(({ name }) => name);
+    return html("p", `lc-is-${kind}`, html("b", {}, levelHeadings[kind]), ` ${listed(names)}`);
+  });
+  const found = verdict.anomalies.slice(0, mostAnomalies).flatMap(({ names }) => names.slice(0, 1));
+  return {
+    finding: {
+      tone: toneOf(verdict),
+      verdict:
+        found.length === 0 ? "No anomaly was found." : `Found: ${brief(listed([...new Set(found)]), 200)}.`,
+      reason: "",
+    },
+    picture: html("div", "lc-report", ...anomaliesOf(verdict), html("div", "lc-levels", ...levels)),
+    details: html(
+      "div",
+      "lc-report",
+      countsOf(verdict),
+      levelTable(verdict),
+      history.length > 0 && transactionTable(history),
+    ),
+  };
+}
+
+const levelHeadings = { holds: "Holds:", violated: "Ruled out:", unknown: "Unknown:" };
+
+function toneOf(verdict: TransactionVerdict): Finding["tone"] {
+  const has = (kind: "violated" | "unknown") => levelsThat(kind, verdict).length > 0;
+  return has("violated") || verdict.anomalies.length > 0 ? "bad" : has("unknown") ? "open" : "good";
+}
+
+const countsOf = ({ counts: { transactions, committed, failed, unknown } }: TransactionVerdict): Markup =>
+  html(
+    "p",
+    "lc-aside",
+    `${counted(transactions, "transaction")}: ${grouped(committed)} committed, ${grouped(failed)} failed, ${grouped(unknown)} with an unknown outcome.`,
+  );
+
 /** The anomalies, of which the first is open, and the table of levels. */
-export function transactionParts(verdict: TransactionVerdict): readonly Markup[] {
-  const pictures = verdict.anomalies.slice(0, mostAnomalies).map(anomalyPicture);
+export const transactionParts = (verdict: TransactionVerdict): readonly Markup[] => [
+  ...anomaliesOf(verdict),
+  levelTable(verdict),
+];
+
+const anomaliesOf = ({ anomalies }: TransactionVerdict): Markup[] =>
+  anomalies
+    .slice(0, mostAnomalies)
+    .map((anomaly, place) => anomalyElement(anomalyPicture(anomaly), place === 0));
+
+function levelTable(verdict: TransactionVerdict): Markup {
   const rows = levelRows(verdict).map(({ name, kind, finding, detail }) =>
     html(
       "tr",
@@ -45,15 +94,12 @@ export function transactionParts(verdict: TransactionVerdict): readonly Markup[]
       html("td", `lc-is-${kind}`, html("b", {}, finding), detail !== "" && ` ${detail}`),
     ),
   );
-  return [
-    ...pictures.map((picture, place) => anomalyElement(picture, place === 0)),
-    html(
-      "table",
-      "lc-rows lc-levels",
-      tableHead(["Isolation level", "This history"]),
-      html("tbody", {}, ...rows),
-    ),
-  ];
+  return html(
+    "table",
+    "lc-rows lc-levels",
+    tableHead(["Isolation level", "This history"]),
+    html("tbody", {}, ...rows),
+  );
 }
 
 const anomalyElement = ({ title, why, caption, isCycle, boxes }: AnomalyPicture, isOpen: boolean): Markup =>

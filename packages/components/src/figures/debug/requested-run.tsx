@@ -50,17 +50,25 @@ export function RequestedRun({ request, result, says, onClose }: RequestedRunPro
   const answer = last?.request === request && last.result === result ? last.answer : null;
 
   const section = useRef<HTMLElement>(null);
+  const opener = useRef<Element | null>(null);
   useEffect(() => {
-    // Only a reader who has just asked for the run is taken there, not one who is editing.
+    const { activeElement } = document;
+    opener.current = section.current!.parentElement!.contains(activeElement) ? activeElement : null;
+  }, [request]);
+  useEffect(() => {
+    // Only a reader who has just asked for the run is taken there, not one who is editing or changing an input.
     const { current } = section;
-    if (answer === null || !current!.parentElement!.contains(document.activeElement)) return;
+    if (answer === null || !opener.current?.matches(":focus:not(.lc-frame-inputs *)")) return;
     const pane = current!.closest(".lc-pane");
     // In a workbench only the pane scrolls, and not the page around it.
     if (pane) pane.scrollBy({ top: current!.getBoundingClientRect().top - pane.getBoundingClientRect().top });
     else current!.scrollIntoView({ block: "start" });
   }, [answer]);
   const close = () => {
-    section.current!.parentElement!.querySelector<HTMLElement>("button, select")?.focus();
+    const control = opener.current?.isConnected
+      ? opener.current
+      : section.current!.parentElement!.querySelector("button, summary");
+    (control as HTMLElement | null)?.focus();
     onClose();
   };
   return (

@@ -2,16 +2,21 @@ import { useContext, useState } from "react";
 import { AskRunContext } from "../context.ts";
 import { RequestedRun } from "./requested-run.tsx";
 
-const request = { title: "The counterexample in the simulator" };
+export const simulationRequest = { title: "The counterexample in the simulator" };
+
+/** Whether an execution is the counterexample of an exploration, which has the seed 0, in a model that the simulator repeats. */
+export function canSimulate(execution: object | null): boolean {
+  const { seed, model } = (execution ?? {}) as { seed?: unknown; model?: unknown };
+  return seed === 0 && String(model).startsWith("asynchronous");
+}
 
 type Props = { readonly execution: object | null; readonly isLive: boolean };
 
-/** Opens the counterexample of an exploration as a run, which takes faults. Such an execution has the seed 0. */
+/** Opens the counterexample of an exploration as a run, which takes faults. */
 export function SimulateCounterexample({ execution, isLive }: Props) {
   const canAsk = useContext(AskRunContext) !== null;
   const [isOpen, setOpen] = useState(false);
-  const { seed, model } = (execution ?? {}) as { seed?: unknown; model?: unknown };
-  if (!canAsk || seed !== 0 || !String(model).startsWith("asynchronous")) return null;
+  if (!canAsk || !canSimulate(execution)) return null;
   return (
     <div>
       <div className="lc-debug-row">
@@ -19,7 +24,9 @@ export function SimulateCounterexample({ execution, isLive }: Props) {
           Add faults in the simulator
         </button>
       </div>
-      {isOpen && <RequestedRun request={request} result={execution} onClose={() => setOpen(false)} />}
+      {isOpen && (
+        <RequestedRun request={simulationRequest} result={execution} onClose={() => setOpen(false)} />
+      )}
     </div>
   );
 }

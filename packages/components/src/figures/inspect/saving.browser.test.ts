@@ -15,6 +15,7 @@ afterAll(() => stage.close());
 async function open(what: string) {
   await showNew(page, what);
   await page.locator("figure svg, .lc-headline").first().waitFor();
+  if (what !== "short") await page.locator(".lc-frame-toggle").click();
 }
 
 /** Saves the shown data as a file; returns its name and text. */
@@ -45,8 +46,10 @@ test("an execution is saved as a picture, as data, and as a log for ShiViz", asy
 
 test("the chart of a sweep is saved with its legend and its styles", { tags: "deep" }, async () => {
   await open("sweep");
-  await page.locator(".lc-chart svg").first().waitFor();
-  await expect.poll(() => page.locator(".lc-chart").first().textContent()).toContain("published median 4");
+  await page.locator(".lc-chart-view svg").first().waitFor();
+  await expect
+    .poll(() => page.locator(".lc-chart-view").first().textContent())
+    .toContain("published median 4");
   const [, svg] = await save("sweep", /^Chart of .* \(SVG\)$/);
   expect(svg).toMatch(/^<svg [^>]*xmlns=/);
   expect(svg).toMatch(/<style>.*published median 4/s);

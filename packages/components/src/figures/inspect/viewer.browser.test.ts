@@ -217,7 +217,8 @@ test.each([
   async (colorScheme, width) => {
     for (const what of ["short", "long", "exploration", "history", "sweep"]) {
       await open(what, { colorScheme, width, reducedMotion: "reduce" });
-      for (const table of await page.getByText("Show as table").all()) await table.click();
+      for (const table of await page.locator(".lc-as-table > summary, .lc-frame-toggle").all())
+        await table.click();
       if (what === "short") {
         await event(3).click();
         await page.getByText("Filter", { exact: true }).click();

@@ -1,38 +1,23 @@
 import { axisTitle, type Chart, chartRows, drawChart, standaloneChartSvg } from "@lightcone/diagrams";
-import { useMemo } from "react";
 import { PagedTable } from "../paged-table.tsx";
+import type { Parts } from "./parts.ts";
 import { Plot } from "./plot.tsx";
 import { SaveData } from "./save-data.tsx";
 
-export type ChartViewProps = {
-  readonly chart: Chart;
-  /** The chart as the cell wrote it. A saved copy can be passed to `show` again. */
-  readonly data: unknown;
-  readonly isLive: boolean;
-};
-
-/** Lines, points or bars from a cell's own data. The titles and the legend are text, so they wrap on a phone. */
-export function ChartView({ chart, data, isLive }: ChartViewProps) {
-  const drawing = useMemo(() => drawChart(chart), [chart]);
-  const { columns, count, rowAt } = useMemo(() => chartRows(chart), [chart]);
-  return (
-    <div className="lc-chart-view">
-      <Plot drawing={drawing} title={axisTitle(chart.y)} />
-      <p className="lc-chart-title lc-chart-title-x">{axisTitle(chart.x)}</p>
-      {drawing.notes.map((note) => (
-        <p key={note} className="lc-checked">
-          {note}
-        </p>
-      ))}
-      {isLive && (
-        <SaveData
-          name="chart"
-          data={data}
-          pictures={[{ label: "Picture (SVG)", svg: () => standaloneChartSvg(chart) }]}
-        />
-      )}
-      <details className="lc-as-table">
-        <summary>Show as table</summary>
+/** Lines, points or bars. `data` is the chart as the cell wrote it, so a saved copy can be passed to `show` again. */
+export function chartParts(chart: Chart, data: unknown, isLive: boolean): Parts {
+  const { columns, count, rowAt } = chartRows(chart);
+  return {
+    picture: (
+      <Plot
+        drawing={drawChart(chart)}
+        chart={chart}
+        xTitle={axisTitle(chart.x)}
+        yTitle={axisTitle(chart.y)}
+      />
+    ),
+    details: (
+      <>
         <PagedTable
           label="Points"
           columns={columns}
@@ -45,7 +30,14 @@ export function ChartView({ chart, data, isLive }: ChartViewProps) {
           }
           isLive={isLive}
         />
-      </details>
-    </div>
-  );
+        {isLive && (
+          <SaveData
+            name="chart"
+            data={data}
+            pictures={[{ label: "Picture (SVG)", svg: () => standaloneChartSvg(chart) }]}
+          />
+        )}
+      </>
+    ),
+  };
 }

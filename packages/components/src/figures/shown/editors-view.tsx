@@ -69,7 +69,7 @@ function Fields({ shown, texts, onEdit, onFocus, children }: FieldsProps) {
   const id = useId();
   const areEqual = new Set(Object.values(shown.texts)).size === 1;
   return (
-    <div className="lc-editors" data-cut={isCut(shown.log)}>
+    <div className="lc-editors lc-inset" data-cut={isCut(shown.log)}>
       {Object.entries(texts ?? shown.texts).map(([editor, text], index) => (
         <div key={editor}>
           <label htmlFor={`${id}-${index}`}>{editor}’s editor</label>

@@ -1,3 +1,4 @@
+import { counted } from "@lightcone/base";
 import {
   loopSentence,
   tellExploration,
@@ -5,44 +6,37 @@ import {
   type ShownCounterexample,
   type ShownExploration,
 } from "@lightcone/diagrams";
-import { SimulateCounterexample } from "../debug/simulate-counterexample.tsx";
+import { canSimulate, simulationRequest } from "../debug/simulate-counterexample.tsx";
+import { OpenButton, OpenedRun } from "./open-run.tsx";
+import type { Parts } from "./parts.ts";
 import { SaveData } from "./save-data.tsx";
+import { Verdict } from "./verdict.tsx";
 
-export type ExplorationViewProps = { readonly exploration: ShownExploration; readonly isLive: boolean };
+const tones = { ok: "good", illegal: "bad", unknown: "open" } as const;
 
-/** The verdict of an exploration. If it has a scene, that comes next, and the details only after it. */
-export function ExplorationView({ exploration, isLive }: ExplorationViewProps) {
-  const { kind, mark, headline } = tellExploration(exploration);
-  const { verdict } = exploration;
-  const hasScene = verdict.kind === "illegal" && verdict.counterexample.execution !== null;
-  return (
-    <div className={`lc-verdict lc-verdict-${kind}`}>
-      <p className="lc-headline">
-        <b>{mark}</b> {headline}
-      </p>
-      {!hasScene && <SearchDetails exploration={exploration} isLive={isLive} />}
-    </div>
-  );
-}
-
-/** How much an exploration covers, and the steps to its violation. */
-export function SearchDetails({ exploration, isLive }: ExplorationViewProps) {
-  const { kind, checked, facts, gaps } = tellExploration(exploration);
-  const { verdict } = exploration;
-  return (
-    <>
-      {kind !== "illegal" && <p className="lc-checked">{checked}</p>}
-      {gaps.length > 0 && (
-        <ul className="lc-gaps">
-          {gaps.map((gap) => (
-            <li key={gap}>{gap}</li>
-          ))}
-        </ul>
-      )}
-      {verdict.kind === "illegal" && <Story counterexample={verdict.counterexample} />}
-      <details className="lc-story">
-        <summary>Statistics of the search</summary>
-        {kind === "illegal" && <p className="lc-checked">{checked}</p>}{" "}
+/** The verdict of an exploration, and what it does not cover. `ShownView` adds the scene of a counterexample. */
+export function explorationParts(exploration: ShownExploration, isLive: boolean): Parts {
+  const { kind, mark, headline, checked, facts, gaps } = tellExploration(exploration);
+  const found = exploration.verdict.kind === "illegal" ? exploration.verdict.counterexample : null;
+  const hasScene = found !== null && found.execution !== null;
+  const isSimulable = hasScene && found.loopsTo === null && canSimulate(found.execution);
+  const loop = found && loopSentence(found);
+  return {
+    verdict: <Verdict tone={tones[kind]} verdict={mark} reason={loop ? `${headline} ${loop}` : headline} />,
+    picture: (!hasScene || gaps.length > 0) && (
+      <div className="lc-inset">
+        {found === null && <p>The search visited {counted(exploration.distinct, "state")}.</p>}
+        {gaps.map((gap) => (
+          <p key={gap} className="lc-gap-note">
+            {gap}
+          </p>
+        ))}
+        {found !== null && !hasScene && <Story counterexample={found} />}
+      </div>
+    ),
+    details: (
+      <>
+        <p>{checked}</p>
         <dl className="lc-facts">
           {facts.map(({ name, value, note }) => (
             <div key={name}>
@@ -53,13 +47,17 @@ export function SearchDetails({ exploration, isLive }: ExplorationViewProps) {
             </div>
           ))}
         </dl>
-      </details>
-      {verdict.kind === "illegal" && verdict.counterexample.loopsTo === null && (
-        <SimulateCounterexample execution={verdict.counterexample.execution} isLive={isLive} />
-      )}
-      {isLive && <SaveData name="exploration" data={exploration} />}
-    </>
-  );
+        {hasScene && <Story counterexample={found} />}
+        {isLive && (
+          <div className="lc-debug-row">
+            <SaveData name="exploration" data={exploration} />
+            {isSimulable && <OpenButton request={simulationRequest}>Add faults in the simulator</OpenButton>}
+          </div>
+        )}
+      </>
+    ),
+    run: isSimulable && <OpenedRun result={exploration} />,
+  };
 }
 
 /** The largest number of steps on the page. The execution has all of them. */
@@ -68,11 +66,9 @@ const most = 300;
 /** The steps that lead to a violation. */
 function Story({ counterexample }: { readonly counterexample: ShownCounterexample }) {
   const steps = tellSteps(counterexample);
-  const loop = loopSentence(counterexample);
   return (
-    <details className="lc-story" open={counterexample.execution === null}>
-      <summary>Steps to the violation</summary>
-      <ol start={0}>
+    <div className="lc-story">
+      <ol start={0} aria-label="Steps to the violation" tabIndex={0}>
         {steps.slice(0, most).map(({ step, label, fields, isLoopStart }) => (
           <li key={step} className={isLoopStart ? "lc-loop" : undefined}>
             {label}
@@ -91,7 +87,6 @@ function Story({ counterexample }: { readonly counterexample: ShownCounterexampl
         ))}
       </ol>
       {steps.length > most && <p>{steps.length - most} more steps.</p>}
-      {loop !== null && <p>{loop}</p>}
-    </details>
+    </div>
   );
 }

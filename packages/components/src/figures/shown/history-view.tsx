@@ -1,98 +1,45 @@
 import {
   describeCall,
-  historyDiagram,
   historySvg,
   historyTable,
+  type OperationBar,
   standaloneHistorySvg,
   type ShownHistory,
 } from "@lightcone/diagrams";
-import { type MouseEvent, useContext, useState } from "react";
-import { AskRunContext } from "../context.ts";
-import { RequestedRun, type RunRequest } from "../debug/requested-run.tsx";
+import { fittedHistory, historyFinding } from "@lightcone/diagrams/figures";
+import type { MouseEvent, ReactNode } from "react";
+import type { RunRequest } from "../debug/requested-run.tsx";
 import { nodeOf } from "../nodes.tsx";
 import { PagedTable } from "../paged-table.tsx";
+import { OpenButton, OpenedRun, useOpening } from "./open-run.tsx";
+import type { Parts } from "./parts.ts";
 import { SaveData } from "./save-data.tsx";
+import { Verdict } from "./verdict.tsx";
 
-export type HistoryViewProps = ShownHistory & { readonly isLive: boolean };
-
-/**
- * A history of clients' operations and its verdict: the moments at which the operations took effect, or why there are
- * none.
- */
-export function HistoryView({ history, verdict, hasRun, isLive }: HistoryViewProps) {
-  const draw = (width: number, isNarrow: boolean) =>
-    historyDiagram(history, verdict, { width, isNarrow, explains: false });
-  const spacious = draw(720, false);
-  // A much wider drawing would shrink until nobody can read it.
-  const drawing = spacious.width > 860 ? draw(720, true) : spacious;
+/** A history of clients' operations and its verdict: an order that explains them, or the operations that conflict. */
+export function historyParts(shown: ShownHistory, isLive: boolean): Parts {
+  const { history, verdict, hasRun } = shown;
+  const wide = fittedHistory(shown, 720);
+  const finding = verdict && historyFinding(history, verdict);
   const { columns, rows } = historyTable(history, verdict, describeCall);
-  const title = { ok: "Holds.", illegal: "Violation.", unknown: "Not decided." };
-  const canOpen = useContext(AskRunContext) !== null && hasRun === true;
-  const [request, setRequest] = useState<(RunRequest & { readonly index: string }) | null>(null);
-  const blocking = drawing.bars.find(({ fate }) => fate === "blocking")?.operation.index.toString();
-  const follow = (index: string | undefined) => {
-    const operation = drawing.bars.find((bar) => String(bar.operation.index) === index)?.operation;
-    if (!canOpen || operation === undefined) return;
-    const { client, id } = operation;
-    setRequest({ index: index!, title: `Operation ${id} in the run`, at: { client, request: id } });
-  };
-  const onClick = ({ target }: MouseEvent) =>
-    follow((target as Element).closest<SVGElement>("[data-operation]")?.dataset["operation"]);
-  return (
-    <div className={`lc-verdict lc-verdict-${verdict?.kind ?? "none"}`}>
-      <p className="lc-headline">
-        {verdict !== null && <b>{title[verdict.kind]}</b>} {drawing.summary}
-      </p>
-      <div
-        className="lc-history-view"
-        tabIndex={0}
-        role="group"
-        aria-label="Diagram of the history"
-        data-opens={canOpen}
-        onClick={onClick}
-      >
-        <div className="lc-history-wide">{nodeOf(historySvg(drawing))}</div>
-        <div className="lc-history-narrow">{nodeOf(historySvg(draw(320, true)))}</div>
-      </div>
-      {canOpen && (
-        <div className="lc-debug-row">
-          {verdict?.kind === "illegal" && (
-            <button type="button" className="lc-button" disabled={!isLive} onClick={() => follow(blocking)}>
-              Open the run at the violation
-            </button>
-          )}
-          <select
-            aria-label="Follow an operation through the run"
-            disabled={!isLive}
-            value={request?.index ?? ""}
-            onChange={({ target }) => (target.value === "" ? setRequest(null) : follow(target.value))}
-          >
-            <option value="">Follow an operation…</option>
-            {drawing.bars.map(({ operation: { index, id, operation } }) => (
-              <option key={index} value={index}>
-                {id}: {describeCall(operation, undefined)}
-              </option>
-            ))}
-          </select>
-        </div>
-      )}
-      {canOpen && request !== null && (
-        <RequestedRun
-          request={request}
-          result={history}
-          says={verdict?.kind === "illegal" && request.index === blocking ? verdict.evidence.why : undefined}
-          onClose={() => setRequest(null)}
-        />
-      )}
-      {isLive && (
-        <SaveData
-          name="history"
-          data={{ history, verdict }}
-          pictures={[{ label: "Picture (SVG)", svg: () => standaloneHistorySvg(history, verdict) }]}
-        />
-      )}
-      <details className="lc-as-table">
-        <summary>Show as table</summary>
+  const bars = hasRun === true ? wide.bars : [];
+  const blocking = bars.find(({ fate }) => fate === "blocking");
+  const watched = blocking ? requestOf(blocking) : { title: "The run of this history" };
+  return {
+    verdict: finding && <Verdict {...finding} />,
+    picture: (
+      <Diagram bars={bars}>
+        <div className="lc-if-wide">{nodeOf(historySvg(wide))}</div>
+        <div className="lc-if-narrow">{nodeOf(historySvg(fittedHistory(shown, 320)))}</div>
+      </Diagram>
+    ),
+    actions: hasRun === true && (
+      <OpenButton request={watched} disabled={!isLive}>
+        Watch this run
+      </OpenButton>
+    ),
+    details: (
+      <>
         <PagedTable
           label="Operations"
           columns={columns}
@@ -102,7 +49,87 @@ export function HistoryView({ history, verdict, hasRun, isLive }: HistoryViewPro
           }
           isLive={isLive}
         />
-      </details>
+        {isLive && (
+          <div className="lc-debug-row">
+            <SaveData
+              name="history"
+              data={{ history, verdict }}
+              pictures={[{ label: "Picture (SVG)", svg: () => standaloneHistorySvg(history, verdict) }]}
+            />
+            <Follow bars={bars} />
+          </div>
+        )}
+      </>
+    ),
+    run: hasRun === true && <Run history={history} blocking={blocking} reason={finding?.reason} />,
+  };
+}
+
+const requestOf = ({ operation: { client, id } }: OperationBar): RunRequest => ({
+  title: `Operation ${id} in the run`,
+  at: { client, request: id },
+});
+
+const isRequested = ({ operation: { client, id } }: OperationBar, request: RunRequest | undefined) =>
+  request?.at !== undefined &&
+  "request" in request.at &&
+  request.at.client === client &&
+  request.at.request === id;
+
+/** The operations that can be followed through the run. */
+type Bars = { readonly bars: readonly OperationBar[] };
+
+function Diagram({ bars, children }: Bars & { readonly children: ReactNode }) {
+  const opening = useOpening();
+  const onClick = ({ target }: MouseEvent) => {
+    const index = (target as Element).closest<SVGElement>("[data-operation]")?.dataset["operation"];
+    const bar = bars.find(({ operation }) => String(operation.index) === index);
+    if (bar) opening?.open(requestOf(bar));
+  };
+  return (
+    <div
+      className="lc-history-view"
+      tabIndex={0}
+      role="group"
+      aria-label="Diagram of the history"
+      data-opens={opening !== null && bars.length > 0}
+      onClick={onClick}
+    >
+      {children}
     </div>
+  );
+}
+
+function Follow({ bars }: Bars) {
+  const opening = useOpening();
+  if (opening === null || bars.length === 0) return null;
+  return (
+    <select
+      aria-label="Follow an operation through the run"
+      value={bars.findIndex((bar) => isRequested(bar, opening.request))}
+      onChange={({ target }) => {
+        const bar = bars[Number(target.value)];
+        opening.open(bar && requestOf(bar));
+      }}
+    >
+      <option value={-1}>Follow an operation…</option>
+      {bars.map(({ operation: { id, operation } }, place) => (
+        <option key={place} value={place}>
+          {id}: {describeCall(operation, undefined)}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+type RunProps = Pick<ShownHistory, "history"> & {
+  readonly blocking: OperationBar | undefined;
+  readonly reason: string | undefined;
+};
+
+function Run({ history, blocking, reason }: RunProps) {
+  const request = useOpening()?.request;
+  return (
+    <OpenedRun result={history} says={blocking && isRequested(blocking, request) ? reason : undefined} />
   );
 }

@@ -1,24 +1,55 @@
-import type { ChartDrawing } from "@lightcone/diagrams";
+import type { Chart, ChartDrawing, SvgElement } from "@lightcone/diagrams";
+import { lineNames } from "@lightcone/diagrams/figures";
 import { nodeOf } from "../nodes.tsx";
 
-/** A drawn chart below its legend, and the title of its y axis. */
-export function Plot({ drawing, title }: { readonly drawing: ChartDrawing; readonly title?: string }) {
-  const { svg, margins, legend } = drawing;
+type PlotProps = {
+  readonly drawing: ChartDrawing;
+  readonly xTitle: string;
+  readonly yTitle: string;
+  /** With the chart, lines are named where they are drawn, if there is room. */
+  readonly chart?: Chart;
+};
+
+/** The least width of a plot with its margins, and the size of its type, as `shown.css` sets them. */
+const layouts = [
+  { name: "wide", width: 640, fontSize: 15 },
+  { name: "narrow", width: 290, fontSize: 13 },
+];
+
+/** A drawn chart. Its titles and its legend are text, so they wrap on a phone. */
+export function Plot({ drawing, xTitle, yTitle, chart }: PlotProps) {
+  const { svg, margins, legend, notes } = drawing;
   const { top, right, bottom, left } = margins;
+  const named = layouts.flatMap(({ name, width, fontSize }) => {
+    const texts = chart && legend.length > 0 && lineNames(chart, width - left - right, fontSize);
+    return texts ? [{ name, texts }] : [];
+  });
+  const names = named.map(({ name, texts }): SvgElement => ({
+    tag: "g",
+    attributes: { "data-layout": name },
+    children: texts,
+  }));
   return (
-    <>
-      {legend.length > 0 && (
-        <ul className="lc-chart-legend" aria-label="Legend">
-          {legend.map(({ name, sample }, place) => (
-            <li key={place}>
-              {nodeOf(sample)}
-              {name}
-            </li>
-          ))}
-        </ul>
-      )}
-      {title !== undefined && <p className="lc-chart-title">{title}</p>}
-      <div style={{ padding: `${top}px ${right}px ${bottom}px ${left}px` }}>{nodeOf(svg)}</div>
-    </>
+    <div className="lc-chart-view lc-inset">
+      <div className="lc-chart-head">
+        <p>{yTitle}</p>
+        {legend.length > 0 && named.length < layouts.length && (
+          <ul className="lc-chart-legend" aria-label="Legend" data-not-in={named[0]?.name}>
+            {legend.map(({ name, sample }, place) => (
+              <li key={place}>
+                {nodeOf(sample)}
+                {name}
+              </li>
+            ))}
+          </ul>
+        )}
+      </div>
+      <div style={{ padding: `${top}px ${right}px ${bottom}px ${left}px` }}>
+        {nodeOf({ ...svg, children: [...svg.children, ...names] })}
+      </div>
+      {[xTitle, ...notes].map((text) => (
+        <p key={text}>{text}</p>
+      ))}
+    </div>
   );
 }

@@ -1,13 +1,16 @@
 "use client";
 import { StillView } from "#still";
-import { memo, useId, useState, type ReactNode } from "react";
+import { memo, useMemo, useState, type ReactNode } from "react";
 import { useWasServed } from "../../ui/hydration.ts";
 import { words } from "../../ui/words.ts";
 import { AskRunContext } from "../context.ts";
+import type { RunRequest } from "../debug/requested-run.tsx";
 import { views, useLive } from "../drawing-code.ts";
+import { perPicture } from "../fork/per-picture.ts";
+import { CellPartsContext, Frame, noCellParts } from "../frame.tsx";
 import { Scene } from "../player/scene.tsx";
-import type { ViewKind, ViewProps } from "./views.tsx";
-import { withFormulas } from "../../ui/page/formulas.tsx";
+import { OpenRunContext, type Parts } from "./parts.ts";
+import type { ViewKind } from "./views.tsx";
 
 export type ShownViewProps = {
   readonly kind: ViewKind;
@@ -15,43 +18,74 @@ export type ShownViewProps = {
   readonly caption?: ReactNode;
 };
 
-/** Shows an exploration, a history, a verdict on transactions, a sweep, a table or a chart. */
+/** The kinds that have details, with the name of their control. */
+const detailLabels: Partial<Record<ViewKind, string>> = {
+  chart: "Table",
+  history: "Table",
+  exploration: "Details",
+  transactions: "Details",
+  report: "Details",
+  sweep: "Details",
+};
+
+/**
+ * Shows any figure but a run. The drawing code arrives late, and replaces only the parts inside the frame, so the
+ * cell's inputs work at once and keep their focus.
+ */
 export const ShownView = memo(function ShownView({ kind, data, caption }: ShownViewProps) {
-  const captionId = useId();
   const [first] = useState(data);
   const wasServed = useWasServed() && data === first;
   const live = useLive(views, wasServed);
   const isLive = live !== null && live !== "failed";
-  const run = kind === "exploration" ? counterexampleIn(data) : null;
-  const viewOf = (part: ViewProps["kind"]) =>
-    isLive ? <live.View kind={part} data={data} isLive /> : <StillView kind={part} data={data} />;
+  const opening = useOpenRun(kind);
+  const { verdict } = data as { verdict?: { counterexample?: { execution?: object | null } } };
+  const counterexample = kind === "exploration" && verdict?.counterexample?.execution;
+  const hasVerdict = Boolean(verdict) || kind === "sweep" || kind === "report";
+  const label = detailLabels[kind];
+  const partOf = (part: keyof Parts) =>
+    isLive ? (
+      <live.View kind={kind} data={data} part={part} isLive />
+    ) : (
+      <StillView kind={kind} data={data} part={part} />
+    );
   return (
-    <figure
-      className="lc-shown"
-      translate="no"
-      aria-labelledby={caption === undefined ? undefined : captionId}
-    >
-      {caption !== undefined && (
-        <figcaption id={captionId}>
-          {typeof caption === "string" ? withFormulas(caption) : caption}
-        </figcaption>
-      )}
-      {viewOf(kind)}
-      {live === "failed" && !wasServed && <p>{words.drawingNotLoaded}</p>}
-      {run !== null && (
-        <AskRunContext value={null}>
-          <Scene execution={run} />
-        </AskRunContext>
-      )}
-      {run !== null && viewOf("search")}
-    </figure>
+    <OpenRunContext value={opening}>
+      <div className="lc-shown">
+        <Frame
+          caption={caption}
+          verdict={hasVerdict && partOf("verdict")}
+          actions={kind === "history" && partOf("actions")}
+          details={label === undefined ? undefined : { label, content: partOf("details") }}
+        >
+          {partOf("picture")}
+          {live === "failed" && !wasServed && <p className="lc-inset">{words.drawingNotLoaded}</p>}
+          {counterexample && (
+            <AskRunContext value={null}>
+              <Scene execution={counterexample} />
+            </AskRunContext>
+          )}
+        </Frame>
+        {isLive && opening.request && (
+          <CellPartsContext value={noCellParts}>{partOf("run")}</CellPartsContext>
+        )}
+      </div>
+    </OpenRunContext>
   );
 });
 
-/** The execution of a counterexample; null if there is none. Its picture checks the data. */
-function counterexampleIn(data: unknown): object | null {
-  const { verdict } = data as { verdict?: { counterexample?: { execution?: object | null } } };
-  return verdict?.counterexample?.execution ?? null;
+/** The open seed of a sweep outlives a run of the cell, so that the reader sees what an edit does to it. */
+const useSeed = perPicture<RunRequest>();
+
+function useOpenRun(kind: ViewKind) {
+  const { own: seed, set: openSeed } = useSeed();
+  const [others, setOthers] = useState<Partial<Record<ViewKind, RunRequest>>>({});
+  return useMemo(
+    () =>
+      kind === "sweep"
+        ? { request: seed, open: openSeed }
+        : { request: others[kind], open: (request?: RunRequest) => setOthers({ [kind]: request }) },
+    [kind, seed, openSeed, others],
+  );
 }
 
 /** The results so far of a running sweep. */
@@ -59,7 +93,7 @@ export function SweepUnderWay({ texts }: { readonly texts: readonly string[] }) 
   const live = useLive(views, false);
   if (live === null || live === "failed") return null; // the final result reports the failure
   return (
-    <div className="lc-shown" translate="no" aria-live="off">
+    <div className="lc-shown" aria-live="off">
       <live.PartsOfSweep texts={texts} />
     </div>
   );

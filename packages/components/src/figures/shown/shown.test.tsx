@@ -3,6 +3,7 @@ import { renderToString } from "react-dom/server";
 import { describe, expect, test } from "vitest";
 import { examples } from "../../pages/check/examples.ts";
 import { explored, history, refuted, swept } from "@lightcone/notebook-files/test/shown";
+import { CellPartsContext } from "../frame.tsx";
 import { ShownView } from "./shown-view.tsx";
 import type { ViewKind } from "./views.tsx";
 
@@ -10,6 +11,32 @@ import type { ViewKind } from "./views.tsx";
 const served = (kind: ViewKind, data: unknown) =>
   renderToString(<ShownView kind={kind} data={data} caption="What was shown" />).replaceAll("<!-- -->", "");
 const textOf = (html: string) => html.replaceAll(/<[^>]*>/g, " ").replaceAll(/\s+/g, " ");
+
+describe("the frame", () => {
+  const parts = { title: "TITLE", inputs: "INPUTS", status: "STATUS", code: "CODE" };
+  const inCell = (kind: ViewKind, data: unknown, caption?: string) =>
+    renderToString(
+      <CellPartsContext value={parts}>
+        <ShownView kind={kind} data={data} caption={caption} />
+      </CellPartsContext>,
+    );
+
+  test.each<[ViewKind, unknown]>([
+    ["exploration", refuted],
+    ["history", history],
+    ["sweep", swept],
+    ["table", { rows: "malformed" }],
+  ])("places each part of the cell once: %s", (kind, data) => {
+    const order = ["TITLE", "A sentence", "lc-frame-picture", "INPUTS", "STATUS", "CODE"];
+    expect(inCell(kind, data, "A sentence.").match(new RegExp(order.join("|"), "g"))).toEqual(order);
+  });
+
+  test("prefers the figure's own title", () => {
+    const html = inCell("sweep", swept, "Four greetings");
+    expect(html).toContain("<b>Four greetings.</b>");
+    expect(html).not.toContain("TITLE");
+  });
+});
 
 describe("an exploration", () => {
   test("shows the result, what was checked, and what was not", () => {
@@ -31,7 +58,7 @@ describe("an exploration", () => {
     const { verdict } = refuted;
     const counterexample = verdict.kind === "illegal" ? { ...verdict.counterexample, execution: null } : null;
     const html = served("exploration", { ...refuted, verdict: { kind: "illegal", counterexample } });
-    expect(html).toMatch(/<details[^>]*open=""/);
+    expect(html).toMatch(/Steps to the violation.*lc-frame-bar/);
     expect(html).not.toContain("<svg");
   });
 });
@@ -39,15 +66,13 @@ describe("an exploration", () => {
 describe("a history", () => {
   test("is drawn with its verdict and has a table", () => {
     const html = served("history", history);
-    expect(textOf(html)).toContain("Holds. History of 1 operation by 1 client: linearizable");
+    expect(textOf(html)).toContain("What was shown. Linearizable.");
     expect(html).toContain("lc-history");
     expect(html).toMatch(/<th scope="col">Client/);
   });
 
   test("is only drawn if it has no verdict", () => {
-    expect(textOf(served("history", { ...history, verdict: null }))).toContain(
-      "History of 1 operation by 1 client.",
-    );
+    expect(served("history", { ...history, verdict: null })).toContain("History of 1 operation by 1 client.");
   });
 });
 
@@ -91,12 +116,12 @@ describe("a sweep", () => {
 describe("a chart", () => {
   const chart = { chart: "line", x: { label: "Time", unit: "s" }, y: "Window" };
 
-  test("is served with its picture, its legend and its table", () => {
+  test("is served with its picture, the names of its lines and its table", () => {
     const series = ["Reno", "Tahoe"].map((name, place) => ({ name, points: [[5, place + 1]] }));
     const html = served("chart", { ...chart, series });
     expect(html).toContain('role="img" aria-label="Line chart: Window by Time (s). Reno is 1');
-    expect(html).toMatch(/aria-label="Legend".*Reno.*Tahoe<\/li><\/ul>/);
-    expect(textOf(html)).toContain("Show as table Time (s) Reno Tahoe 5 1 2");
+    expect(html).toMatch(/lc-plot-name[^>]*>Reno</);
+    expect(textOf(html)).toContain("Table Time (s) Reno Tahoe 5 1 2");
   });
 
   test("with a mistake is replaced by advice", () => {

@@ -12,77 +12,84 @@ import {
   type SweepMeasure,
   type SweepShare,
 } from "@lightcone/diagrams";
-import { useContext } from "react";
-import { AskRunContext } from "../context.ts";
-import { RequestedRun, type RunRequest } from "../debug/requested-run.tsx";
-import { perPicture } from "../fork/per-picture.ts";
+import { OpenButton, OpenedRun, useOpening } from "./open-run.tsx";
+import type { Parts } from "./parts.ts";
 import { Plot } from "./plot.tsx";
 import { SaveData } from "./save-data.tsx";
-
-export type SweepViewProps = { readonly sweep: Sweep; readonly isLive: boolean };
-
-/** The open seed outlives a run of the cell, so that the reader sees what an edit does to it. */
-const useRequest = perPicture<RunRequest>();
+import { Verdict } from "./verdict.tsx";
 
 /** The results of many runs: how often they violated properties, and the distributions of measures. */
-export function SweepView({ sweep, isLive }: SweepViewProps) {
+export function sweepParts(sweep: Sweep, isLive: boolean): Parts {
   const { headline, tested, shares, measures } = sweepReport(sweep);
-  const { own: request, set: open } = useRequest();
-  return (
-    <div className="lc-sweep">
-      <p className="lc-headline">{headline}</p>
-      {shares.length > 0 && <Shares shares={shares} onOpen={isLive ? open : null} />}
-      {tested !== null && <p className="lc-remark">{tested}</p>}
-      {isLive && request !== undefined && (
-        <RequestedRun request={request} result={sweep} onClose={() => open(undefined)} />
-      )}
-      {measures.map((measure) => (
-        <Measure key={measure.name} measure={measure} />
-      ))}
-      {isLive && (
-        <SaveData
-          name="sweep"
-          data={{ ...sweep, summary: JSON.parse(summaryToJson(sweep.summary)) as unknown }}
-          pictures={measures.map((measure) => ({
-            label: `Chart of ${measure.name} (SVG)`,
-            svg: () => standaloneHistogramSvg(measure),
-          }))}
-        />
-      )}
-    </div>
-  );
+  const hasFailed = shares.some(({ kind, hits }) => kind === "broken" && hits > 0);
+  return {
+    verdict: hasFailed ? (
+      <Verdict tone="bad" verdict={headline} reason="" />
+    ) : (
+      <span className="lc-headline">{headline}</span>
+    ),
+    picture: (
+      <>
+        {shares.length > 0 && <Shares shares={shares} isLive={isLive} />}
+        {measures.map((measure) => (
+          <Plot
+            key={measure.name}
+            drawing={drawHistogram(measure)}
+            xTitle={measure.name}
+            yTitle="Share of the samples"
+          />
+        ))}
+      </>
+    ),
+    details: (
+      <>
+        {shares.map(({ sentence }, place) => (
+          <p key={place}>{sentence}</p>
+        ))}
+        {tested !== null && <p>{tested}</p>}
+        {measures.map((measure) => (
+          <Statistics key={measure.name} measure={measure} />
+        ))}
+        {isLive && (
+          <SaveData
+            name="sweep"
+            data={{ ...sweep, summary: JSON.parse(summaryToJson(sweep.summary)) as unknown }}
+            pictures={measures.map((measure) => ({
+              label: `Chart of ${measure.name} (SVG)`,
+              svg: () => standaloneHistogramSvg(measure),
+            }))}
+          />
+        )}
+      </>
+    ),
+    run: <OpenedRun result={sweep} />,
+  };
 }
 
-/** Null in the served page. */
-type OnOpen = { readonly onOpen: ((request: RunRequest) => void) | null };
+type IsLive = { readonly isLive: boolean };
 
 function Outcome({
   share: { kind, outcome, name, property, firstSeed: seed },
-  onOpen,
-}: OnOpen & { readonly share: SweepShare }) {
-  const canRun = useContext(AskRunContext) !== null;
+  isLive,
+}: IsLive & { readonly share: SweepShare }) {
+  const canOpen = useOpening() !== null;
   if (kind === "reached" || seed === null) return outcome;
   return (
     <>
       <span className="lc-fails">{outcome}</span>
-      {canRun ? (
-        <button
-          type="button"
-          className="lc-button"
-          aria-label={`Open seed ${seed}, in which “${name}” is false`}
-          disabled={onOpen === null}
-          onClick={() => onOpen!({ title: `Seed ${seed}`, of: { seed, property } })}
-        >
-          Open seed {seed}
-        </button>
-      ) : (
-        `, first with seed ${seed}`
-      )}
+      {!canOpen && `, first with seed ${seed}`}
+      <OpenButton
+        request={{ title: `Seed ${seed}`, of: { seed, property } }}
+        aria-label={`Open seed ${seed}, in which “${name}” is false`}
+        disabled={!isLive}
+      >
+        Open seed {seed}
+      </OpenButton>
     </>
   );
 }
 
-function Shares({ shares, onOpen }: OnOpen & { readonly shares: readonly SweepShare[] }) {
+function Shares({ shares, isLive }: IsLive & { readonly shares: readonly SweepShare[] }) {
   const hasPublished = shares.some(({ figure }) => figure.published.length > 0);
   return (
     <div className="lc-table" role="group" aria-label="Properties" tabIndex={0}>
@@ -91,7 +98,7 @@ function Shares({ shares, onOpen }: OnOpen & { readonly shares: readonly SweepSh
           <tr>
             <th scope="col">Property</th>
             <th scope="col">Result</th>
-            <th scope="col">Share, 95 % interval</th>
+            <th scope="col">Share of runs</th>
             {hasPublished && <th scope="col">Published</th>}
           </tr>
         </thead>
@@ -100,12 +107,9 @@ function Shares({ shares, onOpen }: OnOpen & { readonly shares: readonly SweepSh
             <tr key={`${share.kind} ${share.name}`}>
               <th scope="row">{share.name}</th>
               <td>
-                <Outcome share={share} onOpen={onOpen} />
+                <Outcome share={share} isLive={isLive} />
               </td>
-              <td>
-                {!share.isUndecided && <ShareMark share={share} />}
-                <span className="lc-unseen">{share.sentence}</span>
-              </td>
+              <td>{!share.isUndecided && <ShareMark share={share} />}</td>
               {hasPublished && (
                 <td>
                   <Known published={share.figure.published} isShare />
@@ -119,42 +123,36 @@ function Shares({ shares, onOpen }: OnOpen & { readonly shares: readonly SweepSh
   );
 }
 
-function Measure({ measure }: { readonly measure: SweepMeasure }) {
+function Statistics({ measure }: { readonly measure: SweepMeasure }) {
   const { name, figures } = measure;
   const hasPublished = figures.some(({ published }) => published.length > 0);
   return (
-    <section className="lc-measure" aria-label={name}>
-      <p className="lc-measure-name">{name}</p>
-      <div className="lc-chart-view lc-chart">
-        <Plot drawing={drawHistogram(measure)} />
-      </div>
-      <div className="lc-table" role="group" aria-label={`Figures of ${name}`} tabIndex={0}>
-        <table className="lc-figures">
-          <thead>
-            <tr>
-              <th scope="col">Figure</th>
-              <th scope="col">Ours</th>
-              <th scope="col">95 % interval</th>
-              {hasPublished && <th scope="col">Published</th>}
+    <div className="lc-table" role="group" aria-label={`Figures of ${name}`} tabIndex={0}>
+      <table className="lc-figures">
+        <thead>
+          <tr>
+            <th scope="col">{name}</th>
+            <th scope="col">Ours</th>
+            <th scope="col">95 % interval</th>
+            {hasPublished && <th scope="col">Published</th>}
+          </tr>
+        </thead>
+        <tbody>
+          {figures.map((figure) => (
+            <tr key={figure.statistic}>
+              <th scope="row">{statisticName(figure.statistic)}</th>
+              <td>{figure.text}</td>
+              <td>{intervalText(figure)}</td>
+              {hasPublished && (
+                <td>
+                  <Known published={figure.published} isShare={false} />
+                </td>
+              )}
             </tr>
-          </thead>
-          <tbody>
-            {figures.map((figure) => (
-              <tr key={figure.statistic}>
-                <th scope="row">{statisticName(figure.statistic)}</th>
-                <td>{figure.text}</td>
-                <td>{intervalText(figure)}</td>
-                {hasPublished && (
-                  <td>
-                    <Known published={figure.published} isShare={false} />
-                  </td>
-                )}
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </div>
-    </section>
+          ))}
+        </tbody>
+      </table>
+    </div>
   );
 }
 
@@ -174,33 +172,10 @@ function intervalText({ low, high }: SweepFigure): string {
   return high === null ? `from ${grouped(low)}` : `${grouped(low)} to ${grouped(high)}`;
 }
 
-/** A share of the runs on a line from 0 to 100 %: the estimate, its interval, and published figures. */
-export function ShareMark({ share: { figure, kind, hits } }: { readonly share: SweepShare }) {
-  const { value, low, high, text, published } = figure;
-  const at = (part: number | null, otherwise: number) => `${((part ?? otherwise) * 100).toFixed(2)}%`;
-  return (
-    <span
-      className={kind === "broken" && hits > 0 ? "lc-share lc-share-broken" : "lc-share"}
-      aria-hidden="true"
-    >
-      <span className="lc-share-line">
-        <i
-          className="lc-interval"
-          style={{ insetInlineStart: at(low, 0), width: at((high ?? 1) - (low ?? 0), 1) }}
-        />
-        {published.map((known) => (
-          <i
-            key={known.source}
-            className="lc-known"
-            style={{ insetInlineStart: at(Math.min(Math.max(known.value, 0), 1), 0) }}
-          />
-        ))}
-        <i className="lc-estimate" style={{ insetInlineStart: at(value, 0) }} />
-      </span>
-      {text} {kind === "broken" ? "fail" : "reach it"}
-      <small>
-        {percent(low ?? 0)} to {percent(high ?? 1)}
-      </small>
-    </span>
-  );
-}
+/** A share of the runs as a bar from 0 to 100 %. */
+const ShareMark = ({ share: { figure, kind } }: { readonly share: SweepShare }) => (
+  <span className="lc-share" data-kind={kind}>
+    <i style={{ backgroundSize: `${(100 * figure.value).toFixed(1)}% 100%` }} />
+    {figure.text} {kind === "broken" ? "fail" : "reach it"}
+  </span>
+);

@@ -16,7 +16,7 @@ type Table = {
 /** A table from a cell. The first column has the headings of the rows. */
 export const TableView = ({ columns, rows }: Table) => (
   <div className="lc-table" role="group" aria-label="Table" tabIndex={0}>
-    <table>
+    <table data-numbers={rows.every((row) => row.slice(1).every(isNumeric)) || undefined}>
       <thead>
         <tr>
           {columns.map((column, place) =>
@@ -45,6 +45,10 @@ export const TableView = ({ columns, rows }: Table) => (
     </table>
   </div>
 );
+
+/** A number, perhaps with a mark and a unit. A table of these is aligned on the right. */
+const isNumeric = (cell: Name | Preset) =>
+  !isPreset(cell) && /^\W{0,3}\d[\d.,]*\s?\S{0,8}$/.test(String(cell));
 
 /** A cell that begins with one of these gets the color of its verdict. */
 const symbols = new Map([

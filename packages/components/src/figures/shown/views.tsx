@@ -8,19 +8,22 @@ import {
   shownFigure,
   summaryOf,
 } from "@lightcone/diagrams";
-import { readShownReport, reportView } from "@lightcone/diagrams/reports";
-import { useMemo, type ReactNode } from "react";
+import { reportFigure } from "@lightcone/diagrams/figures";
+import { readShownReport } from "@lightcone/diagrams/reports";
+import { useMemo } from "react";
 import { readEditors } from "../../ui/inputs/typing.ts";
 import { words } from "../../ui/words.ts";
 import { ErrorBoundary } from "../error-boundary.tsx";
+import { Frame } from "../frame.tsx";
 import { nodeOf } from "../nodes.tsx";
-import { ChartView } from "./chart-view.tsx";
+import { chartParts } from "./chart-view.tsx";
 import { EditorsView } from "./editors-view.tsx";
-import { ExplorationView, SearchDetails } from "./exploration-view.tsx";
-import { HistoryView } from "./history-view.tsx";
-import { SweepView } from "./sweep-view.tsx";
+import { explorationParts } from "./exploration-view.tsx";
+import { historyParts } from "./history-view.tsx";
+import type { Parts } from "./parts.ts";
+import { markupParts, transactionsParts } from "./report-view.tsx";
+import { sweepParts } from "./sweep-view.tsx";
 import { isTable, TableView } from "./table-view.tsx";
-import { TransactionsView } from "./transactions-view.tsx";
 
 export type ViewKind =
   | "exploration"
@@ -34,17 +37,18 @@ export type ViewKind =
   | "editors";
 
 export type ViewProps = {
-  /** "search" is the part of an exploration that follows its scene. */
-  readonly kind: ViewKind | "search";
+  readonly kind: ViewKind;
+  readonly part: keyof Parts;
   /** The shown data. It comes from the sandbox or a file, so it is checked before it is drawn. */
   readonly data: unknown;
   /** Whether controls work: false in the served page. */
   readonly isLive: boolean;
 };
 
+/** One part of a figure. Only the picture says that the data cannot be drawn. */
 export function View(props: ViewProps) {
   return (
-    <ErrorBoundary key={props.kind} data={props.data}>
+    <ErrorBoundary key={props.kind} data={props.data} isSilent={props.part !== "picture"}>
       <ReadView {...props} />
     </ErrorBoundary>
   );
@@ -53,56 +57,59 @@ export function View(props: ViewProps) {
 /** The results of the finished parts of a sweep; nothing for other work. */
 export function PartsOfSweep({ texts }: { readonly texts: readonly string[] }) {
   const summary = useMemo(() => summaryOf(texts), [texts]);
-  return summary === null ? null : <SweepView sweep={{ summary, published: [] }} isLive />;
+  if (summary === null) return null;
+  const { verdict, picture } = sweepParts({ summary, published: [] }, false);
+  return <Frame verdict={verdict}>{picture}</Frame>;
 }
 
-function ReadView({ kind, data, isLive }: ViewProps) {
-  const view = useMemo(() => viewOf(kind, data, isLive), [kind, data, isLive]);
-  return view ?? <p>{words.cannotDraw}</p>;
+/** All parts of a figure share one reading of its data. */
+const readings = new WeakMap<object, Pick<ViewProps, "kind" | "isLive"> & { readonly parts: Parts }>();
+
+function ReadView({ kind, data, part, isLive }: ViewProps) {
+  const known = readings.get(Object(data));
+  if (known?.kind === kind && known.isLive === isLive) return known.parts[part];
+  const parts = partsOf(kind, data, isLive) ?? mistake(words.cannotDraw);
+  readings.set(Object(data), { kind, isLive, parts });
+  return parts[part];
 }
 
-function viewOf(kind: ViewProps["kind"], data: unknown, isLive: boolean): ReactNode {
-  if (kind === "exploration") {
-    const exploration = readExploration(data);
-    return exploration && <ExplorationView exploration={exploration} isLive={isLive} />;
+const mistake = (text: string): Parts => ({ picture: <p className="lc-inset lc-gap-note">{text}</p> });
+
+function partsOf(kind: ViewKind, data: unknown, isLive: boolean): Parts | null {
+  switch (kind) {
+    case "exploration": {
+      const exploration = readExploration(data);
+      return exploration && explorationParts(exploration, isLive);
+    }
+    case "history": {
+      const shown = readShownHistory(data);
+      return shown && historyParts(shown, isLive);
+    }
+    case "transactions": {
+      const shown = readShownTransactions(data);
+      return shown && transactionsParts(shown, isLive);
+    }
+    case "report": {
+      const report = readShownReport(data);
+      return report && markupParts(reportFigure(report));
+    }
+    case "figure": {
+      const figure = shownFigure(data);
+      return figure && { picture: <div className="lc-inset">{nodeOf(figure)}</div> };
+    }
+    case "editors": {
+      const shown = readEditors(data);
+      return shown && { picture: <EditorsView shown={shown} isLive={isLive} /> };
+    }
+    case "table":
+      return isTable(data) ? { picture: <TableView {...data} /> } : null;
+    case "chart": {
+      const chart = readChart(data);
+      return "mistake" in chart ? mistake(chart.mistake) : chartParts(chart, data, isLive);
+    }
+    case "sweep": {
+      const sweep = readSweep(data);
+      return sweep && sweepParts(sweep, isLive);
+    }
   }
-  if (kind === "search") {
-    const exploration = readExploration(data);
-    return (
-      exploration && (
-        <div className="lc-verdict lc-verdict-illegal">
-          <SearchDetails exploration={exploration} isLive={isLive} />
-        </div>
-      )
-    );
-  }
-  if (kind === "history") {
-    const shown = readShownHistory(data);
-    return shown && <HistoryView {...shown} isLive={isLive} />;
-  }
-  if (kind === "transactions") {
-    const shown = readShownTransactions(data);
-    return shown && <TransactionsView {...shown} isLive={isLive} />;
-  }
-  if (kind === "report") {
-    const report = readShownReport(data);
-    return report && nodeOf(reportView(report));
-  }
-  if (kind === "figure") {
-    const figure = shownFigure(data);
-    return figure && nodeOf(figure);
-  }
-  if (kind === "editors") {
-    const shown = readEditors(data);
-    return shown && <EditorsView shown={shown} isLive={isLive} />;
-  }
-  if (kind === "table") return isTable(data) ? <TableView {...data} /> : null;
-  if (kind === "chart") {
-    const chart = readChart(data);
-    if ("mistake" in chart)
-      return <p className="lc-verdict lc-verdict-unknown lc-chart-mistake">{chart.mistake}</p>;
-    return <ChartView chart={chart} data={data} isLive={isLive} />;
-  }
-  const sweep = readSweep(data);
-  return sweep && <SweepView sweep={sweep} isLive={isLive} />;
 }

@@ -202,7 +202,7 @@ describe("the output of a cell is data", () => {
   test("a table has a caption and headers for its columns and rows", () => {
     const data = { columns: ["Store", "Read, ms"], rows: [["etcd", 50]] };
     const html = withOutputs({ kind: "shown", caption: "Waiting", shown: { type: "table", data } });
-    expect(html).toContain(">Waiting</figcaption>");
+    expect(html).toContain("<b>Waiting.</b>");
     expect(html).toContain('<th scope="col">Read, ms</th>');
     expect(html).toContain('<th scope="row">etcd</th><td>50</td>');
     expect(withOutputs({ kind: "shown", caption: null, shown: { type: "table", data: {} } })).toContain(

@@ -7,6 +7,7 @@ import {
   OutputsContext,
   PictureIndexContext,
 } from "../../figures/context.ts";
+import { Frame } from "../../figures/frame.tsx";
 import { ShownView } from "../../figures/shown/shown-view.tsx";
 import { Scene } from "../../figures/player/scene.tsx";
 import { SketchView } from "../../figures/sketch.tsx";
@@ -22,7 +23,6 @@ import {
   type PrintedLine,
   PrintedLinesContext,
 } from "../../figures/prints/event-links.tsx";
-import { withFormulas } from "../../ui/page/formulas.tsx";
 
 /** The outputs of a cell, in order. */
 export function Outputs({ outputs }: { readonly outputs: readonly Output[] }) {
@@ -117,10 +117,9 @@ function Picture({ shown, caption, number }: PictureProps) {
   if (typeof data !== "object" || data === null) return <p className="lc-omitted">{words.cannotDraw}</p>;
   if (type === "sketch" && isSketch(data))
     return (
-      <figure className="lc-shown">
-        {caption !== null && <figcaption>{withFormulas(caption)}</figcaption>}
+      <Frame caption={caption}>
         <SketchView sketch={data} />
-      </figure>
+      </Frame>
     );
   if (type === "judgment")
     return (
@@ -170,16 +169,17 @@ function JudgmentOutput({ data, caption }: { readonly data: object; readonly cap
   const loaded = useLoaded(true, () => import("./checklist.tsx"));
   if (judgment === null) return <p className="lc-omitted">{words.cannotDraw}</p>;
   return (
-    <div>
-      {caption !== null && <p className="lc-remark">{withFormulas(caption)}</p>}
-      {loaded === null || loaded === "failed" ? (
-        <p className="lc-verdict-line">
-          {countOfFailures(judgment)} {loaded === "failed" && words.notLoaded}
-        </p>
-      ) : (
-        <loaded.ShownJudgment judgment={judgment} result={data} />
-      )}
-    </div>
+    <Frame caption={caption}>
+      <div className="lc-inset">
+        {loaded === null || loaded === "failed" ? (
+          <p className="lc-verdict-line">
+            {countOfFailures(judgment)} {loaded === "failed" && words.notLoaded}
+          </p>
+        ) : (
+          <loaded.ShownJudgment judgment={judgment} result={data} />
+        )}
+      </div>
+    </Frame>
   );
 }
 

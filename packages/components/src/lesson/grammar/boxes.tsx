@@ -106,12 +106,12 @@ export function Needs({ lessons }: { readonly lessons: readonly Needed[] }) {
   );
 }
 
-/** A figure with its caption. */
+/** An author's picture, in the frame of all figures. */
 export function Figure({ caption, children }: { readonly caption: ReactNode; readonly children: ReactNode }) {
   return (
-    <figure className="lc-figure">
-      {children}
-      <figcaption>{caption}</figcaption>
+    <figure className="lc-figure lc-frame">
+      <figcaption className="lc-frame-caption">{caption}</figcaption>
+      <div className="lc-frame-picture">{children}</div>
     </figure>
   );
 }

@@ -177,7 +177,5 @@ test("a wide table also scrolls by keyboard", () => {
 test("boxes have titles, and figures have captions", () => {
   expect(html(<Objectives>a</Objectives>)).toContain("After this lesson you can");
   expect(html(<Takeaways>a</Takeaways>)).toContain("Key points");
-  expect(html(<Figure caption="What it shows">a</Figure>)).toContain(
-    "<figcaption>What it shows</figcaption>",
-  );
+  expect(html(<Figure caption="What it shows">a</Figure>)).toContain(">What it shows</figcaption>");
 });

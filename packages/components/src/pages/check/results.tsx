@@ -1,3 +1,4 @@
+import { reportFigure } from "@lightcone/diagrams/figures";
 import {
   type Choice,
   entryOf,
@@ -6,12 +7,13 @@ import {
   reportGist,
   reportTitle,
   reportTotals,
-  reportView,
   standaloneReportPage,
   wordsOf,
 } from "@lightcone/diagrams/reports";
 import { useMemo, useState } from "react";
+import { Frame } from "../../figures/frame.tsx";
 import { nodeOf } from "../../figures/nodes.tsx";
+import { Verdict } from "../../figures/shown/verdict.tsx";
 import { offerFile } from "../../ui/offer-file.ts";
 import { choicesOf, forPage, labelOf } from "./page-words.ts";
 import type { Entry } from "./use-checks.ts";
@@ -88,17 +90,17 @@ type ResultProps = {
 function Result({ report, isRunning, onChoose }: ResultProps) {
   // The words of a partial report say that the check was stopped, which is not true yet.
   const isGoingOn = isRunning && report.kind === "checked" && report.isPartial;
-  const view = useMemo(
+  const { finding, picture, details } = useMemo(
     () =>
-      nodeOf(
-        reportView(forPage(isGoingOn ? { ...report, isPartial: false } : report), { listsChoices: false }),
-      ),
+      reportFigure(forPage(isGoingOn ? { ...report, isPartial: false } : report), { listsChoices: false }),
     [report, isGoingOn],
   );
   const choices = choicesOf(report);
   return (
     <div className="lc-checker-result">
-      {view}
+      <Frame verdict={<Verdict {...finding} />} details={{ label: "Details", content: nodeOf(details) }}>
+        {nodeOf(picture)}
+      </Frame>
       {choices.length > 0 && (
         <div className="lc-checker-choices" role="group" aria-label="Check again with">
           {choices.map((choice, place) => (

@@ -3,8 +3,8 @@ import { hasOwnText, isLeadIn } from "./outline.ts";
 import { type Extent, paginate } from "./paginate.ts";
 
 /** These appear again on every part of their parent. */
-const repeated = `thead, figcaption, summary, .lc-controls, .lc-measure-name, .lc-origin, .lc-old-output, .lc-wrong,
-  .lc-verdict:has(+ .lc-scene)`;
+const repeated = `thead, figcaption, summary, .lc-controls, .lc-frame-inputs, .lc-frame-bar, .lc-origin,
+  .lc-old-output, .lc-wrong`;
 const undivided = `p, tr, svg, .line, [data-line], .katex-display, .lc-figure, .lc-scene, .lc-stage,
   .lc-chart-view, .lc-editor, .lc-print, .lc-cycle`;
 
@@ -31,7 +31,9 @@ function withInputs(parts: Element[][], blocks: readonly Element[]): Element[][]
   const inputs = blocks.some((block) => block.matches(".lc-own")) && blocks[0]!.querySelector(".lc-controls");
   if (!inputs || heightOf(inputs) === 0 || parts.length === 1) return parts;
   const withoutInputs = (piece: Element) =>
-    piece.contains(inputs) ? piece.querySelector(".lc-output")! : piece;
+    piece.contains(inputs)
+      ? (piece.querySelector(".lc-frame-picture") ?? piece.querySelector(".lc-output") ?? piece)
+      : piece;
   return parts.map((part) => [...part.map(withoutInputs), inputs]);
 }
 
