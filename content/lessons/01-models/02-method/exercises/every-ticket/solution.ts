@@ -1,2 +1,5 @@
-/** Whoever holds a ticket stands in the book. While nobody holds one, the book may say what it likes. */
-const isBooked = (book: Owner, tickets: readonly string[]) => tickets.every((customer) => customer === book);
+// Is all well, with this name in the book and these customers holding a
+// ticket? `book` is a name, such as "Ann", or null.
+function isBooked(book: Owner, tickets: readonly string[]) {
+  return tickets.every((customer) => customer === book);
+}

@@ -1,4 +1,9 @@
-/** Looks and sells in one step: nothing can come in between. */
-const sell = (owner: Owner, customer: string): readonly [Owner, "Ticket" | "No"] => {
-  return owner === null ? [customer, "Ticket"] : [owner, "No"];
-};
+// Returns what the book says from now on, and what the customer is
+// told. `owner` is a name, such as "Ann", or null.
+function sell(
+  owner: Owner,
+  customer: string,
+): readonly [Owner, "Ticket" | "No"] {
+  if (owner !== null) return [owner, "No"];
+  return [customer, "Ticket"];
+}

@@ -1,2 +1,2 @@
-// A Ping and its Pong take up to 40 ms each. Four messages every 200 ms are 20 per second.
+// On this network, every message arrives within 40 ms.
 const settings = { periodMs: 200, timeoutMs: 80 };

@@ -1,9 +1,20 @@
 import type { NodeId } from "lightcone/simulation";
 
-/** Each node votes once. */
-const grants = (votedFor: NodeId | null, candidate: NodeId): boolean =>
-  votedFor === null || votedFor === candidate;
+/**
+ * Whether a node votes for `candidate`.
+ * `votedFor` is the node that it has already voted for, or null.
+ */
+function grants(votedFor: NodeId | null, candidate: NodeId): boolean {
+  return votedFor === null || votedFor === candidate;
+}
 
-/** A majority. Any two majorities share a node, and this node has only one vote. */
-const wins = (votes: readonly NodeId[], cluster: readonly NodeId[]): boolean =>
-  votes.length > cluster.length / 2;
+/**
+ * Whether a candidate with these votes, including its own,
+ * becomes the leader.
+ */
+function wins(
+  votes: readonly NodeId[],
+  cluster: readonly NodeId[],
+): boolean {
+  return votes.length > cluster.length / 2;
+}

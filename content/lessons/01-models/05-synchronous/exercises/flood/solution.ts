@@ -1,5 +1,8 @@
-/** At most f rounds have a crash, so at least one has none. */
+/** The number of rounds if at most f nodes crash. */
 const howMany = (f: number) => f + 1;
 
-/** All votes that it knows, because another node may have missed one of them. */
+/**
+ * The votes that a node sends to all others. `own` is its own vote,
+ * and `known` are all votes that it knows by now.
+ */
 const tells = (own: number, known: readonly number[]) => known;

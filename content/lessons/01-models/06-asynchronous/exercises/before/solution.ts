@@ -1,7 +1,9 @@
 import type { Vector } from "lightcone/protocols/logical-clocks";
 
-/** No count is larger in `a`, and at least one is larger in `b`. */
-const isEarlier = (a: Vector, b: Vector): boolean => {
+// A vector has a counter for each node, such as { A: 2, B: 0, C: 1 }.
+// Did the event with vector a happen before the event with vector b?
+function isEarlier(a: Vector, b: Vector) {
   const nodes = Object.keys(a);
-  return nodes.every((node) => a[node]! <= b[node]!) && nodes.some((node) => a[node]! < b[node]!);
-};
+  if (nodes.some((node) => a[node]! > b[node]!)) return false;
+  return nodes.some((node) => a[node]! < b[node]!);
+}

@@ -6,33 +6,41 @@ type State = { asker: Asker | null; missing: number; sum: number };
 
 const { send, broadcast, reply } = effects<Message>();
 
-// This is the echo algorithm: the question spreads along a tree, and the sums flow back to its root.
-const sensor = (cars: number) => {
-  const answerIfDone = ({ asker, missing, sum }: State) => {
+// A handler returns the next state and its effects:
+// [state, ...broadcast(neighbors, { type: "Count" })]
+function sensor(cars: number) {
+  function answerIfDone({ asker, missing, sum }: State) {
     if (asker === null || missing > 0) return [];
-    return ["request" in asker ? reply(asker.request, sum) : send(asker.node, { type: "Sum", cars: sum })];
-  };
-  const ask = (asker: Asker, others: readonly string[]) => {
-    const state = { asker, missing: others.length, sum: cars };
-    return [state, ...broadcast(others, { type: "Count" }), ...answerIfDone(state)] as const;
-  };
+    if ("request" in asker) return [reply(asker.request, sum)];
+    return [send(asker.node, { type: "Sum", cars: sum })];
+  }
+
+  function ask(asker: Asker, others: readonly string[]) {
+    const next = { asker, missing: others.length, sum: cars };
+    const questions = broadcast(others, { type: "Count" });
+    return [next, ...questions, ...answerIfDone(next)] as const;
+  }
 
   return defineProtocol<State, Message>({
     name: "sensor",
     init: () => [{ asker: null, missing: 0, sum: 0 }],
-    onRequest: (_, { id }, { neighbors }) => ask({ request: id }, neighbors),
+    onRequest(state, { id }, { neighbors }) {
+      return ask({ request: id }, neighbors);
+    },
     onMessage: {
-      Count(state, _, { from, neighbors }) {
-        // Our cars are already part of the answer to the first asker.
-        if (state.asker !== null) return [state, send(from, { type: "Sum", cars: 0 })];
+      Count(state, message, { from, neighbors }) {
+        if (state.asker !== null) {
+          // Our cars are part of the answer to the first asker.
+          return [state, send(from, { type: "Sum", cars: 0 })];
+        }
         const others = neighbors.filter((node) => node !== from);
         return ask({ node: from }, others);
       },
       Sum(state, message) {
-        const next = { ...state, missing: state.missing - 1, sum: state.sum + message.cars };
+        const sum = state.sum + message.cars;
+        const next = { ...state, sum, missing: state.missing - 1 };
         return [next, ...answerIfDone(next)];
       },
     },
-    onTimer: {},
   });
-};
+}

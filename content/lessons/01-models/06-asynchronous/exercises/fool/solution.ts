@@ -1,2 +1,2 @@
-/** One millisecond longer than A waits, however long that is. */
+/** How many milliseconds the first Pong takes. */
 const pongTakes = (timeoutMs: number) => timeoutMs + 1;

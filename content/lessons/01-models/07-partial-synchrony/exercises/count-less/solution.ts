@@ -1,2 +1,6 @@
-/** In the worst case, the server's clock is too fast and the holder's clock is too slow. */
-const holderMs = (leaseMs: number, rho: number): number => (leaseMs * (1 - rho)) / (1 + rho);
+/**
+ * How long the holder may count on its own clock,
+ * if the server counts `leaseMs` on its clock.
+ */
+const holderMs = (leaseMs: number, rho: number): number =>
+  (leaseMs * (1 - rho)) / (1 + rho);

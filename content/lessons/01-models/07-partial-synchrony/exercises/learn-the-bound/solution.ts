@@ -1,2 +1,4 @@
-/** Doubling needs few mistakes, and the timeout stays below twice the longest silence. */
+/**
+ * Returns the new timeout after a mistake. `timeoutMs` was too short.
+ */
 const learn = (timeoutMs: number): number => 2 * timeoutMs;

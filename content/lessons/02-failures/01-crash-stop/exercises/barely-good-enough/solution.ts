@@ -1,8 +1,8 @@
 import type { Suspicion } from "lightcone/protocols/failure-detectors";
 
 /**
- * Both correct nodes are suspected at some time, which violates S. B is suspected forever, which violates ◇P. A is
- * trusted from 200 ms on, which is enough for ◇S.
+ * `by` suspects `of` from `fromMs` to `toMs`;
+ * `toMs: null` means forever. C crashes at 300 ms.
  */
 const suspicions: Suspicion[] = [
   { by: "A", of: "C", fromMs: 400, toMs: null },

@@ -1,3 +1,6 @@
-// When a heartbeat is due, the next one has had a tenth of a second to arrive.
+/**
+ * The time between two heartbeats,
+ * and the time that each one has to arrive, in seconds.
+ */
 const eta = 0.95;
 const delta = 1.05;

@@ -1,7 +1,25 @@
-import { afterPayment, applyLog, type Bank, onceOnDisk, sayPaid } from "lightcone/protocols/stable-storage";
+import {
+  afterPayment,
+  applyLog,
+  type Bank,
+  onceOnDisk,
+  sayPaid,
+} from "lightcone/protocols/stable-storage";
 
-/** Writes only the log. Once it is on disk, the bank replies to the client and changes the balances. */
-const pay = (bank: Bank) => [{ ...bank, log: afterPayment(bank) }, onceOnDisk, sayPaid, applyLog] as const;
+// A Bank looks like { alice: 30, bob: 0, log: null }.
+// Its log is null, or has balances too: { alice: 20, bob: 10 }.
 
-/** The balances may be old or half written. The log, if there is one, is complete and newer. */
-const recover = (disk: Bank): Bank => ({ ...disk, ...disk.log });
+/**
+ * Handles a payment: the new contents of the disk,
+ * and then the effects.
+ */
+function pay(bank: Bank) {
+  const balances = afterPayment(bank);
+  const disk = { ...bank, log: balances };
+  return [disk, onceOnDisk, sayPaid, applyLog] as const;
+}
+
+/** Returns the state with which the bank continues after a crash. */
+function recover(disk: Bank): Bank {
+  return { ...disk, ...disk.log };
+}

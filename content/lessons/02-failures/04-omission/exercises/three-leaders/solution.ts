@@ -1,6 +1,6 @@
 import type { NodeId } from "lightcone/simulation";
 
-// A always leads. B leads if it does not hear A, and C leads if it hears neither A nor B.
+// Each wire carries messages from the first node to the second one.
 const cutWires: readonly (readonly [NodeId, NodeId])[] = [
   ["A", "B"],
   ["A", "C"],

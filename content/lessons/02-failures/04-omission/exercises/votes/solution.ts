@@ -1,9 +1,19 @@
 import type { NodeId } from "lightcone/simulation";
 
-/** Follows the first node that this node hears and that hears this node, so that the vote arrives. */
-const choose: Rule<NodeId> = (self, cluster, heard) =>
-  cluster.find((node) => heard[node]?.hears.includes(self))!;
+// `heard[node]` is that node's report: the nodes that it hears, and
+// its leader. It looks like { hears: ["A", "B"], follows: "A" }.
 
-/** More than half of the cluster follow this node. Each of them follows only one node in this round. */
-const leads: Rule<boolean> = (self, cluster, heard) =>
-  Object.values(heard).filter(({ follows }) => follows === self).length > cluster.length / 2;
+/**
+ * The leader that the node `self` follows.
+ * `heard[node]` is undefined if `self` has not heard this node.
+ */
+const choose: Rule<NodeId> = (self, cluster, heard) => {
+  return cluster.find((node) => heard[node]?.hears.includes(self))!;
+};
+
+/** Whether the node `self` leads. */
+const leads: Rule<boolean> = (self, cluster, heard) => {
+  const reports = Object.values(heard);
+  const votes = reports.filter(({ follows }) => follows === self);
+  return votes.length > cluster.length / 2;
+};

@@ -1,8 +1,17 @@
-/** Two sets of this size share more than f nodes. At least one of these is correct, and echoes only one value. */
+/**
+ * Enough: a node becomes ready after this number of
+ * echoes of one value.
+ */
 const enough = (n: number, f: number) => Math.floor((n + f) / 2) + 1;
 
-/** At least one of them is correct. */
+/**
+ * Some: a node also becomes ready when it knows this number
+ * of ready nodes.
+ */
 const some = (f: number) => f + 1;
 
-/** At least f + 1 of them are correct, and these make all other nodes ready. */
+/**
+ * Many: a node delivers when it knows this number of ready nodes,
+ * including itself.
+ */
 const many = (f: number) => 2 * f + 1;

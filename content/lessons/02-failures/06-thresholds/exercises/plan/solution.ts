@@ -1,5 +1,6 @@
-/** Two quorums of n - c - b nodes share at least n - 2c - 2b nodes, and this must be more than b. */
+/** The smallest number of nodes, and the size of a quorum. */
 const plan = (crashes: number, liars: number) => {
-  const nodes = 2 * crashes + 3 * liars + 1;
-  return { nodes, quorum: nodes - crashes - liars };
+  const failed = crashes + liars;
+  const nodes = 2 * failed + liars + 1;
+  return { nodes, quorum: nodes - failed };
 };

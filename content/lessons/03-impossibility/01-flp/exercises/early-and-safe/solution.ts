@@ -1,7 +1,12 @@
 import type { Bit } from "lightcone/checkers/impossibility";
 
-/** Two equal votes are a majority of three, whatever the third vote is. */
-const decide = (heard: readonly Bit[]): Bit | null => {
+/**
+ * The decision of a node that has these votes, such as [0, 1],
+ * or null to keep waiting.
+ */
+function decide(heard: readonly Bit[]): Bit | null {
   const ones = heard.filter((bit) => bit === 1).length;
-  return ones >= 2 ? 1 : heard.length - ones >= 2 ? 0 : null;
-};
+  const zeros = heard.length - ones;
+  if (ones >= 2 || zeros >= 2) return mostFrequent(heard);
+  return null;
+}

@@ -6,10 +6,15 @@ type Hypothesis =
   | "nothing";
 
 const dropped: Record<string, Hypothesis> = {
-  "A node that is interrupted tosses a coin, and waits or continues.": "deterministic nodes",
-  "No message takes longer than a second, so a silent node has crashed.": "an asynchronous system",
-  "A node may fail to boot. Once it is up, it stays up.": "a crash at any moment",
-  "Our replicas may keep two versions, but no more.": "one common decision",
-  "Our detector makes mistakes, but eventually it trusts a live node forever.": "an asynchronous system",
+  "A node that is interrupted tosses a coin, and waits or continues.":
+    "deterministic nodes",
+  "No message takes longer than a second, so silence means a crash.":
+    "an asynchronous system",
+  "A node may fail to boot. Once it is up, it stays up.":
+    "a crash at any moment",
+  "Our replicas may keep two versions, but no more.":
+    "one common decision",
+  "Our detector errs, but eventually it trusts a live node forever.":
+    "an asynchronous system",
   "We send everything again until it arrives.": "nothing",
 };

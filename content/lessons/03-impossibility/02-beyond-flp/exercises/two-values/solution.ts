@@ -1,2 +1,8 @@
-/** Two of three values always arrive, and the smaller one of two is never the largest of all three. */
-const settle = (heard: readonly number[]): number | null => (heard.length >= 2 ? Math.min(...heard) : null);
+/**
+ * The decision of a node that knows these values,
+ * or null to keep waiting.
+ */
+function settle(heard: readonly number[]): number | null {
+  if (heard.length < 2) return null;
+  return Math.min(...heard);
+}

@@ -3,9 +3,16 @@ import { effects } from "lightcone/simulation";
 
 const { send, sync } = effects<Message, "again">();
 
-/** The count and the ids are written together. Every answer waits for the write, even for a repeated job. */
-const work: Work = (worker, { id }, queue) => {
-  const isNew = !worker.done.includes(id);
-  const next = isNew ? { count: worker.count + 1, done: [...worker.done, id] } : worker;
+// A worker looks like { count: 2, done: [1, 2] }: how many jobs
+// it has counted, and the ids of the jobs that it remembers.
+
+/**
+ * Handles a job: returns the worker's next state,
+ * followed by its effects in order.
+ */
+const work: Work = ({ count, done }, { id }, queue) => {
+  const next = done.includes(id)
+    ? { count, done }
+    : { count: count + 1, done: [...done, id] };
   return [next, sync(), send(queue, { type: "Done", id })];
 };

@@ -1,4 +1,4 @@
 import { type Check } from "lightcone/protocols/transfer";
 
-// The ends make the transfer correct. The links make it cheap, because they cause most of the damage and notice it at once.
+// Choose from "disk", "link", "transport" and "ends".
 const checks: readonly Check[] = ["ends", "link"];

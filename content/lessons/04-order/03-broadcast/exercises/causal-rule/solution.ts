@@ -1,2 +1,8 @@
-/** The receiver has delivered at least what the sender had, from every node. */
-const causal: Rule = (post, counts) => Object.keys(counts).every((node) => post.seen[node]! <= counts[node]!);
+// `post.seen` and `counts` look like { Ann: 1, Bob: 0, Cem: 2 }.
+//   post.seen[node]  how many posts of this node the sender had
+//                    delivered before it wrote the post
+//   counts[node]     how many of them the receiver has delivered
+const causal: Rule = (post, counts) => {
+  const nodes = Object.keys(counts);
+  return nodes.every((node) => post.seen[node]! <= counts[node]!);
+};

@@ -4,9 +4,15 @@ type Memory = {
 };
 
 /** The memory starts as { upTo: 0, above: [] }. */
-function receive({ upTo, above }: Memory, n: number): { memory: Memory; delivers: boolean } {
-  if (n <= upTo || above.includes(n)) return { memory: { upTo, above }, delivers: false };
+function receive(
+  { upTo, above }: Memory,
+  n: number,
+): { memory: Memory; delivers: boolean } {
+  if (n <= upTo || above.includes(n)) {
+    return { memory: { upTo, above }, delivers: false };
+  }
   const all = [...above, n];
   while (all.includes(upTo + 1)) upTo++;
-  return { memory: { upTo, above: all.filter((each) => each > upTo) }, delivers: true };
+  const memory = { upTo, above: all.filter((each) => each > upTo) };
+  return { memory, delivers: true };
 }

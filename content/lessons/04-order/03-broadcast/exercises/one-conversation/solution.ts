@@ -1,42 +1,63 @@
 import { defineProtocol, effects } from "lightcone/simulation";
 
-/** The texts that have arrived, by number, and the number that is due. */
+/** The number that is due, and the texts that have arrived. */
 type Inbox = { next: number; texts: Record<number, string> };
-type ChatState = { screen: string[]; written: number; ordered: number; inboxes: Record<string, Inbox> };
-type ChatMessage = { type: "Submit"; n: number; text: string } | { type: "Show"; n: number; text: string };
+type ChatState = {
+  screen: string[];
+  written: number; // how many posts this phone has submitted
+  ordered: number; // how many it has numbered as the sequencer
+  inboxes: Record<string, Inbox>;
+};
+type ChatMessage =
+  | { type: "Submit"; n: number; text: string }
+  | { type: "Show"; n: number; text: string };
 
+// A handler returns the next state,
+// followed by effects such as _do.send(to, message).
 const _do = effects<ChatMessage>();
 
-/** Puts a text into an inbox, and takes out all texts that are now due. */
-function _inOrder(state: ChatState, name: string, n: number, text: string): [ChatState, string[]] {
+/** Puts a text into an inbox, and returns all that are now due. */
+function _inOrder(
+  state: ChatState,
+  name: string,
+  n: number,
+  text: string,
+): [ChatState, string[]] {
   const inbox = state.inboxes[name] ?? { next: 0, texts: {} };
   const texts = { ...inbox.texts, [n]: text };
   const due: string[] = [];
   let next = inbox.next;
-  while (next in texts) due.push(texts[next++]!);
-  return [{ ...state, inboxes: { ...state.inboxes, [name]: { next, texts } } }, due];
+  while (next in texts) {
+    due.push(texts[next]!);
+    next++;
+  }
+  const inboxes = { ...state.inboxes, [name]: { next, texts } };
+  return [{ ...state, inboxes }, due];
 }
 
 const groupChat = defineProtocol<ChatState, ChatMessage>({
   name: "group chat",
   init: () => [{ screen: [], written: 0, ordered: 0, inboxes: {} }],
-  onRequest(state, request, { cluster }) {
+  onRequest(state, request, context) {
     const { text } = request.operation as { text: string };
-    const submit = _do.send(cluster[0]!, { type: "Submit", n: state.written, text });
-    return [{ ...state, written: state.written + 1 }, submit];
+    const sequencer = context.cluster[0]!;
+    const n = state.written;
+    const submit = _do.send(sequencer, { type: "Submit", n, text });
+    return [{ ...state, written: n + 1 }, submit];
   },
   onMessage: {
-    Submit(before, { n, text }, { from, cluster }) {
-      const [state, due] = _inOrder(before, from, n, text);
-      const shows = due.flatMap((text, i) =>
-        _do.broadcast(cluster, { type: "Show", n: state.ordered + i, text }),
-      );
-      return [{ ...state, ordered: state.ordered + due.length }, ...shows];
+    Submit(before, post, { from, cluster }) {
+      const [state, due] = _inOrder(before, from, post.n, post.text);
+      const shows = due.flatMap((text, i) => {
+        const n = state.ordered + i;
+        return _do.broadcast(cluster, { type: "Show", n, text });
+      });
+      const ordered = state.ordered + due.length;
+      return [{ ...state, ordered }, ...shows];
     },
     Show(before, { n, text }) {
       const [state, due] = _inOrder(before, "sequencer", n, text);
       return [{ ...state, screen: [...state.screen, ...due] }];
     },
   },
-  onTimer: {},
 });

@@ -1,3 +1,9 @@
-const propose = (stored: Texts, screen: Texts): Texts => stored.filter((text) => !screen.includes(text));
+// Texts is a list of strings, such as ["Lunch?", "Yes"].
 
-const decide = (stored: Texts, screen: Texts, batch: Texts): Texts => [...screen, ...batch];
+function propose(stored: Texts, screen: Texts): Texts {
+  return stored.filter((text) => !screen.includes(text));
+}
+
+function decide(stored: Texts, screen: Texts, batch: Texts): Texts {
+  return [...screen, ...batch];
+}

@@ -1,11 +1,9 @@
 import { type Options } from "lightcone/protocols/shop";
 
-// An order takes about 70 ms, so after 100 ms, a message was probably lost. All tries end, and every charge expires, before
-// payment forgets the order.
 const settings: Partial<Options> = {
-  tries: 20,
-  timeoutMs: 100,
-  remembersMs: 5_000,
-  validMs: 2_000,
-  looksUpAgain: true,
+  tries: 20, //           how many times the browser sends an order
+  timeoutMs: 100, //      how long it waits after each try
+  remembersMs: 5_000, //  how long payment recognizes a repeated charge
+  validMs: 2_000, //      the age at which a charge expires
+  looksUpAgain: true, //  whether the front looks up the stock again
 };

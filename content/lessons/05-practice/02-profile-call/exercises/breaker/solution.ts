@@ -1,2 +1,3 @@
-// On a good day, five failures in twenty calls are rare. If most calls fail, they occur quickly.
+// The breaker opens when `failures` of the last `window`
+// calls have failed.
 const breaker = { failures: 5, window: 20 };

@@ -2,7 +2,8 @@ type Attempt = "ok" | "invalid" | "refused" | "timeout" | "reset";
 type Outcome = "succeeded" | "failed" | "unknown";
 
 function outcomeOf(attempts: readonly Attempt[]): Outcome {
-  if (attempts.includes("ok")) return "succeeded";
-  const isOpen = attempts.includes("timeout") || attempts.includes("reset");
-  return isOpen ? "unknown" : "failed";
+  if (attempts.at(-1) === "ok") return "succeeded";
+  if (attempts.includes("timeout")) return "unknown";
+  if (attempts.includes("reset")) return "unknown";
+  return "failed";
 }

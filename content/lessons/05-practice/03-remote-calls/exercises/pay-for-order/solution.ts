@@ -1,11 +1,14 @@
-async function payFor(order: { id: number; cents: number }): Promise<"paid" | "declined"> {
+async function payFor(order: {
+  id: number;
+  cents: number;
+}): Promise<"paid" | "declined"> {
   while (true) {
     const response = await fetch("http://bank/charges", {
       method: "POST",
       headers: { "Idempotency-Key": `order ${order.id}` },
       body: JSON.stringify({ cents: order.cents }),
       signal: AbortSignal.timeout(100),
-    }).catch(() => null);
+    }).catch(() => null); // null after a timeout
     if (response?.ok) return "paid";
     if (response?.status === 402) return "declined";
     await sleep(100 + Math.random() * 100);

@@ -1,6 +1,9 @@
-// Little's law gives the threads of the healthy requests. The stuck ones get the rest.
+// A pool has threads, perSecond, normalMs and stuckShare (from 0 to 1).
 function longestTimeoutMs(pool: Pool): number {
   const { threads, perSecond, normalMs, stuckShare } = pool;
-  const healthy = perSecond * (1 - stuckShare) * (normalMs / 1_000);
-  return (1_000 * (0.8 * threads - healthy)) / (perSecond * stuckShare);
+  const healthyPerSecond = perSecond * (1 - stuckShare);
+  const stuckPerSecond = perSecond * stuckShare;
+  const healthyThreads = healthyPerSecond * (normalMs / 1_000);
+  const stuckThreads = 0.8 * threads - healthyThreads;
+  return (1_000 * stuckThreads) / stuckPerSecond;
 }

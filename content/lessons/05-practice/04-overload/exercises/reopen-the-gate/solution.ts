@@ -1,4 +1,6 @@
-// Cut deeply, and reopen only when the wait is well below the timeout of one second.
+// Return 1 to admit all new requests,
+// 0.5 to admit half of them, and so on.
 function shareToAdmit(waitMs: number): number {
-  return waitMs > 500 ? 0.05 : 1;
+  if (waitMs > 500) return 0.05;
+  return 1;
 }

@@ -1,9 +1,15 @@
 import "lightcone/services"; // provides fetch, timers and Date
 
-// A retry budget: ten queries earn one retry, and the shop can save three.
+// The shop calls `connect` once, and the function that it returns once
+// for each customer. Variables that you declare in `connect`
+// last from one customer to the next.
 function connect() {
-  let budget = 3;
-  const ask = (item: number) => fetch(`http://database/stock/${item}`, { signal: AbortSignal.timeout(500) });
+  let budget = 3; // how many retries the shop can afford
+
+  function ask(item: number) {
+    const signal = AbortSignal.timeout(500);
+    return fetch(`http://database/stock/${item}`, { signal });
+  }
 
   return async (item: number): Promise<Response> => {
     budget = Math.min(3, budget + 0.1);

@@ -1,2 +1,6 @@
 // All three are in seconds.
-const settings: Settings = { leaseDuration: 40, renewDeadline: 34, retryPeriod: 2 };
+const settings: Settings = {
+  leaseDuration: 40,
+  renewDeadline: 34,
+  retryPeriod: 2,
+};

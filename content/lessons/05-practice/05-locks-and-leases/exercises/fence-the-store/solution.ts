@@ -1,5 +1,9 @@
+// `store` is { count, highest }. `request` is { type: "Read", token }
+// or { type: "Write", token, count }. Counts and tokens are numbers.
 const serve: Serve = (store, request) => {
-  // A read also shuts out all earlier holders.
   if (request.token < store.highest) return "refused";
-  return { count: request.type === "Write" ? request.count : store.count, highest: request.token };
+  if (request.type === "Read") {
+    return { count: store.count, highest: request.token };
+  }
+  return { count: request.count, highest: request.token };
 };

@@ -1,28 +1,46 @@
 import { defineProtocol, effects } from "lightcone/simulation";
 
-type ServiceMessage = { type: "Ask"; attempt: number } | { type: "Grant"; attempt: number; token: number };
+// All nodes run this protocol, and `self` is a node's name.
+type ServiceMessage =
+  | { type: "Ask"; attempt: number }
+  | { type: "Grant"; attempt: number; token: number };
 type ServiceTimer = "retry" | "expire";
-// The server uses the first two fields, and a worker the other two.
-type ServiceState = { isTaken: boolean; token: number; request: string | null; attempt: number };
+type ServiceState = {
+  // The server uses these fields.
+  isTaken: boolean;
+  token: number;
+  // A worker uses these.
+  request: string | null;
+  attempt: number;
+};
 
-const { send, reply, setTimer, cancelTimer } = effects<ServiceMessage, ServiceTimer>();
+const { send, reply, setTimer, cancelTimer } = effects<
+  ServiceMessage,
+  ServiceTimer
+>();
 
-// A worker accepts a grant only this long after asking, so the server knows when the work ends at the latest.
+// A worker accepts a grant only this long after asking.
 const attemptMs = 40;
 
-const askForLease = (state: ServiceState) => {
+function askForLease(state: ServiceState) {
   const attempt = state.attempt + 1;
   return [
     { ...state, attempt },
     send("lock", { type: "Ask", attempt }),
     setTimer("retry", { afterMs: attemptMs }),
   ] as const;
-};
+}
 
-const leaseService = defineProtocol<ServiceState, ServiceMessage, ServiceTimer>({
+const leaseService = defineProtocol<
+  ServiceState,
+  ServiceMessage,
+  ServiceTimer
+>({
   name: "lease service",
   init: () => [{ isTaken: false, token: 0, request: null, attempt: 0 }],
-  onRequest: (state, { id }) => askForLease({ ...state, request: id }),
+  onRequest(state, { id }) {
+    return askForLease({ ...state, request: id });
+  },
   onMessage: {
     Ask(state, { attempt }, { from }) {
       if (state.isTaken) return [state];
@@ -34,12 +52,19 @@ const leaseService = defineProtocol<ServiceState, ServiceMessage, ServiceTimer>(
       ];
     },
     Grant(state, { attempt, token }) {
-      if (state.request === null || attempt !== state.attempt) return [state];
-      return [{ ...state, request: null }, reply(state.request, token), cancelTimer("retry")];
+      if (state.request === null) return [state];
+      if (attempt !== state.attempt) return [state];
+      return [
+        { ...state, request: null },
+        reply(state.request, token),
+        cancelTimer("retry"),
+      ];
     },
   },
   onTimer: {
     retry: askForLease,
-    expire: (state) => [{ ...state, isTaken: false }],
+    expire(state) {
+      return [{ ...state, isTaken: false }];
+    },
   },
 });
