@@ -188,9 +188,14 @@ export class Cell {
     return control.click();
   }
 
-  /** Presses Run, and waits until the cell has the expected status. */
+  /** Runs the cell, and waits until it has the expected status. In a second round, only the menu runs it without an attack. */
   async run(status: string | RegExp = "up to date"): Promise<void> {
-    await this.activate(this.button("Run"));
+    if ((await this.locator.locator("[data-second-round]").count()) === 0) {
+      await this.activate(this.button("Run"));
+    } else {
+      await this.activate(this.locator.locator(".lc-bar .lc-menu-button"));
+      await this.activate(this.locator.getByRole("menuitem", { name: "Run without an attack" }));
+    }
     await expect(this.status).toHaveText(status);
   }
 

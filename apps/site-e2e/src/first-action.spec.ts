@@ -93,14 +93,13 @@ test("Edit opens the editor with the focus", async ({ course, page }) => {
 test("the menu runs all cells, and the lesson can be downloaded", async ({ course, page }) => {
   const arrive = await openSlowly(course, "lessons/first-run/");
   const downloading = page.waitForEvent("download");
-  await page.getByRole("button", { name: "Download the lesson as a project" }).click();
-  await page
-    .getByRole("button", { name: /^More actions/ })
-    .first()
-    .click();
+  const menu = page.getByRole("button", { name: "More actions for this page" });
+  await menu.click();
   await expect(page.locator(".lc-menu-items")).toHaveText("Loading…");
   arrive();
   await page.getByRole("menuitem", { name: "Run all cells" }).click();
+  await menu.click();
+  await page.getByRole("menuitem", { name: "Download the lesson as a project" }).click();
   expect((await downloading).suggestedFilename()).toBe("first-run.zip");
   await expect(course.cell("rounds").status).toHaveText("up to date");
 });

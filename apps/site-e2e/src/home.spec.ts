@@ -15,8 +15,7 @@ test("the execution on the home page follows the choice, and its program and a p
   await expect(choices.getByRole("radio").first()).toBeEnabled();
   expect(loaded.filter((url) => url.includes("/generated/"))).toEqual([]);
 
-  // The order of the document is the order of the Tab key.
-  await expect(page.locator(".home-figure .lc-output + .lc-controls")).toBeVisible();
+  await expect(page.locator(".home-figure .lc-scene .lc-controls")).toBeVisible();
 
   const subject = page.getByRole("link", { name: "Time & <failures>" });
   await expect(subject).toBeInViewport();

@@ -53,7 +53,11 @@ test("a hint, the solution, a win, two defeats and a repair @quick", async ({ co
   const code = course.cell("courier");
   await expect(code.locator.locator(".lc-light-input")).toBeFocused();
 
-  await attack(code, "number = 1", "number = 2");
+  await expect(game.button("Edit the code")).toHaveCount(0);
+  await edit(code, "number = 1", "number = 2");
+  await expect(code.button("Attack my code")).toHaveCount(1);
+  await expect(code.button("Run")).toHaveCount(0);
+  await page.keyboard.press("ControlOrMeta+Enter");
   await expect(rowOf(game)).toContainText("Your code lost in two moves.");
   await expect(game.caption).toContainText("The opponent wins.");
   await attack(code, "number = 2", "number = 0");
@@ -111,7 +115,7 @@ test("on a small screen, an attack leads to the top of its play, or to the error
   await expect(cell.failure.first()).toBeInViewport({ ratio: 0.9 });
   await expect(game.caption).not.toContainText("The opponent wins.");
   await expect(rowOf(game).getByRole("link")).toHaveCount(0);
-  await game.button("Attack my code").click();
+  await cell.locator.locator(".lc-attack").click();
   await expect(cell.failure.first()).toBeInViewport({ ratio: 0.9 });
   await attack(cell, "= ;", "= 99");
   await expect(rowOf(game)).toContainText("the theorem still holds");
@@ -174,7 +178,7 @@ test("Stop, an edit and a move end a search, and a broken edit begins none", asy
     await expect(course.cell("loss").status).toHaveText("up to date");
     await interrupt();
     await expect(rowOf(game)).toContainText("The search was stopped");
-    await game.button("Attack my code").click();
+    await code.locator.locator(".lc-attack").click();
   }
   arrive();
   await expect(movesOf(game)).toHaveCount(2);

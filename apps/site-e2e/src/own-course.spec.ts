@@ -101,7 +101,7 @@ test("an Arabic course has an English interface, and credits the English lessons
       "html",
       "h1",
       ".prose > p",
-      ".lc-title",
+      ".lc-title:not([hidden]), .lc-cell-title",
       ".lc-task",
       ".lc-input label",
       ".lc-option .lc-prose",

@@ -111,7 +111,7 @@ test("a slide borrows the inputs that it follows, and a short value keeps its co
   await expect(page.locator(".lc-slide-bar")).toBeVisible();
   await expect(cost.locator(".lc-code")).toBeVisible();
   await slider.press("ArrowRight");
-  await expect(cost.locator(".lc-output")).toHaveText("6");
+  await expect(cost.locator(".lc-printed")).toHaveText("6");
   await page.keyboard.press("PageUp");
   await expect(slider).toBeHidden();
   await page.keyboard.press("PageUp");

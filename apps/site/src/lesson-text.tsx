@@ -52,34 +52,10 @@ export async function LessonText({
     packageVersions(),
   ]);
   const imports = new Map(listed.map(({ id, source }) => [id, foldedImports(source)]));
-  // A scene keeps its height, so inputs below it do not move.
-  const showsRun = (id: string) =>
-    results
-      .get(id)!
-      .outputs.some((output) => output.kind === "shown" && ["execution", "runs"].includes(output.shown.type));
-  const BoundCell = ({ id, isLead, children }: { id: string; isLead?: true; children?: ReactNode }) => (
-    <grammar.Cell
-      id={id}
-      recorded={results.get(id) ?? null}
-      imports={imports.get(id)}
-      {...(isOpening ? { isFolded: true } : {})}
-      {...(isLead && { hasInputsBelow: showsRun(id) })}
-    >
+  const BoundCell = ({ id, children }: { id: string; children?: ReactNode }) => (
+    <grammar.Cell id={id} recorded={results.get(id) ?? null} imports={imports.get(id)}>
       {children}
     </grammar.Cell>
-  );
-  const BoundFold = ({ cells }: { cells: string }) => (
-    <grammar.SharedFold cells={cells.split(" ")}>
-      {cells.split(" ").map((id) => (
-        <grammar.Cell
-          key={id}
-          id={id}
-          recorded={results.get(id) ?? null}
-          imports={imports.get(id)}
-          isFolded={false}
-        />
-      ))}
-    </grammar.SharedFold>
   );
   const BoundExercise = ({ id, children }: { id: string; children: ReactNode }) => (
     <grammar.Exercise id={id} imports={imports.get(id)}>
@@ -97,18 +73,15 @@ export async function LessonText({
     .filter(({ outputs, error }) => outputs.length === 0 && error === null)
     .map(({ cell }) => cell);
   const cutCells = cutCellsOf(lesson);
-  const scenery = lesson.cells
-    .filter(({ id, isFolded }) => (isOpening || isFolded) && silentCells.includes(id))
-    .map(({ id }) => id);
   const figures = [...results.keys()].filter((id) => !silentCells.includes(id));
-  const Text = getMDXComponent(await compileLesson(lesson, { scenery, ...(isOpening && { figures }) }));
+  const Text = getMDXComponent(await compileLesson(lesson, isOpening ? { figures } : {}));
   return (
     <TextLanguage value={inLanguage(lesson.language)}>
       <grammar.Notebook
         key={`${sandbox} ${sharing.join()}`} // a new sandbox or other requests need a new notebook
         lesson={{
           slug: lesson.slug,
-          cells: lesson.cells,
+          cells: isOpening ? lesson.cells.map((cell) => ({ ...cell, isFolded: true })) : lesson.cells,
           inputs: lesson.inputs,
           ...orderOfCells(lesson),
           silentCells,
@@ -140,11 +113,10 @@ export async function LessonText({
                 Drill: BoundDrill,
                 ...own.elements,
                 ...(Lead && { _Lead: Lead }),
-                _Fold: BoundFold,
                 Cell: BoundCell,
                 Choice: isOpening ? grammar.ChoiceButtons : grammar.Choice,
                 Exercise: BoundExercise,
-              } satisfies Record<TextElement | "Cell" | "_Fold" | "a" | "img" | "table", unknown>
+              } satisfies Record<TextElement | "Cell" | "a" | "img" | "table", unknown>
             }
           />
           <LessonReferences mentions={lesson.mentions} data={data} />

@@ -24,6 +24,7 @@ const pages = [
   "editing-page.tsx",
   "inputs-page.tsx",
   "following-page.tsx",
+  "folded-page.tsx",
   "pictures.tsx",
   "grammar.tsx",
 ];

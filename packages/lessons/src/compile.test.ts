@@ -20,7 +20,6 @@ async function elementsOf(body: string, frontMatter = "", layout = {}): Promise<
       Quiz: "Quiz",
       Slider: "Slider",
       Toggle: "Toggle",
-      _Fold: "Fold",
       _Lead: "Lead",
     },
   });
@@ -164,13 +163,6 @@ describe("a compiled lesson", () => {
 
 describe("the layout of a page", () => {
   const cells = (...ids: string[]) => ids.map((id) => `\`\`\`ts cell id=${id}\n1;\n\`\`\`\n\n`).join("");
-
-  test("merges scenery only if nothing is between its cells", async () => {
-    const text = `${cells("a", "b", "c", "figure", "d")}Text.\n\n${cells("e")}<Note>\n\n${cells("f", "g")}</Note>`;
-    const elements = await elementsOf(text, "", { scenery: ["a", "b", "c", "d", "e", "f", "g"] });
-    expect(ofType(elements, "Fold")).toEqual([{ cells: "a b c" }, { cells: "f g" }]);
-    expect(ofType(elements, "Cell").map(({ id }) => id)).toEqual(["figure", "d", "e"]);
-  });
 
   test.each([
     ["", ["Cell"]],

@@ -47,7 +47,7 @@ for (const [kind, hostiles] of Object.entries(table))
           .toMatch(typeof seen === "string" ? (otherWords[seen] ?? literally(seen)) : seen);
       });
     await tab.enter("rounds", "6 * 7;");
-    await tab.output("rounds").toBe("42");
+    await tab.text("#cell-rounds .lc-printed").toBe("42");
     expect(canary.requests).toEqual([]);
     await tab.driver.takeErrors(); // the browser reports what it has forbidden to cells
   });

@@ -1,7 +1,7 @@
 /** The main things that a reader does, in every engine. The specs outside this folder test their details in Chromium. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "./fixtures.ts";
-import { shortcutKey, type Tab } from "./tab.ts";
+import { shortcutKey, type Tab, type Target } from "./tab.ts";
 
 const inLesson = (path: string) =>
   readFileSync(new URL(`../../course/content/lessons/system-models/${path}`, import.meta.url), "utf8");
@@ -26,8 +26,8 @@ const savedIn = (store: string) =>
     };
   });
 
-/** Makes a choice in a menu that offers a file, and returns the file. WebDriver cannot read the folder of downloads. */
-async function offeredBy(tab: Tab, menu: string, item: string): Promise<{ name: string; text: string }> {
+/** Clicks these controls, and returns the file that the last one offers. WebDriver cannot read the folder of downloads. */
+async function offeredBy(tab: Tab, ...controls: readonly Target[]): Promise<{ name: string; text: string }> {
   type Offering = { offered?: Promise<{ name: string; text: string }> };
   await tab.driver.evaluate(() => {
     const create = URL.createObjectURL.bind(URL);
@@ -48,8 +48,7 @@ async function offeredBy(tab: Tab, menu: string, item: string): Promise<{ name: 
       };
     });
   });
-  await tab.click(menu);
-  await tab.click(["[role=menuitem]", item]);
+  for (const control of controls) await tab.click(control);
   return tab.driver.evaluate(() => (window as Offering).offered!);
 }
 
@@ -85,8 +84,9 @@ test.describe("a reader", () => {
 
     await tab.reload();
     await tab.text("#cell-after-gst .lc-code").toContain("6 * 7;");
-    const menu = "#cell-after-gst .lc-bar [aria-haspopup]";
-    expect((await offeredBy(tab, menu, "Export all saved work")).text).toContain('"6 * 7;"');
+    expect((await offeredBy(tab, [".lc-your-work button", "Export all saved work"])).text).toContain(
+      '"6 * 7;"',
+    );
 
     await tab.press("after-gst", "Reset");
     await tab.text("#cell-after-gst .lc-code").toContain("const erredFor");
@@ -175,7 +175,10 @@ test.describe("a reader", () => {
     await tab.text(`${cell} .lc-faults`).toContain("is lost");
     await tab.count(`${cell} .lc-event.lc-is-gone`).toBeGreaterThan(0);
 
-    const { name, text } = await offeredBy(tab, `${cell} [aria-label='Save this execution']`, "Picture");
+    const { name, text } = await offeredBy(tab, `${cell} [aria-label='Save this execution']`, [
+      "[role=menuitem]",
+      "Picture",
+    ]);
     expect(name).toBe("ping-5.svg");
     expect(text).toMatch(/<svg[^]+<\/svg>/);
   });

@@ -60,27 +60,15 @@ async function mattersWithAnother(input: Locator, cell: Cell): Promise<boolean> 
   return false;
 }
 
-/**
- * Why a reader who scrolled to an input does not see it together with the first 200 pixels of its output, or no longer sees it further
- * down in the output; null if they do.
- */
+/** Why a reader who scrolled to an input does not see it together with its picture; null if they do. */
 const whyApart = (input: Locator): Promise<string | null> =>
   input.evaluate((element) => {
-    const result = element.closest(".lc-result")!;
-    const output = result.querySelector(".lc-output")!;
-    const isVisible = ({ top, bottom }: DOMRect) => top >= -1 && bottom <= innerHeight + 1;
-    const scroll = (by: number) => scrollBy({ top: by, behavior: "instant" });
-
-    scroll(result.getBoundingClientRect().top - 1);
     const controls = element.closest(".lc-controls")!.getBoundingClientRect();
-    if (controls.height > innerHeight / 4 + 1) return "the inputs take more than a quarter of the screen";
-    if (!isVisible(element.getBoundingClientRect())) return "it is not on the screen";
-    const { top, height } = output.getBoundingClientRect();
-    if (top < controls.bottom - 1) return "it covers its output";
-    if (top + Math.min(height, 200) > innerHeight) return "its output is not on the same screen";
-
-    scroll(Math.max(0, height - 200));
-    return isVisible(element.getBoundingClientRect()) ? null : "it is out of view at the end of its output";
+    const pictures = ".lc-frame-picture, .lc-scene-player > .lc-sc-picture";
+    const picture = element.closest("figure")!.querySelector(pictures)!.getBoundingClientRect();
+    if (picture.height === 0) return "its frame has no picture";
+    if (Math.abs(controls.top - picture.bottom) > 1) return "it is not directly below its picture";
+    return controls.height > innerHeight / 4 + 1 ? "the inputs take more than a quarter of the screen" : null;
   });
 
 /** Whether some value of an input gives another output than the lesson's value. Nobody presses Run. */
@@ -125,7 +113,7 @@ const contentOf = (cell: Locator): Promise<string> =>
   cell.locator(".lc-output").evaluate((output) => {
     const copy = output.cloneNode(true) as Element;
     copy
-      .querySelectorAll("button, details, [role=status]:not(.lc-editors *)")
+      .querySelectorAll("button, details, .lc-controls, [role=status]:not(.lc-editors *)")
       .forEach((part) => part.remove());
     const drawn = [...copy.querySelectorAll("svg path")].map((path) => path.getAttribute("d"));
     const bars = [...copy.querySelectorAll(".lc-plot-bar")].map((bar) => bar.getAttribute("height"));

@@ -91,7 +91,7 @@ test("a cell and a lesson open in a notebook with the reader's edits", async ({ 
     await course.open();
     const cell = course.cell("timeouts");
     await cell.write("6 * 7;");
-    await choose(cell.locator.locator(".lc-menu-button"), item);
+    await choose((hasText ? page.locator(".lc-your-work") : cell.locator).locator(".lc-menu-button"), item);
     await expect(page).toHaveURL(/\/notebook\/#my\//);
     await cell.run();
     await expect(cell.value).toHaveText("42");

@@ -1,5 +1,5 @@
 import { Cell, CutEdits, Notebook, Table } from "@lightcone/components";
-import { foldedImports, type GuideBlock } from "@lightcone/lessons/compile";
+import type { GuideBlock } from "@lightcone/lessons/compile";
 import { createElement, type ReactNode } from "react";
 import { generated } from "../generated.ts";
 import { exampleLimits } from "./examples.ts";
@@ -38,7 +38,7 @@ export async function DocsText({ slug, blocks, isGuide }: Props) {
       key={sandbox} // a new sandbox needs a new notebook
       lesson={{ slug: notebookSlug(slug), cells, formerLessons: formerGuides(slug) }}
       urls={{ sandbox, entryPoints }}
-      tellsOfWork={false}
+      tellsOfWork={cells.length > 0}
     >
       {text}
     </Notebook>
@@ -46,8 +46,7 @@ export async function DocsText({ slug, blocks, isGuide }: Props) {
 }
 
 function blockOf(block: GuideBlock, key: number, slug: string): ReactNode {
-  if (block.kind === "cell")
-    return <Cell key={key} id={block.id} recorded={null} imports={foldedImports(block.source)} />;
+  if (block.kind === "cell") return <Cell key={key} id={block.id} recorded={null} />;
   if (block.kind === "element") {
     const { tag, id, start, html } = block;
     const content = { dangerouslySetInnerHTML: { __html: html.replaceAll("<code", '<code translate="no"') } };

@@ -14,6 +14,9 @@ export type CellParts = {
 
 export const noCellParts: CellParts = {};
 
+/** The data of a figure whose frame stays only for the parts of its cell. */
+export const noPicture = {};
+
 export const CellPartsContext = createContext(noCellParts);
 
 /** The period that a text needs before another sentence can follow it, if any. */

@@ -1,5 +1,6 @@
 import { useId, useRef, useState, type FocusEvent, type KeyboardEvent, type ReactNode } from "react";
 import { useIsHydrated } from "./hydration.ts";
+import { words } from "./words.ts";
 
 /** What the list of an open menu needs from its button. */
 export type OpenMenu = {
@@ -65,3 +66,10 @@ export function MenuButton({ text, label, onNear, children }: MenuButtonProps) {
     </div>
   );
 }
+
+/** Takes the place of a list whose code has not arrived. */
+export const PendingMenu = ({ id, hasFailed }: { readonly id: string; readonly hasFailed: boolean }) => (
+  <p className="lc-menu-items" id={id} role="status">
+    {hasFailed ? words.notLoaded : words.loading}
+  </p>
+);

@@ -46,19 +46,19 @@ describe("the menu", () => {
     await expect.poll(() => more().getAttribute("aria-expanded")).toBe("true");
     expect(await press("Escape")).toBe("More actions for vote");
     await expect.poll(() => more().getAttribute("aria-expanded")).toBe("false");
-    expect(await press("ArrowUp")).toBe("Export all saved work");
+    expect(await press("ArrowUp")).toBe("Show the source of imported packages");
     expect(await press("Escape", "Enter")).toBe("Compare with the lesson’s code");
     expect(await press("Escape", "Space")).toBe("Compare with the lesson’s code");
   });
 
   test("moves with arrow keys, Home, End and first letters, and wraps around", { tags: "deep" }, async () => {
     expect(await press("ArrowDown", "ArrowDown")).toBe("Reset to the lesson’s code");
-    expect(await press("End")).toBe("Export all saved work");
+    expect(await press("End")).toBe("Show the source of imported packages");
     expect(await press("ArrowDown")).toBe("Compare with the lesson’s code");
-    expect(await press("ArrowUp")).toBe("Export all saved work");
+    expect(await press("ArrowUp")).toBe("Show the source of imported packages");
     expect(await press("Home")).toBe("Compare with the lesson’s code");
-    expect(await press("d")).toBe("Download the lesson as a project");
-    expect(await press("d", "x")).toBe("Download the lesson as a project");
+    expect(await press("r")).toBe("Reset to the lesson’s code");
+    expect(await press("r", "x")).toBe("Reset to the lesson’s code");
   });
 
   test("does not activate a disabled item", { tags: "deep" }, async () => {

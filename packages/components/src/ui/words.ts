@@ -5,12 +5,10 @@ export const words = {
   reset: "Reset",
   undoReset: "Undo reset",
   earlierEdit: "Earlier edit",
-  download: "Download the lesson as a project",
   exportAll: "Export all saved work",
   close: "Close",
   inputsOf: (cell: string) => `Inputs of ${cell}`,
-  folded: "Show and change the program",
-  setUp: "Code",
+  code: "Code",
   outOfDate: "Out of date",
   loading: "Loading…",
   notLoaded:

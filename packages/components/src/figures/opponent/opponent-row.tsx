@@ -1,6 +1,7 @@
 /** The row below a game: a hint, a search or its verdict, or the invitation to the second round. */
 import type { DOMAttributes } from "react";
 import { cellAnchor, exerciseAnchor } from "../../ui/page/anchors.ts";
+import { useNotebook } from "../../ui/page/context.ts";
 import { useIsCovered } from "../../ui/page/covered.ts";
 import { showLine } from "../../ui/page/show-line.ts";
 import { type Game, hasEarnedWin, markOf, showsTheorem } from "../../session/play/game.ts";
@@ -29,6 +30,7 @@ export function OpponentRow(props: RowProps) {
   const hasRound = repair !== undefined && !game.wasRepaired && isInPage(place);
   const invites = hasRound && purpose === null && result === null && (hasEarnedWin(play, game) || game.isWon);
   const proof = purpose === null && showsTheorem(play, game) ? repair?.proof : undefined;
+  const isEditing = useNotebook(null).state.cells[repairCell]?.editing;
   const edit = () => {
     game.session.open(repairCell);
     showLine(repairCell, 1);
@@ -60,9 +62,11 @@ export function OpponentRow(props: RowProps) {
       </div>
       {invites &&
         (repair.exercise === undefined ? (
-          <button type="button" className="lc-button" onClick={edit}>
-            Edit the code
-          </button>
+          !isEditing && (
+            <button type="button" className="lc-button" onClick={edit}>
+              Edit the code
+            </button>
+          )
         ) : (
           <a className="lc-button" href={`#${place}`}>
             Go to the exercise
@@ -75,7 +79,12 @@ export function OpponentRow(props: RowProps) {
       )}
       {action && (
         // The second click of a double click must not stop the search that the first has begun.
-        <button type="button" className="lc-button" onClick={({ detail }) => detail < 2 && action.run()}>
+        <button
+          type="button"
+          className="lc-button"
+          data-attacks={action.attacks}
+          onClick={({ detail }) => detail < 2 && action.run()}
+        >
           {action.text}
         </button>
       )}
@@ -91,7 +100,7 @@ function actionOf({ play: { result }, player, game, purpose }: RowProps) {
   const isAnswered =
     game.isCurrent && result?.purpose === "attack" && ["play", "survived"].includes(result.kind);
   if (game.goal.attack === false || !game.isEdited || isAnswered) return null;
-  return { text: "Attack my code", run: () => startSearch(player, game, "attack") };
+  return { text: "Attack my code", attacks: true, run: () => startSearch(player, game, "attack") };
 }
 
 const Sentences = ({ headline, tone, text, details }: Verdict) => (

@@ -1,7 +1,7 @@
 import type { Staging } from "@lightcone/diagrams/scene";
 import { type KeyboardEvent, type ReactNode, useContext } from "react";
 import type { StepButton } from "../../session/play/play.ts";
-import { FoldedCodeContext } from "./context.ts";
+import { CellPartsContext } from "../frame.tsx";
 import { withFormulas } from "../../ui/page/formulas.tsx";
 
 /** The controls of the player, which `onControl` in `live-scene.tsx` carries out. An author's moves are named by their indexes. */
@@ -81,7 +81,7 @@ export function Bar(props: BarProps) {
     tools,
     onControl,
   } = props;
-  const code = useContext(FoldedCodeContext);
+  const { code } = useContext(CellPartsContext);
   const otherView = otherViews[view === "inspect" || view === "space-time" ? view : "states"];
   const isLast = step === steps - 1;
   const hasMoves = moves.length > 0;
@@ -145,17 +145,6 @@ export function Bar(props: BarProps) {
       <div className="lc-scene-tools">
         {tools}
         {hasHint && button("hint", "Hint")}
-        {code !== null && (
-          <button
-            type="button"
-            className="lc-button"
-            data-do="code"
-            aria-expanded={code.isOpen}
-            onClick={onControl && code.toggle}
-          >
-            Code
-          </button>
-        )}
         <button
           type="button"
           className="lc-button lc-scene-switch"
@@ -174,6 +163,7 @@ export function Bar(props: BarProps) {
         >
           Inspect
         </button>
+        {code}
       </div>
     </div>
   );

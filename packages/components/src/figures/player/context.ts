@@ -1,11 +1,3 @@
-import { createContext } from "react";
-
-/** Lets a scene show or hide the folded code of its cell; null if the code is in view. */
-export const FoldedCodeContext = createContext<{
-  readonly isOpen: boolean;
-  readonly toggle: () => void;
-} | null>(null);
-
 /** The DOM event by which slides ask a scene for the step with the index `detail`. A live scene cancels it. */
 export const stepEvent = "lc-step";
 

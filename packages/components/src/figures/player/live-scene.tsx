@@ -29,7 +29,6 @@ import { startSearch, usePlayInView } from "../opponent/in-view.ts";
 import { Achieved, OpponentRow } from "../opponent/opponent-row.tsx";
 import { ShownMoves } from "../opponent/shown-moves.tsx";
 import { Bar, type Control } from "./bar.tsx";
-import { FoldedCodeContext } from "./context.ts";
 import { Caption, captionNodes, stopsOf } from "./frame.tsx";
 import { Notes } from "./notes.tsx";
 import { refusalWords, weakeningWords } from "./notice.ts";
@@ -81,7 +80,6 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
   const step = story.steps[cursor.step]!;
   usePlayInView(figure, found, isSeen);
 
-  const foldedCode = useContext(FoldedCodeContext);
   const focus = (selector: string) =>
     figure.current!.querySelector<HTMLElement>(selector)?.focus({ preventScroll: true });
   function press(pressed: Press) {
@@ -89,7 +87,7 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
     player.press(pressed);
   }
   function onControl(control: Control) {
-    if (control === "code") foldedCode?.toggle();
+    if (control === "code") figure.current!.querySelector<HTMLElement>("[data-do=code]")?.click();
     else if (control === "hint") startSearch(player, game, "hint");
     else if (control === "inspect") player.dispatch({ type: "toggled", part: "isInspecting" });
     else if (control === "view")

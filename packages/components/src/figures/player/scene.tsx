@@ -8,6 +8,8 @@ import { words } from "../../ui/words.ts";
 import { OriginContext } from "../context.ts";
 import { scenes, useLive } from "../drawing-code.ts";
 import { useHasMark } from "../opponent/use-games.ts";
+import { noPicture } from "../frame.tsx";
+import { CellStatus, TitleAndInputs } from "./cell-parts.tsx";
 import { useEarlyUse } from "./use-early-use.ts";
 import { useWidth } from "./use-width.ts";
 
@@ -72,7 +74,8 @@ export const Scene = memo(function Scene({
           {failure.advice != null && <div>{failure.advice}</div>}
         </div>
       )}
-      {isLive ? (
+      <TitleAndInputs />
+      {data === noPicture ? null : isLive ? (
         <live.LiveScene
           picture={picture}
           name={name}
@@ -86,6 +89,7 @@ export const Scene = memo(function Scene({
         <StillScene picture={picture} />
       )}
       {live === "failed" && <p className="lc-scene-note">{words.drawingNotLoaded}</p>}
+      <CellStatus />
     </figure>
   );
 });

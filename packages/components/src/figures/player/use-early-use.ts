@@ -57,7 +57,8 @@ export function useEarlyUse(figure: RefObject<ClickedFigure | null>) {
         if ((event.target as Element).isConnected) focused.current = undefined;
       },
       onClick(event: MouseEvent) {
-        (figure.current!.earlyClicks ??= new Set()).add(event.nativeEvent);
+        if ((event.target as Element).closest(".lc-scene-still"))
+          (figure.current!.earlyClicks ??= new Set()).add(event.nativeEvent);
         setWantsCode(true);
         release();
       },

@@ -7,7 +7,7 @@ import { AskRunContext } from "../context.ts";
 import type { RunRequest } from "../debug/requested-run.tsx";
 import { views, useLive } from "../drawing-code.ts";
 import { perPicture } from "../fork/per-picture.ts";
-import { CellPartsContext, Frame, noCellParts } from "../frame.tsx";
+import { CellPartsContext, Frame, noCellParts, noPicture } from "../frame.tsx";
 import { Scene } from "../player/scene.tsx";
 import { OpenRunContext, type Parts } from "./parts.ts";
 import type { ViewKind } from "./views.tsx";
@@ -57,7 +57,7 @@ export const ShownView = memo(function ShownView({ kind, data, caption }: ShownV
           actions={kind === "history" && partOf("actions")}
           details={label === undefined ? undefined : { label, content: partOf("details") }}
         >
-          {partOf("picture")}
+          {data !== noPicture && partOf("picture")}
           {live === "failed" && !wasServed && <p className="lc-inset">{words.drawingNotLoaded}</p>}
           {counterexample && (
             <AskRunContext value={null}>

@@ -1,17 +1,16 @@
 import { useContext, useState, type ReactNode } from "react";
 import { lazily, useLive } from "../../figures/drawing-code.ts";
-import { MenuButton } from "../../ui/menu-button.tsx";
+import { MenuButton, PendingMenu } from "../../ui/menu-button.tsx";
 import { isLocked } from "../../session/accepted.ts";
 import { AuthoringContext } from "../../ui/page/authoring.ts";
 import { useCourseCode } from "../../ui/page/context.ts";
 import { useIsHydrated } from "../../ui/hydration.ts";
-import type { useDownloads } from "../saved-work/use-downloads.ts";
 import type { CellResult } from "../../session/result.ts";
 import { isEdited, setAside } from "../../session/saved-work/cell-work.ts";
 import type { PanelOf } from "../saved-work/panel.tsx";
-import { useLoaded } from "../../ui/use-loaded.ts";
 import { words } from "../../ui/words.ts";
 import { WorkbenchButton } from "./workbench-opener.tsx";
+import { AttackButton, attackLabel } from "./attack-button.tsx";
 import type { CellActions } from "./cell-keys.ts";
 import type { CellMenuProps } from "./cell-menu.tsx";
 import { DoneButton, EditButton } from "./edit-button.tsx";
@@ -23,7 +22,6 @@ export type BarProps = {
   readonly name: string;
   readonly recorded: CellResult | null;
   readonly versions: Pick<CellActions, "reset" | "compare">;
-  readonly downloads: ReturnType<typeof useDownloads>;
   /** Null in the workbench, which has its own Run button and status, and whose editor is always open. */
   readonly actions: CellActions | null;
   readonly onPanel: (panel: PanelOf) => void;
@@ -42,21 +40,19 @@ export function Bar(props: BarProps) {
   const backToEdit = useContext(AuthoringContext) === null ? words.undoReset : words.earlierEdit;
   const isStopped = cell.run.phase === "ended" && cell.run.kept !== undefined;
   const isAnswer = state.references[id] !== undefined;
-  const Attack = useLoaded(
-    edited && !isAnswer && actions !== null,
-    async () => (await import("./attack-button.tsx")).AttackButton,
-  );
+  const isSecondRound = actions?.runWithoutAttack !== undefined;
   return (
     <>
-      <div className="lc-bar">
+      <div className="lc-bar" data-second-round={isSecondRound || undefined}>
         {actions !== null && (
           <>
             <RunButton
               actions={actions}
               isLocked={isLocked(state, id)}
-              isQuiet={!isStopped && about.oldOutputText(state, id) === null}
+              label={isSecondRound ? attackLabel : "Run"}
+              isQuiet={!isSecondRound && !isStopped && about.oldOutputText(state, id) === null}
             />
-            {typeof Attack === "function" && <Attack id={id} />}
+            {edited && cell.editing && !isAnswer && !isSecondRound && <AttackButton id={id} />}
             <EditButton actions={actions} />
           </>
         )}
@@ -90,9 +86,5 @@ const prefetchMenu = () => void menuCode.load().catch(() => {}); // the menu its
 function LoadedMenu(props: CellMenuProps) {
   const loaded = useLive(menuCode, false);
   if (loaded !== null && loaded !== "failed") return <loaded.CellMenu {...props} />;
-  return (
-    <p className="lc-menu-items" id={props.menu.id} role="status">
-      {loaded === null ? words.loading : words.notLoaded}
-    </p>
-  );
+  return <PendingMenu id={props.menu.id} hasFailed={loaded === "failed"} />;
 }

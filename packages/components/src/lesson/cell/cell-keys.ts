@@ -4,6 +4,8 @@ import { areSingleKeysOn, isTyping } from "../../ui/shortcuts/single-keys.ts";
 /** The actions that keys trigger in a cell. */
 export type CellActions = {
   readonly run: () => void;
+  /** Given in the second round of a game, where `run` also lets the opponent attack. */
+  readonly runWithoutAttack?: () => void;
   readonly runAll: () => void;
   /** Null if nothing runs. */
   readonly stop: (() => void) | null;

@@ -1,7 +1,6 @@
 /** The items in the menu of a cell. They are loaded when the reader comes near its button. */
-import { useContext, type ReactNode } from "react";
+import type { ReactNode } from "react";
 import { courseAround, embedPath } from "./embedding/addresses.ts";
-import { EmbedContext } from "../../ui/page/embed-context.ts";
 import { estimatedHeight } from "./embedding/estimated-height.ts";
 import { Note, TextToCopy } from "../../ui/page/note.tsx";
 import { embedSnippet } from "./embedding/snippet.ts";
@@ -9,7 +8,7 @@ import type { OpenMenu } from "../../ui/menu-button.tsx";
 import { MenuList, type MenuItem } from "../../ui/menu.tsx";
 import { useNotebook } from "../../ui/page/context.ts";
 import { isLesson, type LessonSession } from "../../session/session.ts";
-import { setAside } from "../../session/saved-work/cell-work.ts";
+import { isEdited, setAside } from "../../session/saved-work/cell-work.ts";
 import { words as shared } from "../../ui/words.ts";
 import type { BarProps } from "./bar.tsx";
 
@@ -18,10 +17,9 @@ const words = {
   compare: "Compare with the lesson’s code",
   reset: "Reset to the lesson’s code",
   versions: (number: number) => `Other versions (${number})`,
-  runAll: "Run all cells",
+  runOnly: "Run without an attack",
   sources: "Show the source of imported packages",
   openCell: "Open in notebook",
-  openLesson: "Open the lesson in a notebook",
   notOpened: "The notebook was not opened",
   copyEmbed: "Copy embed code",
   copied: "The embed code is copied",
@@ -39,9 +37,8 @@ export type CellMenuProps = BarProps & {
 };
 
 export function CellMenu(props: CellMenuProps) {
-  const { id, versions, downloads, actions, onPanel, menu } = props;
+  const { id, versions, actions, onPanel, menu } = props;
   const { session, project, sources, state } = useNotebook();
-  const isEmbedded = useContext(EmbedContext);
   const cell = state.cells[id]!;
   const aside = setAside(cell).length;
   const course = courseAround(location, session.slug);
@@ -53,9 +50,7 @@ export function CellMenu(props: CellMenuProps) {
     );
   };
   const { compare, reset } = isLesson(session) ? words : labWords;
-  /** An embed has neither the whole lesson nor saved work, and a lab has its own menu for files. */
-  const isWholeLesson = isLesson(session) && !isEmbedded;
-  const items: readonly MenuItem[] = [
+  const versionItems: readonly MenuItem[] = [
     { label: compare, isDisabled: versions.compare === null, onChoose: () => versions.compare?.() },
     { label: reset, isDisabled: versions.reset === null, onChoose: () => versions.reset?.() },
     {
@@ -63,16 +58,13 @@ export function CellMenu(props: CellMenuProps) {
       isDisabled: aside === 0,
       onChoose: () => onPanel({ kind: "versions" }),
     },
+  ];
+  const items: readonly MenuItem[] = [
+    ...(actions?.runWithoutAttack ? [{ label: words.runOnly, onChoose: actions.runWithoutAttack }] : []),
+    ...(isEdited(cell) || aside > 0 ? versionItems : []),
     ...(actions?.expand ? [{ label: words.workbench, onChoose: actions.expand }] : []),
-    ...(isWholeLesson ? [{ label: words.runAll, onChoose: session.runAll }] : []),
     { label: words.sources, onChoose: openSources },
     ...(isLesson(session) && course !== null ? lessonItems(props, session, course) : []),
-    ...(isWholeLesson
-      ? [
-          { label: shared.download, onChoose: () => downloads.downloadLesson(session) },
-          { label: shared.exportAll, onChoose: downloads.exportWork },
-        ]
-      : []),
   ];
   return <MenuList {...menu} items={items} />;
 }
@@ -93,11 +85,11 @@ function lessonItems(props: CellMenuProps, session: LessonSession, course: strin
     );
   };
 
-  async function openInNotebook(cell: string | null) {
+  async function openInNotebook() {
     onNote(null);
     const code = await import("../../pages/own-notebook/from-lesson.ts").catch(() => null);
     if (code === null) return show(words.notOpened, <p>{shared.notLoaded}</p>);
-    await code.openInNotebook(session, cell).catch((cause: unknown) => {
+    await code.openInNotebook(session, id).catch((cause: unknown) => {
       show(words.notOpened, <p>{cause instanceof Error ? cause.message : String(cause)}</p>);
     });
   }
@@ -119,8 +111,7 @@ function lessonItems(props: CellMenuProps, session: LessonSession, course: strin
   }
 
   return [
-    { label: words.openCell, onChoose: () => void openInNotebook(id) },
-    { label: words.openLesson, onChoose: () => void openInNotebook(null) },
+    { label: words.openCell, onChoose: () => void openInNotebook() },
     { label: words.copyEmbed, onChoose: () => void copyEmbedCode() },
   ];
 }

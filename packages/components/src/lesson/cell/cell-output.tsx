@@ -1,5 +1,6 @@
 import { memo, useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { AskPictureContext, ShownByContext, type AskPicture } from "../../figures/context.ts";
+import { type CellParts, CellPartsContext } from "../../figures/frame.tsx";
 import { addGames } from "../../session/play/games.ts";
 import { SweepUnderWay } from "../../figures/shown/shown-view.tsx";
 import { useNotebook } from "../../ui/page/context.ts";
@@ -12,6 +13,8 @@ import type { CellResult, Output } from "../../session/result.ts";
 import { useLoaded } from "../../ui/use-loaded.ts";
 import { words } from "../../ui/words.ts";
 import { EventLinks } from "../../figures/prints/event-links.tsx";
+import { CellInputs } from "./cell-inputs.tsx";
+import { useInputHost } from "./input-host.ts";
 import { Failure } from "./failure.tsx";
 import { LargerBudget } from "./larger-budget.tsx";
 import { OriginNote } from "./origin-note.tsx";
@@ -19,10 +22,13 @@ import { Outputs } from "./outputs.tsx";
 import { PredictFirst } from "./predict-first.tsx";
 import { useFollowing } from "./use-following.ts";
 
-export type CellOutputProps = { readonly id: string; readonly recorded: CellResult | null };
+export type CellOutputProps = Omit<CellParts, "status"> & {
+  readonly id: string;
+  readonly recorded: CellResult | null;
+};
 
 /** What a cell shows: the result of its last run, or the recorded one. */
-export function CellOutput({ id, recorded }: CellOutputProps) {
+export function CellOutput({ id, recorded, title, inputs, code }: CellOutputProps) {
   const { session, project, about, state } = useNotebook(id);
   const { run } = state.cells[id]!;
   const isRunning = run.phase === "running";
@@ -48,6 +54,29 @@ export function CellOutput({ id, recorded }: CellOutputProps) {
   const hints = typeof Hints === "function" && isOwnRun && shownOutput(state, id).from === "run" && (
     <Hints cell={id} chain={run.chain} edits={run.edits} result={run.result} />
   );
+  const status =
+    origin !== null ? (
+      <OriginNote id={id} origin={origin} />
+    ) : (
+      note !== null && (
+        <p className="lc-old-output">
+          {note}{" "}
+          {runsCells(session) && !isLocked(state, id) && <UpdateButton onClick={() => session.run(id)} />}
+        </p>
+      )
+    );
+  const { host, setInUse } = useInputHost(outputs);
+  const hasTextFrame = host === "text" && Boolean(inputs || (!hasPictures && (title || code)));
+  const parts = {
+    title,
+    inputs: inputs && (
+      <CellInputs id={id} onUse={setInUse}>
+        {inputs}
+      </CellInputs>
+    ),
+    status,
+    code,
+  };
   return (
     <div
       className="lc-output"
@@ -60,13 +89,7 @@ export function CellOutput({ id, recorded }: CellOutputProps) {
       aria-label={isMarked ? words.outOfDate : undefined}
       data-mark={note === null ? words.outOfDate : undefined}
     >
-      {origin !== null && <OriginNote id={id} origin={origin} />}
-      {note !== null && (
-        <p className="lc-old-output">
-          {note}{" "}
-          {runsCells(session) && !isLocked(state, id) && <UpdateButton onClick={() => session.run(id)} />}
-        </p>
-      )}
+      {!hasPictures && !hasTextFrame && host === "text" && status}
       {isInterrupted && error !== null && (
         <div className="lc-interruption">
           <Failure error={error} cell={id} />
@@ -80,7 +103,9 @@ export function CellOutput({ id, recorded }: CellOutputProps) {
         <ShownByContext value={shownBy}>
           <AskPictureContext value={ask}>
             <EventLinks result={outputs}>
-              <MemoOutputs outputs={outputs} />
+              <CellPartsContext value={parts}>
+                <MemoOutputs outputs={outputs} host={host} hasTextFrame={hasTextFrame} />
+              </CellPartsContext>
             </EventLinks>
           </AskPictureContext>
         </ShownByContext>

@@ -1,7 +1,6 @@
 import { useContext, useState, type RefObject } from "react";
 import { AuthoringContext } from "../../ui/page/authoring.ts";
 import { useCourseCode } from "../../ui/page/context.ts";
-import { useDownloads } from "../saved-work/use-downloads.ts";
 import { isEdited, isOutdated } from "../../session/saved-work/cell-work.ts";
 import type { PanelOf } from "../saved-work/panel.tsx";
 import type { Text } from "../../session/saved-work/versions.ts";
@@ -29,18 +28,16 @@ type CellToolsProps = ReturnType<typeof useCellTools> & Pick<BarProps, "recorded
 export function CellTools({ id, panel, setPanel, focus, choose, ...bar }: CellToolsProps) {
   const { session, state } = useCourseCode(id);
   const cell = state.cells[id]!;
-  const downloads = useDownloads();
   const authoring = useContext(AuthoringContext);
   return (
     <>
-      <Bar id={id} {...bar} downloads={downloads} onPanel={setPanel} />
+      <Bar id={id} {...bar} onPanel={setPanel} />
       {authoring && <authoring.CellSaving id={id} isInWorkbench={bar.actions === null} />}
       <UsedAnswers id={id} />
       <Notices
         work={cell}
         isOutdated={authoring === null && isOutdated(cell)} // authors get a notice of their own
         remarks={state.needs?.[id]?.remarks ?? []}
-        downloadTrouble={downloads.trouble}
         onChoose={(text) => {
           choose(text);
           focus(".lc-menu-button"); // the notice disappears with the button that had the focus

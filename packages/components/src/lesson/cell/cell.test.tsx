@@ -2,7 +2,7 @@ import { renderToString } from "react-dom/server";
 import { describe, expect, test } from "vitest";
 import { greeting } from "@lightcone/notebook-files/test/greeting";
 import { cells, failure, resultOf, valueOf } from "../../../test/examples/lesson.ts";
-import { Cell, Notebook, SharedFold } from "../../index.ts";
+import { Cell, Notebook } from "../../index.ts";
 import type { CellResult, Output } from "../../session/result.ts";
 
 const urls = { sandbox: "/sandbox/", entryPoints: "/doors.json" };
@@ -36,10 +36,10 @@ describe("the served page", () => {
     expect(html).not.toContain("Your work");
   });
 
-  test("has folded code as plain text, also in a shared fold, with its imports in a fold of their own", () => {
+  test("has folded code as plain text, with its imports apart", () => {
     const source = 'import { a } from "a";\n\nif (a < 1)\n  a();';
     const cell = (isFolded: boolean) => (
-      <Cell id="sum" recorded={null} imports={{ lines: 2, hasTypes: false }} isFolded={isFolded} />
+      <Cell id="sum" recorded={null} imports={{ lines: 2 }} isFolded={isFolded} />
     );
     const listingIn = (content) =>
       renderToString(
@@ -50,17 +50,16 @@ describe("the served page", () => {
         .replaceAll("<!-- -->", "")
         .match(/<div class="lc-listing">.*?<\/div>/s)![0];
     const plain = listingIn(cell(true));
-    expect(plain).toContain("<summary>Imports</summary>");
+    expect(plain).toContain('<pre class="lc-imports"');
     expect(plain).toContain("<code>import { a } from &quot;a&quot;;\n\n</code>");
     expect(plain).toContain('style="--lines:2"><code>if (a &lt; 1)\n  a();</code>');
-    expect(listingIn(<SharedFold cells={["sum"]}>{cell(false)}</SharedFold>)).toBe(plain);
 
     const colored = listingIn(cell(false));
     expect(colored).toContain('<span class="line" style="--indent:2">');
     expect(colored.replace(/<\/?span[^>]*>/g, "")).toBe(plain);
   });
 
-  test("has the inputs of a cell between its bar and its output", () => {
+  test("has the inputs of a cell below its output, in one frame", () => {
     const html = renderToString(
       <Notebook lesson={{ slug: "lesson", cells }} urls={urls}>
         <Cell id="sum" recorded={resultOf("sum", valueOf("42"))}>
@@ -68,7 +67,30 @@ describe("the served page", () => {
         </Cell>
       </Notebook>,
     );
-    expect(html).toMatch(/a \+ .*>Run<.*role="group" aria-label="Inputs of sum".*an input.*42/s);
+    expect(html).toMatch(/a \+ .*>Run<.*<figure.*42.*aria-label="Inputs of sum".*an input.*<\/figure>/s);
+  });
+
+  const scene = { kind: "shown", caption: null, shown: { type: "execution", data: greeting } };
+  const table = { ...scene, shown: { type: "table", data: { columns: ["a"], rows: [[1]] } } };
+  test.each([
+    ["no output", []],
+    ["a value", [valueOf("42")]],
+    ["a scene", [scene]],
+    ["a table", [table]],
+    ["several outputs", [valueOf("42"), table, scene, { ...table }]],
+  ])("has the title, the inputs and Code once in a folded cell with %s", (_, outputs) => {
+    const html = renderToString(
+      <Notebook lesson={{ slug: "lesson", cells: [{ ...cells[1], title: "Sum" }] }} urls={urls}>
+        <Cell id="sum" recorded={resultOf("sum", ...outputs)} isFolded>
+          <b>an input</b>
+        </Cell>
+      </Notebook>,
+    );
+    expect(html.match(/lc-cell-title|an input|data-do="code"/g)).toEqual([
+      "lc-cell-title",
+      "an input",
+      'data-do="code"',
+    ]);
   });
 
   test("folds the code of a cell that only prepares others", () => {

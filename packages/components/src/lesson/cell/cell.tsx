@@ -1,12 +1,13 @@
 "use client";
-import { useContext, useMemo, useRef, type ReactNode } from "react";
-import { FoldedCodeContext } from "../../figures/player/context.ts";
+import { useContext, useRef, type ReactNode } from "react";
+import { periodAfter } from "../../figures/frame.tsx";
 import { prefetchDrawing } from "../../figures/drawing-code.ts";
 import { cellAnchor } from "../../ui/page/anchors.ts";
 import { AuthoringContext } from "../../ui/page/authoring.ts";
 import { useLesson } from "../../ui/page/context.ts";
 import type { CellResult } from "../../session/result.ts";
 import { isEdited } from "../../session/saved-work/cell-work.ts";
+import { isLinked, isSetup } from "../../session/setup-cells.ts";
 import { words } from "../../ui/words.ts";
 import { runActions } from "./cell-actions.ts";
 import { useWorkbenchDialog } from "./workbench-opener.tsx";
@@ -22,27 +23,26 @@ import { useGames } from "../../figures/opponent/use-games.ts";
 import { nearestFigure } from "../../session/nearest-figure.ts";
 import { BorrowedResult, LendableResult } from "./borrowed-result.tsx";
 import { useBeside } from "./use-beside.ts";
-import { IsInClosedFoldContext, useFold } from "./use-fold.ts";
+import { useAttack } from "./use-attack.ts";
+import { useFold } from "./use-fold.ts";
 import { Label } from "../../ui/label.tsx";
 
 export type CellProps = {
   readonly id: string;
   /** The output recorded with the lesson; null if there is none. */
   readonly recorded: CellResult | null;
-  /** The first lines of the lesson's code, which are folded. */
+  /** The first lines of the lesson's code, which wait for the editor. */
   readonly imports?: FoldedImports | undefined;
   /** Shows the output first and folds the code, for readers who do not program. By default, as the lesson says. */
   readonly isFolded?: boolean;
-  /** The inputs that change the output. They stay above it and in view while the reader scrolls through it. */
+  /** The inputs that change the output. They appear in its frame. */
   readonly children?: ReactNode;
-  /** Puts the inputs after the output instead, unless the code is beside it. */
-  readonly hasInputsBelow?: boolean;
   /** Opens the workbench of the exercise that this cell answers, in place of the cell's own. */
   readonly onExpand?: (() => void) | null;
 };
 
 /** A cell of the lesson: its code, a bar with buttons, its inputs and its output. */
-export function Cell({ id, recorded, imports, isFolded, children, hasInputsBelow, onExpand }: CellProps) {
+export function Cell({ id, recorded, imports, isFolded, children, onExpand }: CellProps) {
   const { session, state } = useLesson(id);
   const cell = state.cells[id];
   if (cell === undefined) throw new Error(`The lesson “${session.lesson.slug}” has no cell “${id}”.`);
@@ -57,19 +57,26 @@ export function Cell({ id, recorded, imports, isFolded, children, hasInputsBelow
   const workbench = useWorkbenchDialog();
   const tools = useCellTools(id, section);
   const { name, versions, focus } = tools;
-  const actions = { ...runActions(session, id, section), ...versions, expand: onExpand ?? workbench.open };
+  const attack = useAttack(id);
+  const running = runActions(session, id, section);
+  const isRepairing = attack?.isSecondRound && cell.editing && isEdited(cell);
+  const actions = {
+    ...running,
+    ...(isRepairing && { run: attack.start, runWithoutAttack: running.run }),
+    ...versions,
+    expand: onExpand ?? workbench.open,
+  };
   const prefetch = () => prefetchDrawing(cell.source);
-  const prepare = written?.recordsChoices ? undefined : session.prepare;
   usePreparation(section, session, id, recorded);
 
   const hasFold = isFolded ?? written?.isFolded ?? false;
-  const fold = useFold(cell.editing || isEdited(cell));
-  const { isOpen, setOpen } = fold;
-  const isHidden = useContext(IsInClosedFoldContext) || (hasFold && !isOpen);
-  const code = useMemo(
-    () => (hasFold ? { isOpen, toggle: () => setOpen(!isOpen) } : null),
-    [hasFold, isOpen, setOpen],
-  );
+  const isSetupCell = hasFold && isSetup(session.lesson, id);
+  const isInUse = cell.editing || isEdited(cell);
+  // An open editor may have borrowed a figure, which must not disappear with the fold.
+  const closeEditor = () => session.store.dispatch({ type: "closed", cell: id });
+  const { isOpen, setOpen, details } = useFold(isInUse, isSetupCell ? cellAnchor(id) : null, closeEditor);
+  const fold = isOpen ? "open" : "closed";
+  const isOutOfText = isSetupCell && !isInUse && isLinked(session.lesson, id);
   const game = useGames(session).find((one) => one.repairCell === id && one.cell !== id);
   const figure =
     isSilent && cell.editing ? (game?.cell ?? nearestFigure(state, session.lesson, id)) : undefined;
@@ -83,41 +90,41 @@ export function Cell({ id, recorded, imports, isFolded, children, hasInputsBelow
   const authoring = useContext(AuthoringContext);
   const language = useTextLanguage();
   const shownTitle = <Label text={title ?? ""} html={written?.titleHtml} />;
-  const setUpLabel =
-    title === null ? (
-      words.setUp
-    ) : (
-      <>
-        {words.setUp}: <span {...language}>{shownTitle}</span>
-      </>
-    );
+  const hasTitleInFrame = title !== null && !isSilent && (hasFold || isOutputFirst);
   // The floating bar stays inside this element, so it never covers the moves of a scene.
   const program = (
     <div className="lc-program">
-      <Code id={id} name={name} imports={imports} isHidden={isHidden} onLeave={() => focus(".lc-run")} />
+      <Code
+        id={id}
+        name={name}
+        imports={imports}
+        fold={hasFold ? fold : undefined}
+        onLeave={() => focus(".lc-run")}
+      />
       <CellTools {...tools} recorded={recorded} actions={actions} />
       {workbench.hasFailed && <p role="alert">{words.notLoaded}</p>}
     </div>
   );
-  const inputs = children !== undefined && (
-    <div
-      className="lc-controls"
-      role="group"
-      aria-label={words.inputsOf(name)}
-      onPointerEnter={prepare}
-      onFocus={prepare}
-    >
-      {children}
-    </div>
+  const titleInFrame = hasTitleInFrame && (
+    <span className="lc-cell-title" translate="yes" {...language}>
+      {shownTitle}
+      {periodAfter(title)}
+    </span>
   );
-  const areInputsLast = hasInputsBelow && !isBeside && workbench.Dialog === null;
+  const codeButton = hasFold && !isSilent && workbench.Dialog === null && (
+    <button
+      type="button"
+      className="lc-button"
+      data-do="code"
+      aria-expanded={isOpen}
+      onClick={() => setOpen(!isOpen)}
+    >
+      {words.code}
+    </button>
+  );
   const output = (
     <div className="lc-result">
-      {!areInputsLast && inputs}
-      <FoldedCodeContext value={workbench.Dialog === null ? code : null}>
-        <CellOutput id={id} recorded={recorded} />
-      </FoldedCodeContext>
-      {areInputsLast && inputs}
+      <CellOutput id={id} recorded={recorded} title={titleInFrame} inputs={children} code={codeButton} />
       {isBeside && figure !== undefined && workbench.Dialog === null && <BorrowedResult cell={figure} />}
     </div>
   );
@@ -131,6 +138,7 @@ export function Cell({ id, recorded, imports, isFolded, children, hasInputsBelow
         dir="ltr"
         id={cellAnchor(id)}
         data-silent={isSilent || undefined}
+        data-out-of-text={isOutOfText || undefined}
         data-beside={isBeside || undefined}
         aria-label={`Cell: ${name}`}
         aria-busy={cell.run.phase === "running"}
@@ -139,16 +147,24 @@ export function Cell({ id, recorded, imports, isFolded, children, hasInputsBelow
         onPointerEnter={prefetch}
         onFocus={prefetch}
       >
+        {/* Slides take their title from here, even if it is hidden. */}
         {title !== null && (
-          <p className="lc-title" hidden={isSilent} {...language}>
+          <p className="lc-title" hidden={isSilent || hasTitleInFrame} {...language}>
             {shownTitle}
           </p>
         )}
         {hasFold ? (
           <>
             {outputInPage}
-            <details className="lc-behind" {...fold.details}>
-              <summary>{isSilent ? setUpLabel : words.folded}</summary>
+            <details className="lc-behind" {...details}>
+              <summary>
+                {words.code}
+                {isSilent && title !== null && (
+                  <>
+                    : <span {...language}>{shownTitle}</span>
+                  </>
+                )}
+              </summary>
               {program}
             </details>
           </>

@@ -10,19 +10,20 @@ import { marksOf } from "./marks.ts";
 import { showInListing, useLineLinks } from "../../ui/page/show-line.ts";
 import { useStepMark } from "../../ui/page/step-marks.ts";
 import { drawStepBand, scrollToBand } from "../../editor/step-band.ts";
+import { UsedCells } from "./used-cells.tsx";
 
 export type CodeProps = {
   readonly id: string;
   readonly name: string;
   readonly imports?: FoldedImports | undefined;
-  /** Whether the code is in a closed fold. */
-  readonly isHidden?: boolean;
+  /** The state of the fold around the code, if it has one. */
+  readonly fold?: "open" | "closed" | undefined;
   /** The reader leaves the editor by keyboard. */
   readonly onLeave: () => void;
 };
 
 /** The code of a cell, in an editor once the reader opens one, with marks on the lines where runs failed. */
-export function Code({ id, name, imports, isHidden = false, onLeave }: CodeProps) {
+export function Code({ id, name, imports, fold, onLeave }: CodeProps) {
   const { session, state } = useNotebook(id);
   const cell = state.cells[id]!;
   const root = useRef<HTMLDivElement>(null);
@@ -50,7 +51,7 @@ export function Code({ id, name, imports, isHidden = false, onLeave }: CodeProps
   const isListing = !(cell.editing && hasEditor);
   const isOwn = isEdited(cell);
   const step = useStepMark(id, source);
-  const isPlain = isHidden && shown === null && step === null;
+  const isPlain = fold === "closed" && shown === null && step === null;
   useLayoutEffect(() => {
     if (step === null || !isListing) return undefined;
     const removeBand = drawStepBand(root.current!.querySelectorAll(".line"), step);
@@ -58,14 +59,17 @@ export function Code({ id, name, imports, isHidden = false, onLeave }: CodeProps
     return removeBand;
   }, [step, isListing, isOwn, marks]);
   return (
-    <div className="lc-code" translate="no" ref={root}>
-      {!isListing ? (
-        <EditorSlot cell={id} name={name} source={source} wanted={wanted} onLeave={onLeave} />
-      ) : isOwn || marks.length > 0 ? (
-        <CodeLines source={source} marks={marks} mayScroll={isOwn} />
-      ) : (
-        <Listing source={source} imports={imports} isPlain={isPlain} />
-      )}
-    </div>
+    <>
+      {(cell.editing || fold === "open") && <UsedCells id={id} />}
+      <div className="lc-code" translate="no" ref={root}>
+        {!isListing ? (
+          <EditorSlot cell={id} name={name} source={source} wanted={wanted} onLeave={onLeave} />
+        ) : isOwn || marks.length > 0 ? (
+          <CodeLines source={source} marks={marks} mayScroll={isOwn} />
+        ) : (
+          <Listing source={source} imports={imports} isPlain={isPlain} />
+        )}
+      </div>
+    </>
   );
 }

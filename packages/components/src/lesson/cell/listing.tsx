@@ -2,8 +2,8 @@ import { memo, type ClipboardEvent, type CSSProperties } from "react";
 import { linesOf } from "../../session/syntax/lines.ts";
 import { Lines } from "./code-lines.tsx";
 
-/** How many lines at the top of a cell are folded, and whether types are among them. */
-export type FoldedImports = { readonly lines: number; readonly hasTypes: boolean };
+/** How many lines at the top of a cell only its editor shows. */
+export type FoldedImports = { readonly lines: number };
 
 export type ListingProps = {
   readonly source: string;
@@ -13,7 +13,7 @@ export type ListingProps = {
 };
 
 /**
- * The author's code, with its imports in a fold. Long lines wrap, so nobody has to scroll. The variable `--lines` tells a browser the
+ * The author's code, whose imports the style sheet hides. Long lines wrap, so nobody has to scroll. The variable `--lines` tells a browser the
  * size of code that it has not yet laid out.
  */
 export const Listing = memo(function Listing({ source, imports, isPlain }: ListingProps) {
@@ -25,16 +25,13 @@ export const Listing = memo(function Listing({ source, imports, isPlain }: Listi
   return (
     <div className="lc-listing" onCopy={(event) => copyWithImports(event, source)}>
       {imports !== undefined && (
-        <details className="lc-imports" suppressHydrationWarning>
-          <summary>{imports.hasTypes ? "Imports and types" : "Imports"}</summary>
-          <pre tabIndex={-1}>
-            {/* With the last line break, both parts together are the code of the cell. */}
-            <code>
-              {part(0, folded)}
-              {"\n"}
-            </code>
-          </pre>
-        </details>
+        <pre className="lc-imports" tabIndex={-1}>
+          {/* With the last line break, both parts together are the code of the cell. */}
+          <code>
+            {part(0, folded)}
+            {"\n"}
+          </code>
+        </pre>
       )}
       <pre
         tabIndex={-1}
@@ -47,9 +44,9 @@ export const Listing = memo(function Listing({ source, imports, isPlain }: Listi
   );
 });
 
-/** A copy of all visible code includes the folded imports, so that it runs elsewhere. */
+/** A copy of all visible code includes the hidden imports, so that it runs elsewhere. */
 function copyWithImports(event: ClipboardEvent<HTMLElement>, source: string): void {
-  const code = event.currentTarget.querySelector("details:not([open]) + pre")?.textContent;
+  const code = event.currentTarget.querySelector(".lc-imports + pre")?.textContent;
   const plain = (text: string) => text.replace(/\s/g, "");
   if (code == null || !plain(String(getSelection())).endsWith(plain(code))) return;
   event.clipboardData.setData("text/plain", source);

@@ -19,13 +19,12 @@ const words = {
 } as const;
 
 /** All notices as sentences, for screen readers. */
-export function noticeTexts({ work, isOutdated, remarks, downloadTrouble }: NoticesProps): string[] {
+export function noticeTexts({ work, isOutdated, remarks }: NoticesProps): string[] {
   const [rival] = rivals(work);
   return [
     isOutdated ? words.outdated : null,
     rival !== undefined ? words.rival : work.hasArrived ? words.arrived : null,
     ownNames(remarks)?.replaceAll("`", "") ?? null,
-    downloadTrouble,
   ].filter((sentence) => sentence !== null);
 }
 
@@ -39,7 +38,7 @@ function ownNames(remarks: NoticesProps["remarks"]): string | null {
 }
 
 /** All notices, with buttons for the reader's decision. */
-export function NoticeList({ work, isOutdated, remarks, downloadTrouble, onChoose, onPanel }: NoticesProps) {
+export function NoticeList({ work, isOutdated, remarks, onChoose, onPanel }: NoticesProps) {
   const names = ownNames(remarks);
   const [rival] = rivals(work);
   const mine = { source: work.source, original: work.original };
@@ -62,7 +61,6 @@ export function NoticeList({ work, isOutdated, remarks, downloadTrouble, onChoos
       )}
       {work.hasArrived && rival === undefined && <Notice text={words.arrived} />}
       {names !== null && <Notice text={names} />}
-      {downloadTrouble !== null && <Notice text={downloadTrouble} />}
     </>
   );
 }

@@ -15,17 +15,14 @@ export type NoticesProps = {
   readonly isOutdated: boolean;
   /** The names that the reader defined for this cell only. */
   readonly remarks: readonly Remark[];
-  /** Why the last download failed; null if it did not. */
-  readonly downloadTrouble: string | null;
   readonly onChoose: (text: Text) => void;
   readonly onPanel: (panel: PanelOf) => void;
 };
 
-/** Tells the reader when the lesson or another tab has changed the cell, names clash, or a download failed. */
+/** Tells the reader when the lesson or another tab has changed the cell, or when names clash. */
 export function Notices(props: NoticesProps) {
-  const { work, isOutdated, remarks, downloadTrouble } = props;
-  const isAbout = isOutdated || rivals(work).length > 0 || work.hasArrived || remarks.length > 0;
-  const isNeeded = isAbout || downloadTrouble !== null;
+  const { work, isOutdated, remarks } = props;
+  const isNeeded = isOutdated || rivals(work).length > 0 || work.hasArrived || remarks.length > 0;
   const list = useLoaded(isNeeded, () => import("./notice-list.tsx"));
   return (
     <>

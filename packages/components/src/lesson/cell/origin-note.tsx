@@ -4,7 +4,7 @@ import { LineLink } from "../../ui/page/line-link.tsx";
 import { cellName } from "../../session/cell-name.ts";
 import type { Origin } from "../../session/origin.ts";
 
-/** One line above an output that says whose code it shows, with a button for the other version. */
+/** One line that says whose code an output shows, with a button for the other version. */
 export function OriginNote({ id, origin }: { readonly id: string; readonly origin: Origin }) {
   const { session, state } = useLesson(id);
   const { original, run } = state.cells[id]!;
@@ -23,7 +23,7 @@ export function OriginNote({ id, origin }: { readonly id: string; readonly origi
     <p className="lc-origin" data-origin={origin.kind}>
       {text}{" "}
       {label !== undefined && (
-        <button type="button" onClick={onClick}>
+        <button type="button" className="lc-button" onClick={onClick}>
           {label}
         </button>
       )}

@@ -7,7 +7,7 @@ import {
   OutputsContext,
   PictureIndexContext,
 } from "../../figures/context.ts";
-import { Frame } from "../../figures/frame.tsx";
+import { CellPartsContext, Frame } from "../../figures/frame.tsx";
 import { ShownView } from "../../figures/shown/shown-view.tsx";
 import { Scene } from "../../figures/player/scene.tsx";
 import { SketchView } from "../../figures/sketch.tsx";
@@ -16,6 +16,7 @@ import type { AskRun } from "../../session/play/player.ts";
 import type { Output, Shown } from "../../session/result.ts";
 import { useLoaded } from "../../ui/use-loaded.ts";
 import { words } from "../../ui/words.ts";
+import { type Host, hostOf, isSceneKind, isViewKind, withHost } from "./input-host.ts";
 import { Console, omittedText, Printed, RunPrints } from "../../figures/prints/console.tsx";
 import {
   fingerprintOf,
@@ -24,24 +25,68 @@ import {
   PrintedLinesContext,
 } from "../../figures/prints/event-links.tsx";
 
+type OutputsProps = {
+  readonly outputs: readonly Output[];
+  /** The kind of frame that gets the cell's inputs. */
+  readonly host?: Host;
+  /** Whether the cell needs a frame of its own, for its text or for parts that no picture takes. */
+  readonly hasTextFrame?: boolean;
+};
+
 /** The outputs of a cell, in order. */
-export function Outputs({ outputs }: { readonly outputs: readonly Output[] }) {
-  const groups = useMemo(() => grouped(outputs), [outputs]);
+export function Outputs({ outputs, host = "text", hasTextFrame = false }: OutputsProps) {
+  const groups = useMemo(() => grouped(withHost(outputs, host)), [outputs, host]);
   const lines = useMemo(
     () => groups.flatMap((group) => (Array.isArray(group) ? group : ownLines(group))),
     [groups],
   );
-  let pictures = 0;
+  const pictures = groups.filter((group): group is Other => !Array.isArray(group) && group.kind === "shown");
+  const hostPlace = groups.findIndex(
+    (group) => host !== "text" && !Array.isArray(group) && hostOf(group) === host,
+  );
+  const items = groups.map((group, place) => {
+    const key = hostPlace < 0 ? `text ${place}` : place - hostPlace; // the host keeps its key, whatever comes before it
+    if (Array.isArray(group)) return <Console key={key} lines={group} />;
+    return (
+      <ShareOfParts
+        key={key}
+        isFirst={group === pictures[0]}
+        isHost={place === hostPlace}
+        isLast={group === pictures.at(-1) && !hasTextFrame}
+      >
+        <Single output={group} number={pictures.indexOf(group)} />
+      </ShareOfParts>
+    );
+  });
+  const isFramed = hasTextFrame && pictures.length === 0;
   return (
     <PrintedLinesContext value={lines}>
       <OutputsContext value={outputs}>
-        {groups.map((group, place) => {
-          if (Array.isArray(group)) return <Console key={place} lines={group} />;
-          return <Single key={place} output={group} number={group.kind === "shown" ? pictures++ : 0} />;
-        })}
+        {!isFramed && items}
+        {hasTextFrame && (
+          <ShareOfParts isFirst={isFramed} isHost isLast>
+            <Frame>
+              <div className="lc-texts">{isFramed && items}</div>
+            </Frame>
+          </ShareOfParts>
+        )}
       </OutputsContext>
     </PrintedLinesContext>
   );
+}
+
+type ShareProps = {
+  readonly isFirst: boolean;
+  readonly isHost: boolean;
+  readonly isLast: boolean;
+  readonly children: ReactNode;
+};
+
+/** Each part of a cell appears in only one of its frames. */
+function ShareOfParts({ isFirst, isHost, isLast, children }: ShareProps) {
+  const { title, inputs, status, code } = useContext(CellPartsContext);
+  const share = { ...(isFirst && { title }), ...(isHost && { inputs }), ...(isLast && { status, code }) };
+  return <CellPartsContext value={share}>{children}</CellPartsContext>;
 }
 
 type Other = Exclude<Output, { kind: "console" }>;
@@ -127,23 +172,13 @@ function Picture({ shown, caption, number }: PictureProps) {
         <JudgmentOutput data={data} caption={caption} />
       </PictureWithRun>
     );
-  if (type === "execution" || type === "runs")
+  if (isSceneKind(type))
     return (
       <PictureWithRun number={number}>
         <Scene execution={data} {...captioned} />
       </PictureWithRun>
     );
-  if (
-    type === "exploration" ||
-    type === "history" ||
-    type === "transactions" ||
-    type === "report" ||
-    type === "sweep" ||
-    type === "table" ||
-    type === "figure" ||
-    type === "editors" ||
-    type === "chart"
-  )
+  if (isViewKind(type))
     return (
       <PictureWithRun number={number}>
         <ShownView kind={type} data={data} {...captioned} />

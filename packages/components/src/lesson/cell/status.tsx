@@ -7,7 +7,7 @@ import { lessonIn } from "../../session/session.ts";
 import { useNamedCells } from "../../ui/page/named-cells.ts";
 import { WithLinks } from "../../ui/page/with-links.tsx";
 
-/** The state of a cell in words. */
+/** The state of a cell in words. While all is well, the style sheet shows it only for a moment after Run. */
 export function Status({ id, recorded }: { readonly id: string; readonly recorded: CellResult | null }) {
   const { session, about, state } = useNotebook(id);
   const lesson = lessonIn(session);
@@ -17,7 +17,12 @@ export function Status({ id, recorded }: { readonly id: string; readonly recorde
   const broken = isUntried ? figureBrokenBy(state, lesson.cells, id) : undefined;
   const { kind, text } = broken === undefined ? own : { kind: "failed", text: `fails in cell “${broken}”` };
   return (
-    <span className={`lc-status lc-status-${kind}`} data-status={kind} data-turn={state.cells[id]!.turn}>
+    <span
+      className={`lc-status lc-status-${kind}`}
+      aria-hidden={kind === "idle" || kind === "done" || undefined}
+      data-status={kind}
+      data-turn={state.cells[id]!.turn}
+    >
       <WithLinks text={text} here={id} />
     </span>
   );

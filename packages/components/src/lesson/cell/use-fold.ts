@@ -1,10 +1,10 @@
-import { createContext, type SyntheticEvent, useEffect, useRef, useState } from "react";
+import { type SyntheticEvent, useEffect, useRef, useState } from "react";
 
-/** Whether the fold that a cell shares with its neighbors is closed. */
-export const IsInClosedFoldContext = createContext(false);
-
-/** A fold with code. It opens by itself once the reader edits the code, and stays open until the reader closes it. */
-export function useFold(isNeeded: boolean) {
+/**
+ * A fold with code. It opens by itself once it is needed, or when the address names `anchor`, and stays open until the reader
+ * closes it.
+ */
+export function useFold(isNeeded: boolean, anchor: string | null, onClose: () => void) {
   const ref = useRef<HTMLDetailsElement>(null);
   const [isOpen, setOpen] = useState(isNeeded);
   const [wasNeeded, setWasNeeded] = useState(isNeeded);
@@ -16,6 +16,20 @@ export function useFold(isNeeded: boolean) {
   useEffect(() => {
     if (ref.current?.open) setOpen(true);
   }, []);
-  const onToggle = ({ currentTarget }: SyntheticEvent<HTMLDetailsElement>) => setOpen(currentTarget.open);
+  useEffect(() => {
+    if (anchor === null) return undefined;
+    const reveal = () => {
+      if (location.hash !== `#${anchor}` || ref.current!.open) return;
+      ref.current!.open = true;
+      ref.current!.scrollIntoView();
+    };
+    reveal();
+    addEventListener("hashchange", reveal);
+    return () => removeEventListener("hashchange", reveal);
+  }, [anchor]);
+  const onToggle = ({ currentTarget }: SyntheticEvent<HTMLDetailsElement>) => {
+    setOpen(currentTarget.open);
+    if (!currentTarget.open) onClose();
+  };
   return { isOpen, setOpen, details: { ref, open: isOpen, onToggle, suppressHydrationWarning: true } };
 }

@@ -140,7 +140,7 @@ describe("a browser that cannot save work", () => {
     await vote.write(newVote);
     await expect.poll(() => lesson.page.getByRole("alert").textContent()).toContain("the browser refuses");
     const downloading = lesson.page.waitForEvent("download");
-    await vote.choose("Export all saved work");
+    await lesson.page.locator(".lc-trouble").getByRole("button", { name: "Export all saved work" }).click();
     expect(JSON.parse(await textOf(await downloading))).toMatchObject({ edits: [{ source: newVote }] });
   });
 });
@@ -183,7 +183,8 @@ test("the downloaded project has the current code of the cells", async () => {
   const lesson = await openAnew();
   await lesson.cell("vote").write(`import { quarter } from "@lightcone/protocols/toy";\n\n${newVote}`);
   const downloading = lesson.page.waitForEvent("download");
-  await lesson.cell("vote").choose("Download the lesson as a project");
+  await lesson.page.getByRole("button", { name: "More actions for this page" }).click();
+  await lesson.page.getByRole("menuitem", { name: "Download the lesson as a project" }).click();
   const download = await downloading;
   expect(download.suggestedFilename()).toBe(`${lesson.name}.zip`);
   const files = unzipSync(await readFile(await download.path()));

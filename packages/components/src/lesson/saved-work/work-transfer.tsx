@@ -21,8 +21,7 @@ export function WorkTransfer({ savedWork, trouble, onExport, children }: Props) 
   const form = useLoaded(file !== null, () => import("./import-form.tsx"));
   return (
     <>
-      <p className="lc-choices">
-        {children}
+      <div className="lc-choices">
         <button type="button" className="lc-button" disabled={!isAlive} onClick={onExport}>
           {words.exportAll}
         </button>
@@ -44,7 +43,8 @@ export function WorkTransfer({ savedWork, trouble, onExport, children }: Props) 
             currentTarget.value = ""; // the same file may be chosen again
           }}
         />
-      </p>
+        {children}
+      </div>
       <p role="status">{form === "failed" ? words.notLoaded : trouble}</p>
       {file !== null && form !== null && form !== "failed" && (
         <form.ImportForm

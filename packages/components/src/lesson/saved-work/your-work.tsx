@@ -1,12 +1,15 @@
 "use client";
+import { useState } from "react";
 import { words } from "../../ui/words.ts";
 import { useLesson, useNotebook } from "../../ui/page/context.ts";
-import { useIsHydrated } from "../../ui/hydration.ts";
+import { MenuButton, PendingMenu } from "../../ui/menu-button.tsx";
+import { useLoaded } from "../../ui/use-loaded.ts";
+import type { LessonMenuProps } from "./lesson-menu.tsx";
 import { CutEdits } from "./cut-edits.tsx";
 import { useDownloads } from "./use-downloads.ts";
 import { WorkTransfer } from "./work-transfer.tsx";
 
-/** The end of a lesson: how the reader's work is saved, with its export and import; and a warning if it is not saved. */
+/** The end of a lesson: how the reader's work is saved, with the commands for the whole page; and a warning if it is not saved. */
 export function YourWork({ isExplained }: { readonly isExplained: boolean }) {
   const { state } = useNotebook(null);
   const downloads = useDownloads();
@@ -30,7 +33,7 @@ function SavedWork({ trouble, downloadLesson, exportWork }: ReturnType<typeof us
   const { session } = useLesson(null);
   const { savedWork } = session;
   const { cutCells } = session.lesson;
-  const isAlive = useIsHydrated();
+  const [status, setStatus] = useState<string | null>(null);
   return (
     <section className="lc-your-work" lang="en" dir="ltr" aria-label={words.yourWork}>
       <p>
@@ -38,15 +41,19 @@ function SavedWork({ trouble, downloadLesson, exportWork }: ReturnType<typeof us
       </p>
       {cutCells !== undefined && <CutEdits cells={cutCells} />}
       <WorkTransfer savedWork={savedWork} trouble={trouble} onExport={exportWork}>
-        <button
-          type="button"
-          className="lc-button"
-          disabled={!isAlive}
-          onClick={() => downloadLesson(session)}
-        >
-          {words.download}
-        </button>
+        <MenuButton text={words.menu} label={words.menuOf("this page")}>
+          {(menu) => (
+            <LoadedMenu menu={menu} onDownload={() => downloadLesson(session)} onStatus={setStatus} />
+          )}
+        </MenuButton>
       </WorkTransfer>
+      <p role="status">{status}</p>
     </section>
   );
+}
+
+function LoadedMenu(props: LessonMenuProps) {
+  const loaded = useLoaded(true, () => import("./lesson-menu.tsx"));
+  if (loaded !== null && loaded !== "failed") return <loaded.LessonMenu {...props} />;
+  return <PendingMenu id={props.menu.id} hasFailed={loaded === "failed"} />;
 }

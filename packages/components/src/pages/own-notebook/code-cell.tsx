@@ -54,15 +54,12 @@ export function CodeCell({ entry, block, menu, append }: CodeCellProps) {
   const inputs = Object.values(state.inputs).filter((input) => input.cell === id);
   const output = (
     <div className="lc-result">
-      {inputs.length > 0 && (
-        <div className="lc-controls" role="group" aria-label={`Inputs of ${name}`}>
-          {inputs.map((input) => (
-            <InputControl key={input.name} input={input} />
-          ))}
-        </div>
-      )}
       <Fingerprint id={id} />
-      <CellOutput id={id} recorded={null} />
+      <CellOutput
+        id={id}
+        recorded={null}
+        inputs={inputs.length > 0 && inputs.map((input) => <InputControl key={input.name} input={input} />)}
+      />
     </div>
   );
   return (

@@ -23,7 +23,7 @@ type Draft = Omit<Slide, "notes" | "inputs">;
 
 const headings = "h1, h2, h3, h4";
 const questions = ".lc-quiz, .lc-drill, .lc-question, .lc-misconception";
-const live = ".lc-cell, .lc-shared-fold, .lc-exercise";
+const live = ".lc-cell, .lc-exercise";
 const alone = `${questions}, ${live}, .lc-box, .lc-finding, .lc-figure, summary`;
 /** A drawing of an author that follows a cell shares its slide, which has the inputs. */
 const drawing = ".lc-own";
@@ -231,15 +231,17 @@ export const isLeadIn = (block: Element): boolean =>
 export function keepsCode({ view, blocks }: Slide): boolean {
   if (view !== "output" || !viewsOf(blocks[0]!).includes("code")) return false;
   const lines = blocks[0]!.querySelectorAll(".lc-program .line").length;
-  const printed = blocks[0]!.querySelector(".lc-output")!.textContent.trim();
+  const output = blocks[0]!.querySelector(".lc-texts") ?? blocks[0]!.querySelector(".lc-output")!;
+  const printed = output.textContent.trim();
   return lines > 0 && lines <= 5 && printed.length <= 160 && printed.split("\n").length <= 3;
 }
 
 function viewsOf(block: Element): View[] {
   if (block.matches(questions)) return ["question", "answer"];
-  if (block.matches(".lc-shared-fold")) return [];
   if (!block.matches(".lc-cell")) return ["text"];
   const output: View[] = block.querySelector(".lc-output > *") ? ["output"] : [];
   // A picture speaks for itself, but a printed value means little without its code.
-  return block.querySelector(".lc-behind, .lc-output figure") ? output : ["code", ...output];
+  return block.querySelector(".lc-behind, .lc-output figure:not(:has(.lc-texts))")
+    ? output
+    : ["code", ...output];
 }

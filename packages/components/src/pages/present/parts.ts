@@ -30,11 +30,11 @@ export function partsOf(blocks: readonly Element[], room: number): Element[][] {
 function withInputs(parts: Element[][], blocks: readonly Element[]): Element[][] {
   const inputs = blocks.some((block) => block.matches(".lc-own")) && blocks[0]!.querySelector(".lc-controls");
   if (!inputs || heightOf(inputs) === 0 || parts.length === 1) return parts;
-  const withoutInputs = (piece: Element) =>
+  const withoutInputs = (piece: Element): Element[] =>
     piece.contains(inputs)
-      ? (piece.querySelector(".lc-frame-picture") ?? piece.querySelector(".lc-output") ?? piece)
-      : piece;
-  return parts.map((part) => [...part.map(withoutInputs), inputs]);
+      ? [...piece.children].filter((child) => child !== inputs).flatMap(withoutInputs)
+      : [piece];
+  return parts.map((part) => [...part.flatMap(withoutInputs), inputs]);
 }
 
 type Piece = Extent & { readonly element: Element };

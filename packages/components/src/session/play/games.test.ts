@@ -12,7 +12,7 @@ test("a scene can be attacked only if it has a goal that does not decline attack
     { text: "Break it.", repair: { cell: "rule" } },
   ];
   addGames(plays, "game", goals.map(sceneWith));
-  expect(plays.games()).toEqual([{ cell: "game", picture: 2, repairCell: "rule" }]);
+  expect(plays.games()).toEqual([{ cell: "game", picture: 2, hasRepair: true, repairCell: "rule" }]);
 });
 
 test("runs side by side have the solution and the second round of any of them", () => {

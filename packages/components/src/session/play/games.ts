@@ -8,6 +8,7 @@ import type { PlayAddress, Plays } from "./plays.ts";
 
 /** A picture with a goal, and the cell or the exercise in which its second round is played. */
 export type GameAddress = PlayAddress & {
+  readonly hasRepair: boolean;
   readonly repairCell: string;
   readonly exercise: string | undefined;
 };
@@ -32,7 +33,15 @@ export function addGames(plays: Plays, cell: string, outputs: readonly Output[])
     .flatMap(({ shown, isOfError }, picture) => {
       const goal = isOfError ? undefined : goalIn(shown);
       if (!goal || goal.attack === false) return [];
-      return [{ cell, picture, repairCell: goal.repair?.cell ?? cell, exercise: goal.repair?.exercise }];
+      return [
+        {
+          cell,
+          picture,
+          hasRepair: !!goal.repair,
+          repairCell: goal.repair?.cell ?? cell,
+          exercise: goal.repair?.exercise,
+        },
+      ];
     })
     .filter((game) => !known.some((other) => isSameGame(other, game)));
   if (added.length > 0) plays.addGames(added);

@@ -34,7 +34,7 @@ export function showInListing(code: HTMLElement, { line, lastLine = line, takesF
   const marked = [...code.querySelectorAll<HTMLElement>(".line")].slice(line - 1, lastLine);
   const [written] = marked;
   if (written === undefined) return code.scrollIntoView();
-  written.closest("details")?.setAttribute("open", ""); // folded imports
+  written.closest(".lc-imports")?.setAttribute("data-shown", "");
   if (takesFocus) written.closest("pre")?.focus({ preventScroll: true });
   for (const each of marked) each.classList.add("lc-line-shown");
   written.scrollIntoView({ block: "center", behavior: "instant" });

@@ -47,9 +47,9 @@ export function Shortcuts() {
 
 /** Moves the focus to the next or previous cell, seen from the focused cell, or else from the middle of the screen. */
 export function goToCell(step: 1 | -1, from: Element | null = document.activeElement): void {
-  // A closed fold of several cells is one stop.
-  const stops = ".lc-cell:not(.lc-behind:not([open]) *), .lc-shared-fold:not(:has(> [open]))";
-  const cells = [...document.querySelectorAll<HTMLElement>(stops)];
+  const cells = [...document.querySelectorAll<HTMLElement>(".lc-cell")].filter(
+    (cell) => getComputedStyle(cell).display !== "none",
+  );
   const here = cells.findIndex((cell) => cell.contains(from));
   const next = here >= 0 ? cells[here + step] : nearest(cells, step);
   if (next === undefined) return;

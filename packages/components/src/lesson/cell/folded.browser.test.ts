@@ -1,0 +1,61 @@
+/** Folded cells: the way to their code, and the inputs in their frames. */
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { openLesson, setStage, showNew, type Stage } from "../../../test/stage.ts";
+
+let stage: Stage;
+let lesson: Awaited<ReturnType<typeof openLesson>>;
+beforeAll(async () => {
+  stage = await setStage("", "folded-page.tsx", ["sandbox"]);
+  lesson = await openLesson(await stage.reader());
+});
+afterAll(() => stage.close());
+
+test.each(["scene", "table", "value"])(
+  "the slider of a %s keeps its drag and its focus through any output",
+  async (kind) => {
+    const { page, cell } = lesson;
+    await showNew(page, kind);
+    const { root } = cell("figure");
+    const slider = (await root.getByRole("slider").elementHandle())!;
+    await slider.waitForElementState("enabled");
+    await root.locator(".lc-scene-player, table, .lc-printed").waitFor();
+    await slider.hover({ position: { x: 10, y: 20 } });
+    const { x, y, width } = (await slider.boundingBox())!;
+    await page.mouse.down();
+    for (const [share, output] of [
+      [0.9, ".lc-failure"],
+      [0.5, "table"],
+      [0.7, "[aria-label^=Value]"],
+      [0.3, ".lc-scene-player"],
+    ] as const) {
+      await page.mouse.move(x + share * width, y + 20);
+      await root.locator(output).waitFor();
+      expect(await slider.evaluate((element) => element === document.activeElement)).toBe(true);
+      expect(await root.textContent()).not.toContain("cannot draw");
+    }
+    await page.mouse.up();
+  },
+);
+
+test("Code leads to a setup cell, which stays in the text once it is edited", async () => {
+  const { page, cell, edits } = lesson;
+  const name = await showNew(page);
+  expect(await cell("used").root.isVisible()).toBe(false);
+  expect(await cell("unused").root.isVisible()).toBe(true);
+
+  await cell("figure").button("Code").click();
+  await cell("figure").root.getByRole("link", { name: "used" }).click();
+  await cell("used").write("const pictures = {};");
+  await expect.poll(edits).toHaveLength(1);
+
+  await page.goto(`/?what=${name}`);
+  await cell("used").button("Reset").waitFor();
+  await cell("used").root.locator("summary").click();
+  await cell("figure").button("Code").focus();
+  expect(await cell("used").root.isVisible()).toBe(true);
+});
+
+test.each(["used", "unused"])("the address of the setup cell %s opens its code", async (id) => {
+  await lesson.page.goto(`/?what=address#cell-${id}`);
+  await expect.poll(() => lesson.cell(id).button("Edit").isVisible()).toBe(true);
+});

@@ -1,0 +1,46 @@
+import { showFailure, showSearch } from "../../figures/opponent/in-view.ts";
+import { useGames } from "../../figures/opponent/use-games.ts";
+import { isLocked } from "../../session/accepted.ts";
+import { type GameAddress, requestSearch } from "../../session/play/games.ts";
+import { gameCellOf } from "../../session/saved-work/game-progress.ts";
+import { isLesson } from "../../session/session.ts";
+import { chainOf, runSetAside, shownOutput } from "../../session/shown-output.ts";
+import { useCells } from "../../ui/page/context.ts";
+
+export type AttackOptions = {
+  /** Shows the result of the game's cell in a workbench. Without it, the page scrolls to the game. */
+  readonly onGame?: (cell: string) => void;
+};
+
+/** Runs an edited cell, and lets the opponent attack it in the nearest game that uses it; null if there is no such game. */
+export function useAttack(id: string, { onGame }: AttackOptions = {}) {
+  const { session, state } = useCells(id);
+  const placeOf = (cell: string) => session.cells().findIndex((one) => one.id === cell);
+  const distanceTo = ({ cell }: GameAddress) => Math.abs(placeOf(cell) - placeOf(id));
+  const games = useGames(session)
+    .filter(({ cell }) => chainOf(state, cell).includes(id) && !isLocked(state, cell))
+    .sort((a, b) => distanceTo(a) - distanceTo(b));
+  const game = games.find(({ repairCell }) => repairCell === id) ?? games[0];
+  if (game === undefined) return null;
+  const attack = async () => {
+    if (game.cell !== id && !shownOutput(session.store.get(), id).isCurrent) session.run(id);
+    if (isLesson(session) && runSetAside(session.store.get(), game.cell))
+      session.showLesson(game.cell, false);
+    onGame?.(game.cell);
+    const focused = document.activeElement as HTMLElement | null;
+    // A workbench does not have the recorded outputs of other cells.
+    const { hasFailed } = await requestSearch(session, game, "attack", {
+      hasRecording: onGame === undefined,
+    });
+    if (document.activeElement !== focused) return; // the reader is busy elsewhere
+    if (hasFailed) showFailure(id, game.cell);
+    else showSearch(game.cell);
+    if (focused?.closest(".lc-editor")) focused.focus({ preventScroll: true });
+  };
+  const isWon = Object.keys(state.done).some((mark) => gameCellOf(mark) === game.cell);
+  return {
+    start: () => void attack(),
+    /** The reader has won the game, and this cell has the code to repair. */
+    isSecondRound: isWon && game.hasRepair && game.repairCell === id && game.exercise === undefined,
+  };
+}
