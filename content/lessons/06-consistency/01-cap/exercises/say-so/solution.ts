@@ -1,4 +1,8 @@
 import type { InDoubt, Pending } from "lightcone/protocols/abd";
 
-/** A node can take back a write only while no other node knows the value. It labels all other answers. */
-const rule = ({ f, phase }: Pending): InDoubt => (f === "write" && phase === "query" ? "refuse" : "label");
+// `f` is "read" or "write", and `phase` is "query" or "store".
+// Return "wait", "refuse", "guess" or "label".
+function rule({ f, phase }: Pending): InDoubt {
+  if (f === "write" && phase === "query") return "refuse";
+  return "label";
+}

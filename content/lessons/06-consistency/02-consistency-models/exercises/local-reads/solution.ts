@@ -2,52 +2,72 @@ import { defineProtocol, effects } from "lightcone/simulation";
 
 type ScoreOperation = { f: "write"; value: number } | { f: "read" };
 type ScoreWrite = { id: string; value: number; version: number };
+// Everything that one node remembers, as plain data.
 type ScoreState = {
   value: number | null;
   version: number;
   announced: number; // the newest version that may be visible anywhere
-  reads: string[];
-  acks: Record<string, number>;
+  reads: string[]; // the ids of the waiting reads
+  acks: Record<string, number>; // a count for each write, by its id
 };
 type ScoreMessage =
   | { type: "Announce"; write: ScoreWrite }
   | { type: "Ack"; write: ScoreWrite }
   | { type: "Publish"; write: ScoreWrite };
+
+// A handler returns the next state,
+// followed by effects such as _do.reply(request.id, result).
 const _do = effects<ScoreMessage>();
 
-/** Answers the waiting reads, unless another node may already show a newer value. */
-const _serve = (state: ScoreState) =>
-  state.version < state.announced
-    ? ([state] as const)
-    : ([
-        { ...state, reads: [] as string[] },
-        ...state.reads.map((id) => _do.reply(id, state.value)),
-      ] as const);
+/** Answers the waiting reads, unless a newer value is on its way. */
+function _serve(state: ScoreState) {
+  if (state.version < state.announced) return [state] as const;
+  const next: ScoreState = { ...state, reads: [] };
+  const replies = state.reads.map((id) => _do.reply(id, state.value));
+  return [next, ...replies] as const;
+}
 
 const scoreboard = defineProtocol<ScoreState, ScoreMessage>({
   name: "scoreboard",
-  init: () => [{ value: null, version: 0, announced: 0, reads: [], acks: {} }],
-  onRequest(state, { id, operation }, { self, peers, cluster }) {
-    const asked = operation as ScoreOperation;
-    if (asked.f === "read") return _serve({ ...state, reads: [...state.reads, id] });
+  init: () => [
+    { value: null, version: 0, announced: 0, reads: [], acks: {} },
+  ],
+  onRequest(state, request, context) {
+    const operation = request.operation as ScoreOperation;
+    if (operation.f === "read") {
+      return _serve({ ...state, reads: [...state.reads, request.id] });
+    }
     // A Lamport clock. The fraction breaks ties between nodes.
-    const version = Math.floor(state.announced) + 1 + cluster.indexOf(self) / cluster.length;
-    const write = { id, value: asked.value, version };
-    return [{ ...state, announced: version }, ..._do.broadcast(peers, { type: "Announce", write })];
+    const { self, peers, cluster } = context;
+    const fraction = cluster.indexOf(self) / cluster.length;
+    const version = Math.floor(state.announced) + 1 + fraction;
+    const write = { id: request.id, value: operation.value, version };
+    return [
+      { ...state, announced: version },
+      ..._do.broadcast(peers, { type: "Announce", write }),
+    ];
   },
   onMessage: {
-    Announce: (state, { write }, { from }) => [
-      { ...state, announced: Math.max(state.announced, write.version) },
-      _do.send(from, { type: "Ack", write }),
-    ],
+    Announce(state, { write }, { from }) {
+      const announced = Math.max(state.announced, write.version);
+      return [
+        { ...state, announced },
+        _do.send(from, { type: "Ack", write }),
+      ];
+    },
     Ack(state, { write }, { peers, cluster }) {
       const count = (state.acks[write.id] ?? 0) + 1;
-      const next = { ...state, acks: { ...state.acks, [write.id]: count } };
-      if (count !== peers.length) return [next];
-      return [next, _do.reply(write.id, null), ..._do.broadcast(cluster, { type: "Publish", write })];
+      const acks = { ...state.acks, [write.id]: count };
+      if (count !== peers.length) return [{ ...state, acks }];
+      return [
+        { ...state, acks },
+        _do.reply(write.id, null),
+        ..._do.broadcast(cluster, { type: "Publish", write }),
+      ];
     },
-    Publish: (state, { write: { value, version } }) =>
-      version > state.version ? _serve({ ...state, value, version }) : [state],
+    Publish(state, { write: { value, version } }) {
+      if (version <= state.version) return [state];
+      return _serve({ ...state, value, version });
+    },
   },
-  onTimer: {},
 });

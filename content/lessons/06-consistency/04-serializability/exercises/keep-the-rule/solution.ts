@@ -1,4 +1,5 @@
-// Ann runs withdrawal("checking", "savings"), and Ben runs withdrawal("savings", "checking").
+// Ann runs withdrawal("checking", "savings").
+// Ben runs withdrawal("savings", "checking").
 const withdrawal = (own: string, other: string): string[] => [
   "read checking for update",
   "read savings for update",

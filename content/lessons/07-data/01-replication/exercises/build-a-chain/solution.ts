@@ -1,44 +1,69 @@
-import { type Context, defineProtocol, effects, type Step } from "lightcone/simulation";
+import {
+  type Context,
+  defineProtocol,
+  effects,
+  type Step,
+} from "lightcone/simulation";
 
 type Operation = { f: "append"; value: string } | { f: "read" };
 type Entry = { id: string; value: string };
 /** The successor has the first `acked` entries. */
 type State = { log: Entry[]; acked: number };
-type Message = { type: "Pass"; index: number; entry: Entry } | { type: "Ack"; length: number };
-const { send, reply, setTimer } = effects<Message, "repeat">();
+type Message =
+  | { type: "Pass"; index: number; entry: Entry }
+  | { type: "Ack"; length: number };
+type Timer = "repeat";
+const { send, reply, setTimer } = effects<Message, Timer>();
 
-const successor = ({ cluster, self }: Context) => cluster[cluster.indexOf(self) + 1];
+function successor({ cluster, self }: Context) {
+  return cluster[cluster.indexOf(self) + 1];
+}
 
-function passOn(state: State, context: Context): Step<State, Message, "repeat"> {
-  const [next, entry] = [successor(context), state.log[state.acked]];
-  if (!next || !entry) return [state];
+/** Sends the first entry that the successor has not acknowledged. */
+function passOn(
+  state: State,
+  context: Context,
+): Step<State, Message, Timer> {
+  const to = successor(context);
+  const entry = state.log[state.acked];
+  if (!to || !entry) return [state];
   return [
     state,
-    send(next, { type: "Pass", index: state.acked, entry }),
+    send(to, { type: "Pass", index: state.acked, entry }),
     setTimer("repeat", { afterMs: 50 }),
   ];
 }
 
-const chain = defineProtocol<State, Message, "repeat">({
+const chain = defineProtocol<State, Message, Timer>({
   name: "chain",
   init: () => [{ log: [], acked: 0 }],
-  onRequest(state, { id, operation }, context) {
-    const asked = operation as Operation;
-    const values = state.log.map(({ value }) => value);
-    if (asked.f === "read") return [state, reply(id, values)];
-    return passOn({ ...state, log: [...state.log, { id, value: asked.value }] }, context);
+  onRequest(state, request, context) {
+    const operation = request.operation as Operation;
+    if (operation.f === "read") {
+      const values = state.log.map(({ value }) => value);
+      return [state, reply(request.id, values)];
+    }
+    const entry = { id: request.id, value: operation.value };
+    return passOn({ ...state, log: [...state.log, entry] }, context);
   },
   onMessage: {
     Pass(state, { index, entry }, context) {
-      const ack = ({ log }: State) => send(context.from, { type: "Ack", length: log.length });
+      function ack({ log }: State) {
+        return send(context.from, { type: "Ack", length: log.length });
+      }
       if (index !== state.log.length) return [state, ack(state)];
       const next = { ...state, log: [...state.log, entry] };
-      if (!successor(context)) return [next, ack(next), reply(entry.id, null)];
+      const isTail = !successor(context);
+      if (isTail) return [next, ack(next), reply(entry.id, null)];
       return [...passOn(next, context), ack(next)];
     },
-    Ack: (state, { length }, context) =>
-      length > state.acked ? passOn({ ...state, acked: length }, context) : [state],
+    Ack(state, { length }, context) {
+      if (length <= state.acked) return [state];
+      return passOn({ ...state, acked: length }, context);
+    },
   },
   onTimer: { repeat: passOn },
-  view: ({ log }) => ({ log: { entries: log.map(({ value }) => value) } }),
+  view: ({ log }) => ({
+    log: { entries: log.map(({ value }) => value) },
+  }),
 });

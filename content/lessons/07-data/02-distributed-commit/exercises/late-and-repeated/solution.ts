@@ -1,9 +1,24 @@
-const book = ({ free, sagas }: Service, saga: string): Service => {
-  if (saga in sagas) return { free, sagas };
-  if (free === 0) return { free, sagas: { ...sagas, [saga]: "refused" } };
-  return { free: free - 1, sagas: { ...sagas, [saga]: "booked" } };
-};
+// A Service looks like { free: 2, sagas: { Ann: "booked" } }.
+// `free` counts the free rooms.
+// `sagas` has a note about each saga, by its id.
 
-const cancel = ({ free, sagas }: Service, saga: string): Service => {
-  return { free: sagas[saga] === "booked" ? free + 1 : free, sagas: { ...sagas, [saga]: "canceled" } };
-};
+function book({ free, sagas }: Service, saga: string): Service {
+  if (saga in sagas) return { free, sagas };
+  if (free === 0) {
+    return { free, sagas: { ...sagas, [saga]: "refused" } };
+  }
+  return {
+    free: free - 1,
+    sagas: { ...sagas, [saga]: "booked" },
+  };
+}
+
+function cancel({ free, sagas }: Service, saga: string): Service {
+  if (sagas[saga] !== "booked") {
+    return { free, sagas: { ...sagas, [saga]: "canceled" } };
+  }
+  return {
+    free: free + 1,
+    sagas: { ...sagas, [saga]: "canceled" },
+  };
+}

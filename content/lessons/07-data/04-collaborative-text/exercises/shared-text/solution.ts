@@ -4,25 +4,47 @@ type TextRequest =
   | { f: "insert"; position: number; character: string }
   | { f: "delete"; position: number }
   | { f: "read" };
-type Letter = { id: string; time: number; parent: string | null; character: string };
+type Letter = {
+  id: string;
+  time: number;
+  parent: string | null; // the letter after which this one was typed
+  character: string;
+};
 type Replica = { letters: Letter[]; deleted: string[] };
-type Change = { type: "Insert"; letter: Letter } | { type: "Delete"; target: string };
+type Change =
+  | { type: "Insert"; letter: Letter }
+  | { type: "Delete"; target: string };
 const { broadcast, reply } = effects<Change>();
 
-/** The walk doesn't reach a letter until its parent has arrived, so early letters wait by themselves. */
-const walk = (letters: Letter[], parent: string | null): Letter[] =>
-  letters
+/** The children of `parent`, each followed by its descendants. */
+function walk(letters: Letter[], parent: string | null): Letter[] {
+  function newestFirst(a: Letter, b: Letter) {
+    if (a.time !== b.time) return b.time - a.time;
+    return a.id < b.id ? 1 : -1;
+  }
+  return letters
     .filter((letter) => letter.parent === parent)
-    .sort((a, b) => b.time - a.time || (a.id < b.id ? 1 : -1))
+    .sort(newestFirst)
     .flatMap((letter) => [letter, ...walk(letters, letter.id)]);
-const visible = ({ letters, deleted }: Replica) =>
-  walk(letters, null).filter(({ id }) => !deleted.includes(id));
-const textIn = (state: Replica) =>
-  visible(state)
+}
+
+function visible({ letters, deleted }: Replica) {
+  return walk(letters, null).filter(({ id }) => !deleted.includes(id));
+}
+
+function textIn(state: Replica) {
+  return visible(state)
     .map(({ character }) => character)
     .join("");
-const add = (state: Replica, letter: Letter) => ({ ...state, letters: [...state.letters, letter] });
-const hide = (state: Replica, target: string) => ({ ...state, deleted: [...state.deleted, target] });
+}
+
+function add(state: Replica, letter: Letter) {
+  return { ...state, letters: [...state.letters, letter] };
+}
+
+function hide(state: Replica, target: string) {
+  return { ...state, deleted: [...state.deleted, target] };
+}
 
 const sharedText = defineProtocol<Replica, Change>({
   name: "shared text",
@@ -31,19 +53,36 @@ const sharedText = defineProtocol<Replica, Change>({
     const request = operation as TextRequest;
     if (request.f === "read") return [state, reply(id, textIn(state))];
     if (request.f === "delete") {
-      const { id: target, character } = visible(state)[request.position]!;
-      return [hide(state, target), reply(id, character), ...broadcast(peers, { type: "Delete", target })];
+      const target = visible(state)[request.position]!;
+      return [
+        hide(state, target.id),
+        reply(id, target.character),
+        ...broadcast(peers, { type: "Delete", target: target.id }),
+      ];
     }
-    const time = Math.max(0, ...state.letters.map((letter) => letter.time)) + 1;
+    const times = state.letters.map((letter) => letter.time);
+    const time = Math.max(0, ...times) + 1;
     const parent = visible(state)[request.position - 1]?.id ?? null;
-    const letter = { id: `${time}@${self}`, time, parent, character: request.character };
+    const letter = {
+      id: `${time}@${self}`,
+      time,
+      parent,
+      character: request.character,
+    };
     const next = add(state, letter);
-    return [next, reply(id, textIn(next)), ...broadcast(peers, { type: "Insert", letter })];
+    return [
+      next,
+      reply(id, textIn(next)),
+      ...broadcast(peers, { type: "Insert", letter }),
+    ];
   },
   onMessage: {
-    Insert: (state, { letter }) => [add(state, letter)],
-    Delete: (state, { target }) => [hide(state, target)],
+    Insert(state, { letter }) {
+      return [add(state, letter)];
+    },
+    Delete(state, { target }) {
+      return [hide(state, target)];
+    },
   },
-  onTimer: {},
   view: (state) => ({ text: textIn(state) }),
 });

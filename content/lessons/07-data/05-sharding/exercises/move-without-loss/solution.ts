@@ -1,4 +1,5 @@
-const onBooking = (phase: Phase): Action => {
+/** Returns "book", "redirect" or "hold". */
+function onBooking(phase: Phase): Action {
   switch (phase) {
     case "copying": // Old, until the copy is confirmed
       return "book";
@@ -9,7 +10,12 @@ const onBooking = (phase: Phase): Action => {
     case "serving": // New, afterward
       return "book";
   }
-};
+}
 
 /** The names that New appends to its copy. */
-const handover = (seats: readonly string[], copied: number): readonly string[] => seats.slice(copied);
+function handover(
+  seats: readonly string[],
+  copied: number,
+): readonly string[] {
+  return seats.slice(copied);
+}

@@ -1,9 +1,13 @@
 const _parts = 16;
 
 /** The key whose set gets this user. You can use `hash` and `upTo`. */
-const writeKey = (post: string, user: string, isHot: boolean): string =>
-  isHot ? `${post}#${hash(user) % _parts}` : post;
+function writeKey(post: string, user: string, isHot: boolean): string {
+  if (isHot) return `${post}#${hash(user) % _parts}`;
+  return post;
+}
 
 /** The keys whose sets a read adds up. */
-const readKeys = (post: string, isHot: boolean): string[] =>
-  isHot ? upTo(_parts).map((part) => `${post}#${part}`) : [post];
+function readKeys(post: string, isHot: boolean): string[] {
+  if (isHot) return upTo(_parts).map((part) => `${post}#${part}`);
+  return [post];
+}

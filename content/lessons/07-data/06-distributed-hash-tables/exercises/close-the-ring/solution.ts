@@ -1,31 +1,64 @@
 import { defineProtocol, effects } from "lightcone/simulation";
 
-/** Whether you pass `node` on the way clockwise from `from` to `to`. Equal ends mean a full turn. */
+/**
+ * Whether you pass `node` on the way clockwise from `from` to `to`.
+ * Equal ends mean a full turn.
+ */
 function liesBetween(from: string, node: string, to: string): boolean {
-  const stepsTo = (name: string) => (Number(name.slice(1)) - Number(from.slice(1)) + 64) % 64 || 64;
+  const positionOf = (name: string) => Number(name.slice(1));
+  function stepsTo(name: string) {
+    const steps = positionOf(name) - positionOf(from);
+    if (steps > 0) return steps;
+    return steps + 64;
+  }
   return stepsTo(node) < stepsTo(to);
 }
 
 type RingState = { successor: string; predecessor: string | null };
-type RingMessage = { type: "Ask" } | { type: "Predecessor"; node: string | null } | { type: "Notify" };
+type RingMessage =
+  | { type: "Ask" }
+  | { type: "Predecessor"; node: string | null }
+  | { type: "Notify" };
 const { send, setTimer } = effects<RingMessage, "tick">();
 
-const member = (first: string) =>
-  defineProtocol<RingState, RingMessage, "tick">({
+function member(first: string) {
+  return defineProtocol<RingState, RingMessage, "tick">({
     name: "ring member",
-    init: () => [{ successor: first, predecessor: null }, setTimer("tick", { afterMs: 50 })],
+    init: () => [
+      { successor: first, predecessor: null },
+      setTimer("tick", { afterMs: 50 }),
+    ],
     onTimer: {
-      tick: (state) => [state, send(state.successor, { type: "Ask" }), setTimer("tick", { afterMs: 50 })],
+      tick(state) {
+        return [
+          state,
+          send(state.successor, { type: "Ask" }),
+          setTimer("tick", { afterMs: 50 }),
+        ];
+      },
     },
     onMessage: {
-      Ask: (state, _, { from }) => [state, send(from, { type: "Predecessor", node: state.predecessor })],
+      Ask(state, _, { from }) {
+        const node = state.predecessor;
+        return [state, send(from, { type: "Predecessor", node })];
+      },
       Predecessor(state, { node }, { self }) {
-        const successor = node !== null && liesBetween(self, node, state.successor) ? node : state.successor;
-        return [{ ...state, successor }, send(successor, { type: "Notify" })];
+        let successor = state.successor;
+        if (node !== null && liesBetween(self, node, successor)) {
+          successor = node;
+        }
+        return [
+          { ...state, successor },
+          send(successor, { type: "Notify" }),
+        ];
       },
       Notify(state, _, { self, from }) {
-        const isCloser = state.predecessor === null || liesBetween(state.predecessor, from, self);
-        return [isCloser ? { ...state, predecessor: from } : state];
+        const known = state.predecessor;
+        if (known === null || liesBetween(known, from, self)) {
+          return [{ ...state, predecessor: from }];
+        }
+        return [state];
       },
     },
   });
+}

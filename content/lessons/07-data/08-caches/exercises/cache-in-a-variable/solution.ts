@@ -6,16 +6,17 @@ const priceApi: Service = () => {
 
   return async (request) => {
     if (request.method === "PUT") {
-      await fetch("http://db/price", { method: "PUT", body: await request.text() });
+      const body = await request.text();
+      await fetch("http://db/price", { method: "PUT", body });
       cached = null;
       version++;
       return new Response("saved");
     }
 
     if (cached !== null) return Response.json(cached);
-    // The version is this reader's lease, and every invalidation revokes it.
     const versionAtMiss = version;
-    const price = await (await fetch("http://db/price")).json();
+    const stored = await fetch("http://db/price");
+    const price = await stored.json();
     if (version === versionAtMiss) cached = price;
     return Response.json(price);
   };

@@ -1,9 +1,15 @@
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type CacheRequest = { f: "read" } | { f: "write"; value: number };
-/** `waiting` has the ids of unanswered requests: reads at a cache, writes at the database. */
-type CacheState = { value: number; untilMs: number; waiting: string[]; next: number };
-type CacheMessage = { type: "Fetch" } | { type: "Lease"; value: number; untilMs: number };
+type CacheState = {
+  value: number;
+  untilMs: number; // the end of the latest lease
+  waiting: string[]; // ids of reads at a cache, or of writes at db
+  next: number; // the value of the last waiting write
+};
+type CacheMessage =
+  | { type: "Fetch" }
+  | { type: "Lease"; value: number; untilMs: number };
 const { send, reply, setTimer } = effects<CacheMessage, "wake">();
 const askDatabase = send("db", { type: "Fetch" });
 
@@ -15,26 +21,34 @@ const leasedCache = defineProtocol<CacheState, CacheMessage, "wake">({
     const queued = { ...state, waiting: [...state.waiting, id] };
     if (request.f === "write") {
       const afterMs = Math.max(0, state.untilMs - clock);
-      return [{ ...queued, next: request.value }, setTimer("wake", { afterMs })];
+      return [
+        { ...queued, next: request.value },
+        setTimer("wake", { afterMs }),
+      ];
     }
     if (clock < state.untilMs) return [state, reply(id, state.value)];
-    return state.waiting.length === 0 ? [queued, askDatabase] : [queued];
+    if (state.waiting.length === 0) return [queued, askDatabase];
+    return [queued];
   },
   onMessage: {
     Fetch(state, _, { from, clock }) {
-      // While a write waits, no lease may end later than those already granted.
-      const untilMs = state.waiting.length > 0 ? state.untilMs : clock + 100;
-      return [{ ...state, untilMs }, send(from, { type: "Lease", value: state.value, untilMs })];
+      const isWriteWaiting = state.waiting.length > 0;
+      const untilMs = isWriteWaiting ? state.untilMs : clock + 100;
+      return [
+        { ...state, untilMs },
+        send(from, { type: "Lease", value: state.value, untilMs }),
+      ];
     },
     Lease(state, { value, untilMs }, { clock }) {
       if (clock >= untilMs) return [state, askDatabase];
-      return [{ ...state, value, untilMs, waiting: [] }, ...state.waiting.map((id) => reply(id, value))];
+      const replies = state.waiting.map((id) => reply(id, value));
+      return [{ ...state, value, untilMs, waiting: [] }, ...replies];
     },
   },
   onTimer: {
-    wake: (state) => [
-      { ...state, value: state.next, waiting: [] },
-      ...state.waiting.map((id) => reply(id, null)),
-    ],
+    wake(state) {
+      const replies = state.waiting.map((id) => reply(id, null));
+      return [{ ...state, value: state.next, waiting: [] }, ...replies];
+    },
   },
 });

@@ -1,15 +1,14 @@
 async function credit(offset: number, amount: number) {
-  while (true) {
-    const response = await fetch("http://database/account");
-    const account = await response.json();
-    if (offset < (account.nextOffset ?? 0)) return;
+  const response = await fetch("http://database/account");
+  const account = await response.json(); // such as { balance: 100 }
+  if (offset < (account.nextOffset ?? 0)) return;
+  const balance = account.balance + amount;
+  const nextOffset = offset + 1;
 
-    // The balance and the offset change in one write, and only if nobody else has written in between.
-    const written = await fetch("http://database/account", {
-      method: "PUT",
-      headers: { "If-Match": response.headers.get("ETag")! },
-      body: JSON.stringify({ ...account, balance: account.balance + amount, nextOffset: offset + 1 }),
-    });
-    if (written.ok) return;
-  }
+  const written = await fetch("http://database/account", {
+    method: "PUT",
+    headers: { "If-Match": response.headers.get("ETag")! },
+    body: JSON.stringify({ ...account, balance, nextOffset }),
+  });
+  if (!written.ok) await credit(offset, amount);
 }

@@ -1,23 +1,66 @@
-import { append, type Rules, termAt, truncate } from "lightcone/protocols/raft";
+import {
+  append,
+  type Rules,
+  termAt,
+  truncate,
+} from "lightcone/protocols/raft";
+type LogRules = Pick<
+  Rules,
+  | "mayVote"
+  | "isUpToDate"
+  | "stepsDown"
+  | "merge"
+  | "toCommit"
+  | "mayCommit"
+>;
 
-type LogRules = Pick<Rules, "mayVote" | "isUpToDate" | "stepsDown" | "merge" | "toCommit" | "mayCommit">;
+// A Log with two entries, at the indexes 1 and 2, looks like this:
+//   {
+//     base: { index: 0, term: 0 },
+//     entries: [{ term: 1, command }, { term: 3, command }],
+//   }
+// `base` is the place just before the first entry.
+// lastOf(log) is the place of the last one: { index: 2, term: 3 }.
 
 const logRules: LogRules = {
-  mayVote: (votedFor, candidate) => votedFor === null || votedFor === candidate,
-
-  /** The later term wins. If the terms are equal, the longer log wins. */
-  isUpToDate: (candidate, own) =>
-    candidate.term !== own.term ? candidate.term > own.term : candidate.index >= own.index,
-
-  stepsDown: (heardTerm, { term }) => heardTerm > term,
-
-  /** Replaces everything from the first entry that is new or in conflict with the log. */
-  merge(log, after, entries) {
-    const first = entries.findIndex(({ term }, i) => termAt(log, after + 1 + i) !== term);
-    return first < 0 ? log : append(truncate(log, after + first), ...entries.slice(first));
+  // May a server vote for this candidate?
+  // Both are names, but `votedFor` is null until the server has voted.
+  mayVote(votedFor, candidate) {
+    return votedFor === null || votedFor === candidate;
   },
 
-  toCommit: (leadersCommit, lastNew) => Math.min(leadersCommit, lastNew),
+  // Is the candidate's log recent enough?
+  // Each argument is the { index, term } of a log's last entry.
+  isUpToDate(candidate, own) {
+    if (candidate.term !== own.term) return candidate.term > own.term;
+    return candidate.index >= own.index;
+  },
 
-  mayCommit: (entryTerm, term) => entryTerm === term,
+  // Does a server follow in the later term?
+  // `leading` is null unless the server is the leader.
+  stepsDown(heardTerm, { term, leading }) {
+    return heardTerm > term;
+  },
+
+  // Returns the follower's log with the new entries.
+  // In the leader's log, they follow the index `after`.
+  merge(log, after, entries) {
+    // Find the first entry that is new or in conflict with the log.
+    const overlap = entries.findIndex(
+      ({ term }, i) => termAt(log, after + 1 + i) !== term,
+    );
+    if (overlap === -1) return log;
+    const missing = entries.slice(overlap);
+    return append(truncate(log, after + overlap), ...missing);
+  },
+
+  // How far does a follower commit? Both arguments are indexes.
+  toCommit(leadersCommit, lastNew) {
+    return Math.min(leadersCommit, lastNew);
+  },
+
+  // May the leader commit this entry?
+  mayCommit(entryTerm, term) {
+    return entryTerm === term;
+  },
 };

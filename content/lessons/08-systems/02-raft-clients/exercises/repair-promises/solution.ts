@@ -1,29 +1,53 @@
 import { hasSettled, type Rules } from "lightcone/protocols/raft";
-
 type PromiseRules = Pick<
   Rules,
-  "keeps" | "waitsForDisk" | "isDone" | "snapshot" | "readsWait" | "readIndex" | "mayReconfigure"
+  | "keeps"
+  | "waitsForDisk"
+  | "isDone"
+  | "snapshot"
+  | "readsWait"
+  | "readIndex"
+  | "mayReconfigure"
 >;
 
 /** "c1-10" is the tenth request of its client. */
 const _numberOf = (id: string) => Number(id.split("-").at(-1));
 
 const promiseRules: PromiseRules = {
-  /** A server must remember its vote as long as it remembers the term. */
-  keeps: ({ term, votedFor, log, snapshot }) => ({ term, votedFor, log, snapshot }),
+  // Returns the part of the state that is on the disk.
+  keeps({ term, votedFor, log, snapshot }) {
+    return { term, votedFor, log, snapshot };
+  },
 
+  // Do messages wait for the disk?
   waitsForDisk: true,
 
-  /** A client sends one request at a time, so all requests before the last executed one are done, too. */
-  isDone: (sessions, client, id) => _numberOf(sessions[client]?.id ?? "0") >= _numberOf(id),
+  // Has this request already been executed? `sessions[client]` is the
+  // { id, result } of the client's last executed request, or undefined.
+  isDone(sessions, client, id) {
+    const lastId = sessions[client]?.id ?? "0";
+    return _numberOf(id) <= _numberOf(lastId);
+  },
 
-  /** The sessions are part of the state that the log has created. */
-  snapshot: (made) => made,
+  // Returns the part of the state that a snapshot contains.
+  // `made` is { last, configuration, machine, sessions }.
+  snapshot(made) {
+    return made;
+  },
 
+  // Does a leader ask the others before a read?
   readsWait: true,
 
-  /** When an entry of the leader's own term is committed, so are all entries before it. */
-  readIndex: (commitIndex, first) => Math.max(commitIndex, first),
+  // Returns the index of the entry that a read has to wait for.
+  // `first` is the index of the first entry of the leader's term.
+  readIndex(commitIndex, first) {
+    return Math.max(commitIndex, first);
+  },
 
-  mayReconfigure: (state) => hasSettled(state) && state.commitIndex >= state.leading!.first,
+  // May the leader add or remove a server?
+  // Among the fields of `state` are { term, log, commitIndex }.
+  mayReconfigure(state) {
+    if (state.commitIndex < state.leading!.first) return false;
+    return hasSettled(state);
+  },
 };

@@ -1,3 +1,6 @@
 import type { Operation } from "lightcone/protocols/zookeeper";
 
-const fresh: readonly Operation[] = [{ f: "sync" }, { f: "get", path: "/x" }];
+const fresh: readonly Operation[] = [
+  { f: "sync" },
+  { f: "get", path: "/x" },
+];

@@ -1,3 +1,8 @@
-/** Each znode is watched by one client at most: the next one. */
-const waitFor = (children: readonly string[], own: string): string | null =>
-  children[children.indexOf(own) - 1] ?? null;
+function waitFor(
+  children: readonly string[],
+  own: string,
+): string | null {
+  const holder = children[0]!;
+  if (holder === own) return null;
+  return children[children.indexOf(own) - 1] ?? null;
+}

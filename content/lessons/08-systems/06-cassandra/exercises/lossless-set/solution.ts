@@ -1,9 +1,15 @@
 import type { Way } from "lightcone/protocols/cassandra";
 
-// Each element is stored separately, so two adds never conflict, and no clock has to choose between them.
 const way: Way = {
+  // The request that reads the set first, or null for none.
   read: null,
-  write: (item) => ({ f: "add", key: "set", element: item }),
+  // The request that adds an item. `seen` is the answer to the read.
+  write(item, seen) {
+    return { f: "add", key: "set", element: item };
+  },
+  // Does the answer to the write confirm the item?
+  // If not, the client starts again.
   isIn: () => true,
+  // The request that reads the whole set in the end.
   all: { f: "members", key: "set" },
 };

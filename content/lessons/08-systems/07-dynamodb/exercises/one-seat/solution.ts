@@ -1,2 +1,3 @@
-// When the leader executes the write, the item must not exist yet.
-const book = (client: string) => ({ f: "put", key: "seat 12", value: client, if: null });
+function book(client: string) {
+  return { f: "put", key: "seat 12", value: client, if: null };
+}

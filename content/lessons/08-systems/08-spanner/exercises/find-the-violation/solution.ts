@@ -1,2 +1,2 @@
-// The next transaction reaches the other leader before the first timestamp has passed.
+// How long a message takes, and how long the client pauses.
 const hunt = { latencyMs: 1, pauseMs: 1 };

@@ -1,9 +1,16 @@
 import type { Proposal, Vote } from "lightcone/protocols/pbft";
 
+// A Vote is signed, and its `value` is { view, seq, digest, phase }.
+// A Proposal is { vote, request }, with the primary's own vote.
+
 const careful = {
-  // The largest number of answers that is certain to arrive: 2f + 1 of 3f + 1.
-  quorum: (replicas: number, f: number) => replicas - f,
-  // A backup accepts only one proposal for each number.
-  accepts: (proposal: Proposal, known: Proposal | null) => known === null,
-  matches: (vote: Vote, proposal: Proposal) => vote.value.digest === proposal.vote.value.digest,
+  quorum(replicas: number, f: number) {
+    return replicas - f;
+  },
+  accepts(proposal: Proposal, known: Proposal | null) {
+    return known === null;
+  },
+  matches(vote: Vote, proposal: Proposal) {
+    return vote.value.digest === proposal.vote.value.digest;
+  },
 };

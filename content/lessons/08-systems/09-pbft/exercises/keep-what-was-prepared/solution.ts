@@ -1,8 +1,24 @@
-import { type Certificate, type Request, type State, viewOf } from "lightcone/protocols/pbft";
+import {
+  type Certificate,
+  type Request,
+  type State,
+  viewOf,
+} from "lightcone/protocols/pbft";
+
+// A Certificate is { proposal: { vote, request }, prepares }.
 
 /** Another replica may have executed any of these requests. */
-const tells = ({ prepared }: State): Certificate[] => Object.values(prepared);
+function tells({ prepared }: State): Certificate[] {
+  return Object.values(prepared);
+}
 
-/** A later view began with all requests that may have been committed before it, so its certificate counts. */
-const takesOver = (certificates: readonly Certificate[]): Request | null =>
-  certificates.toSorted((one, other) => viewOf(other) - viewOf(one))[0]?.proposal.request ?? null;
+function takesOver(
+  certificates: readonly Certificate[],
+): Request | null {
+  const latestFirst = certificates.toSorted(
+    (a, b) => viewOf(b) - viewOf(a),
+  );
+  const first = latestFirst[0];
+  if (first === undefined) return null;
+  return first.proposal.request;
+}

@@ -1,6 +1,7 @@
 import { exact } from "lightcone/protocols/bitcoin";
 
-// The smallest number of blocks for which less than one theft in a thousand succeeds.
+// The smallest number of blocks for which less than one theft in a
+// thousand succeeds.
 const enough = (share: number): number => {
   let blocks = 0;
   while (exact(share, blocks) >= 0.001) blocks++;

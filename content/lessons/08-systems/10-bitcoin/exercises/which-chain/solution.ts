@@ -1,4 +1,6 @@
 import type { Placed } from "lightcone/protocols/bitcoin";
 
-// If both chains have the same amount of work, the node stays with the one that it saw first.
-const isBetter = (candidate: Placed, tip: Placed): boolean => candidate.work > tip.work;
+// Each argument is the end of a chain: { block, height, work }.
+function isBetter(candidate: Placed, tip: Placed): boolean {
+  return candidate.work > tip.work;
+}

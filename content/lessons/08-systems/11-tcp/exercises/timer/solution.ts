@@ -1,11 +1,22 @@
 import type { Estimate } from "lightcone/protocols/tcp";
 
+// An Estimate has three fields:
+//   srttMs    the smoothed round-trip time; null until one is measured
+//   rttvarMs  its variation
+//   rtoMs     the timeout
+
 const timer = {
   measured({ srttMs, rttvarMs }: Estimate, rttMs: number): Estimate {
-    // First the distance from the average of the earlier round trips, and then the new average.
-    const variation = srttMs === null ? rttMs / 2 : (3 * rttvarMs + Math.abs(srttMs - rttMs)) / 4;
-    const average = srttMs === null ? rttMs : (7 * srttMs + rttMs) / 8;
-    return { srttMs: average, rttvarMs: variation, rtoMs: Math.max(1000, average + 4 * variation) };
+    let variation = rttMs / 2;
+    let average = rttMs;
+    if (srttMs !== null) {
+      variation = (3 * rttvarMs + Math.abs(srttMs - rttMs)) / 4;
+      average = (7 * srttMs + rttMs) / 8;
+    }
+    const rtoMs = Math.max(1000, average + 4 * variation);
+    return { srttMs: average, rttvarMs: variation, rtoMs };
   },
-  backedOff: (estimate: Estimate): Estimate => ({ ...estimate, rtoMs: 2 * estimate.rtoMs }),
+  backedOff(estimate: Estimate): Estimate {
+    return { ...estimate, rtoMs: 2 * estimate.rtoMs };
+  },
 };

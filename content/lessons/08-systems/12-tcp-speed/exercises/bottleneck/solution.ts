@@ -1,9 +1,10 @@
 import type { Path } from "lightcone/protocols/tcp";
 
-// The smallest of the three limits counts. A kilobit per millisecond is a megabit per second.
 const rateOf = ({ line, window, roundTripMs, loss }: Path) => {
+  // A kilobit per millisecond is a megabit per second.
   const kilobits = (bytes: number) => (8 * bytes) / 1000;
   const byWindow = kilobits(window) / roundTripMs;
-  const byLoss = ((kilobits(1000) / roundTripMs) * 1.22) / Math.sqrt(loss);
+  const oneSegmentPerTrip = kilobits(1000) / roundTripMs;
+  const byLoss = (oneSegmentPerTrip * 1.22) / Math.sqrt(loss);
   return Math.min(line, byWindow, byLoss);
 };

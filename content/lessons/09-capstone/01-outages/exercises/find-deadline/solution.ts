@@ -1,5 +1,7 @@
-/** The first failure ends the search, whatever happens at later moments. */
-function deadline(replay: Replay, moments: readonly number[]): number | null {
+function deadline(
+  replay: Replay,
+  moments: readonly number[],
+): number | null {
   let last: number | null = null;
   for (const moment of moments) {
     if (!replay(moment).isStopped) break;

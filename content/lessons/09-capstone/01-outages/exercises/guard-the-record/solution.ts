@@ -1,6 +1,10 @@
 /**
- * The number of a plan works like a fencing token: DNS compares it in the same step as the write. That
- * alone removes the race. The second rule is a cheap protection against other mistakes.
+ * May DNS make `plan` the active plan? `dns.active` is the current one.
  */
 const mayApply: DnsRule = (plan, dns) => plan > dns.active;
+
+/**
+ * May the clean-up delete this old plan?
+ * `dns.stored` lists the plans that exist.
+ */
 const mayDelete: DnsRule = (plan, dns) => plan !== dns.active;

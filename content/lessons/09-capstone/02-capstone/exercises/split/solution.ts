@@ -1,4 +1,11 @@
-import { partition, type Fault } from "lightcone/simulation";
+import {
+  crash,
+  delay,
+  partition,
+  pause,
+  type Fault,
+} from "lightcone/simulation";
 
-// B assumes that A has crashed, and both servers sell seats.
-const split: readonly Fault[] = [partition({ groups: [["A"], ["B"]] }, { atMs: 200 })];
+const split: readonly Fault[] = [
+  partition({ groups: [["A"], ["B"]] }, { atMs: 200 }),
+];

@@ -1,3 +1,4 @@
+// A ticket is a number or null, and a reader is a number.
 const repaired: TicketRules = {
   /** The new ticket after this reader has found the cache empty. */
   onMiss: (ticket, reader) => reader,

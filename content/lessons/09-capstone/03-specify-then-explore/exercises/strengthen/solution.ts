@@ -1,6 +1,11 @@
-/** If the writer is idle, the cache and the holder of the ticket have no price or the current one. */
+// `s` is { database, cache, writer, ticket, readers }.
+// `s.ticket` is null or the number of a reader.
+// `s.readers[i]` is "idle", "missed", or a price.
 function invariant(s: TicketShop): boolean {
   if (s.writer === "must delete") return true;
-  const holder = s.ticket === null ? "idle" : s.readers[s.ticket];
-  return isFresh(s) && (typeof holder !== "number" || holder === s.database);
+  if (s.ticket !== null) {
+    const price = s.readers[s.ticket];
+    if (typeof price === "number" && price !== s.database) return false;
+  }
+  return isFresh(s);
 }

@@ -1,7 +1,8 @@
 import { clog, type Fault } from "lightcone/simulation";
 
-/** Half of the runs lose copies, and the other half lose acknowledgments. Each cut outlasts all timeouts. */
-function faultsOf(seed: number): Fault[] {
+/** The faults of the run with this seed, from 1 to 50. */
+const faultsOf = (seed: number): Fault[] => {
   const when = { atMs: startOf(seed), forMs: 300 };
-  return [seed % 2 === 0 ? clog("A", "B", when) : clog("B", "A", when)];
-}
+  if (seed % 2 === 0) return [clog("A", "B", when)];
+  return [clog("B", "A", when)];
+};

@@ -8,8 +8,13 @@ type Attempt =
   | "timeout"
   | "gateway timeout";
 
-const hadNoEffect = (attempt: Attempt) => attempt === "rejected" || attempt === "connection refused";
+function hadNoEffect(attempt: Attempt) {
+  return attempt === "rejected" || attempt === "connection refused";
+}
 
-/** One confirmation proves that the write happened. It has failed only if every attempt has. */
-const outcomeOf = (attempts: readonly Attempt[]): Outcome =>
-  attempts.includes("done") ? "ok" : attempts.every(hadNoEffect) ? "fail" : "info";
+/** "ok", "fail" or "info"? */
+function outcomeOf(attempts: readonly Attempt[]): Outcome {
+  if (attempts.includes("done")) return "ok";
+  if (attempts.every(hadNoEffect)) return "fail";
+  return "info";
+}

@@ -1,2 +1,5 @@
-/** A does not know whether B has the copy, so it tells the client nothing. It asks B again until B answers. */
-const ifBIsSilent = (copy: Copy): readonly Action[] => [send("B", copy), waitForB(copy.id)];
+// What does A do if B has not acknowledged this copy for 50 ms?
+// `copy` is { type: "Copy", id, version, value }.
+function ifBIsSilent(copy: Copy): readonly Action[] {
+  return [send("B", copy), waitForB(copy.id)];
+}
