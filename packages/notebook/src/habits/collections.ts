@@ -1,6 +1,7 @@
 /** Operators that look inside a list in Python, but not in TypeScript. */
 import { child, children, nameOf, type Node } from "../syntax.ts";
 import { kindOf } from "./kinds.ts";
+import { lastNameOf, mentionsOf, valueGivenTo } from "./mentions.ts";
 import {
   ancestorsOf,
   certain,
@@ -13,9 +14,7 @@ import {
   parentOf,
   partOf,
   type Rule,
-  type Tree,
   usesOf,
-  valueOf,
 } from "./tree.ts";
 
 const sidesOf = (node: Node) => [child(node, "left")!, child(node, "right")!];
@@ -38,23 +37,6 @@ const loopOverIndices: Rule = (node, tree) => {
     '`for … in` gives the indices of an array: "0", "1" and so on. For its items, write `for (const item of list)`.',
   );
 };
-
-/** The `b` of both `b` and `a.b`. */
-const lastNameOf = (node: Node | null): string => fieldOf(node) || nameOf(node);
-
-/** The expressions that may be the same collection: the same variable, or a field with its name. */
-function mentionsOf(collection: Node, tree: Tree): Node[] {
-  const name = lastNameOf(collection);
-  if (name === "") return [];
-  const declaration = tree.declarationOf(collection);
-  if (declaration !== null && parentOf(declaration)?.type !== "Property")
-    return [declaration, ...usesOf(declaration, tree)];
-  return tree.nodes.filter((node) => lastNameOf(node) === name);
-}
-
-/** The value after `name =` or `name:`. */
-const valueGivenTo = (mention: Node): Node | null =>
-  parentOf(mention)!["key"] === mention ? partOf(parentOf(mention), "value") : valueOf(mention);
 
 /** An imported type is not in the tree, so only its use reveals an array. */
 function isUsedAsArray(mention: Node): boolean {

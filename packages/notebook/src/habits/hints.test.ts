@@ -60,6 +60,19 @@ describe("language hints", () => {
     ["a.forEach((to) => send(to, {}));", "never returned"],
     ["const out = []; out.push(...broadcast(a, {})); return [state];", "...broadcast"],
     ["const ask = () => [send(x, {})]; ask();", "drops them"],
+    ["xs = [10, 9, 1];", "const xs"],
+    ["[low, high] = b;", "const low"],
+    ["for (i = 0; i < 3; i++) f(i);", "let i"],
+    ["for (item of a) f(item);", "const item of"],
+    ['return state.data.get(x, "");', "record[key] ?? fallback"],
+    ["type S = { data: Readonly<Record<string, string>> }; return state.data.get(x);", "record[key]"],
+    ["const seen = {}; return seen.keys();", "Object.keys"],
+    ["const seen: { [name: string]: number } = state; return seen.length;", "Object.keys(record).length"],
+    ["const seen = {}; for (const name of seen) f(name);", "Object.entries"],
+    ["const { key, value } = state; return { ...state.data, key: value };", "[key]:"],
+    ["const first = { acks: {} }; return { ...state.acks, x: true };", "[x]:"],
+    ["const first = { acks: {} }; return state.acks.x;", "[x]"],
+    ["del state[x];", "...rest"],
   ])("recognize %s", (body, advice) => {
     expect(hintsIn(body)).toMatchObject([{ line: 2, message: expect.stringContaining(advice) }]);
   });
@@ -89,6 +102,11 @@ describe("language hints", () => {
     "const own = { votes: new Set() }; own.votes.add(x);",
     "const faulty = (a.length - 1) / 2; return faulty + 1;",
     "return new Set(a).add(x);",
+    "let item; for (item of a) x = item;",
+    "const seen = new Map(); return seen.get(x) ?? seen.size;",
+    "const store = { get: (key, at) => key }; return store.get(x, 1);",
+    "const { key, term } = state; return { ...state, key, term: 0 };",
+    "const seen = {}; return { ...seen, [x]: 1, total: 2 };",
   ])("accept %s", (body) => expect(hintsIn(body)).toEqual([]));
 });
 

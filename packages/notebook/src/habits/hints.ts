@@ -6,6 +6,7 @@ import { withExpectedTypes } from "./expected-types.ts";
 import { functionRules } from "./functions.ts";
 import { numberRules } from "./numbers.ts";
 import { promiseRules } from "./promises.ts";
+import { recordRules } from "./records.ts";
 import { hintsInText } from "./text.ts";
 import { treeOf } from "./tree.ts";
 import { vocabularyRules } from "./vocabulary.ts";
@@ -27,6 +28,7 @@ type Surroundings = {
 const rules = [
   ...vocabularyRules,
   ...collectionRules,
+  ...recordRules,
   ...conditionRules,
   ...numberRules,
   ...effectRules,

@@ -29,6 +29,7 @@ const syntax: readonly (readonly [RegExp, string])[] = [
   [/[\w)\]"] if [^;{]* else /, "Write `condition ? a : b` instead of `a if condition else b`."],
   [/[\w)\]]\[[^[\]?{]*:[^[\]]*\]/, "Write `list.slice(from, to)` instead of `list[from:to]`."],
   [/\bf"/, "Put values into text with a template literal: backticks around the text, and `${value}` in it."],
+  [/\bdel \w/, "To leave out a key, write `const { [key]: removed, ...rest } = record` instead of `del`."],
   [/\braise \w/, 'Write `throw new Error("message")` instead of `raise`.'],
   [
     /\b(int|long|double|boolean|String|(List|Map|Set)<[^>]*>)(\[\])? \w+ ?[=;,()]/,

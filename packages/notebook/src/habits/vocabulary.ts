@@ -1,9 +1,10 @@
 /** Names from the standard libraries of Python and Java. */
-import { nameOf } from "../syntax.ts";
+import { child, children, nameOf } from "../syntax.ts";
 import { kindOf } from "./kinds.ts";
-import { certain, isLabel, likely, methodOf, parentOf, partOf, type Rule } from "./tree.ts";
+import { certain, isLabel, likely, methodOf, operatorOf, parentOf, partOf, type Rule } from "./tree.ts";
 
-const table = (entries: Readonly<Record<string, string>>): ReadonlyMap<string, string> =>
+/** A key of `entries` lists several names with the same replacement. */
+export const table = (entries: Readonly<Record<string, string>>): ReadonlyMap<string, string> =>
   new Map(Object.entries(entries).flatMap(([names, code]) => names.split(" ").map((name) => [name, code])));
 
 const globals = table({
@@ -77,6 +78,10 @@ const otherMethods = table({
   "items entrySet": "Object.entries(record)",
   keySet: "Object.keys(record)",
   startswith: "text.startsWith(prefix)",
+  endswith: "text.endsWith(suffix)",
+  upper: "text.toUpperCase()",
+  lower: "text.toLowerCase()",
+  strip: "text.trim()",
 });
 
 const foreignMethod: Rule = (node, tree) => {
@@ -95,4 +100,20 @@ const foreignMethod: Rule = (node, tree) => {
   return (isList ? certain : likely)(`There is no method \`${method}()\`. Write \`${code}\`.`);
 };
 
-export const vocabularyRules = [foreignName, foreignMethod];
+const undeclaredName: Rule = (node, tree) => {
+  const isLoop = /^For(In|Of)Statement$/.test(node.type);
+  if (!isLoop && operatorOf(node) !== "=") return null;
+  const left = child(node, "left")!;
+  const unknown = [left, ...children(left, "elements")].find(
+    (target) => target.type === "Identifier" && tree.declarationOf(target) === null,
+  );
+  if (unknown === undefined) return null;
+  const name = nameOf(unknown);
+  return certain(
+    isLoop
+      ? `Declare the variable of a loop: \`for (const ${name} of list)\`.`
+      : `An assignment does not create a variable. Write \`const ${name} = …\`, or \`let ${name} = …\` if it changes.`,
+  );
+};
+
+export const vocabularyRules = [foreignName, foreignMethod, undeclaredName];
