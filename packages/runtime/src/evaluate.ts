@@ -31,7 +31,9 @@ type Context = {
   readonly scripts: Readonly<Record<string, Script>>;
   /** The globals of services; null if the chain has none. */
   readonly bindings: Bindings | null;
-  /** The outputs of the last cell. */
+  /** The id of the cell that the last one tests; null if that is not a test. */
+  readonly answer: string | null;
+  /** The outputs of the last cell and of the answer. */
   readonly outputs: Outputs;
   readonly budget: Budget;
   readonly loops: LoopWatch;
@@ -136,7 +138,8 @@ function runCells(prepared: Prelude, cells: readonly Prepared[], context: Contex
   for (const [place, cell] of cells.entries()) {
     const { transpiled, imported } = cell;
     const isLast = place === cells.length - 1;
-    const known = isLast ? null : (memory?.recall(cell) ?? null);
+    const isAnswer = transpiled.id === context.answer;
+    const known = isLast || isAnswer ? null : (memory?.recall(cell) ?? null);
     if (known !== null && budget.spent() + known.events <= budget.limit) {
       if (known.events > 0) budget.spend(known.events);
       share(cell, known.names);
@@ -144,7 +147,8 @@ function runCells(prepared: Prelude, cells: readonly Prepared[], context: Contex
       continue;
     }
     const before = { events: budget.spent(), works: works() };
-    if (isLast) outputs.begin({ inspect, callersIn: (stack) => callersOf(framesIn(stack), above, cells) });
+    if (isLast || isAnswer)
+      outputs.begin({ inspect, callersIn: (stack) => callersOf(framesIn(stack), above, cells) });
     const provided = new Map<string, unknown>([
       ["console", consoleOf(isLast ? null : transpiled.id)],
       ["show", isLast ? outputs.show : showOf(transpiled.id)],
@@ -175,6 +179,11 @@ function runCells(prepared: Prelude, cells: readonly Prepared[], context: Contex
       outputs.value(value);
       if (isObject(value)) prepared.restore(); // reading it may have run the cell's code again
       break;
+    }
+    if (isAnswer) {
+      if (value !== undefined) outputs.print("show", [value, undefined], transpiled.id);
+      if (isObject(value)) prepared.restore();
+      outputs.pause();
     }
     share(cell, names);
     if (works() === before.works) memory?.keep(cell, { names, events: budget.spent() - before.events });

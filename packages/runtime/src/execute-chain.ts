@@ -186,6 +186,7 @@ function run(
     const frozenClasses = answer !== null && host.isDisposable ? classes : null;
     return evaluate(prepared.cells, {
       ...context,
+      answer,
       seed,
       setting: JSON.stringify([budget, failingSeeds, seedOffset, excusedChecks]),
       realm,

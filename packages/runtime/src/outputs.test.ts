@@ -10,6 +10,23 @@ describe("outputs", () => {
     expect(reportOf(source)).toBe('log: a b { c: ["d"] }\ninfo: \nwarn: -0\nerror: null undefined');
   });
 
+  test("a test has the outputs of its answer, but not those of other cells", () => {
+    const chain = ["before", "answer", "after", "answer/test"].map((id) => ({
+      id,
+      source: `console.log("${id}"); ${id.length};`,
+    }));
+    const { outputs } = executeChain(
+      { chain, seed: 1, budget: 10 },
+      { library: toyLibrary, realm: globalThis },
+    );
+    expect(outputs).toEqual([
+      { kind: "console", level: "log", text: "answer", from: "answer" },
+      { kind: "value", text: "6", from: "answer" },
+      { kind: "console", level: "log", text: "answer/test" },
+      { kind: "value", text: "11" },
+    ]);
+  });
+
   test("values that the library can draw are drawn, and others are written as text", () => {
     const source =
       'import { picture } from "toy"; show(picture([1]), "one"); show(picture([2])); show({ a: 1 }, "a record"); picture([3])';

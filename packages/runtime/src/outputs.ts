@@ -13,8 +13,10 @@ const caps = { lines: 500, characters: 50_000, shown: 100, pictures: 20 };
 /** The outputs of a cell, and the functions in its scope that produce them. */
 export type Outputs = {
   readonly print: Printer;
-  /** Starts the outputs. Those of the cells before the last one are discarded. */
+  /** Starts the outputs. Earlier ones are discarded. */
   begin(describer: Describer): void;
+  /** Discards the outputs until they begin again. */
+  pause(): void;
   /** If a handler threw the error, outputs the pictures that explain it and returns its event. */
   explain(error: unknown): FailedEvent | null;
   show(value: unknown, caption?: unknown): void;
@@ -110,6 +112,7 @@ export function openOutputs(
     print,
     show: (value, caption) => show(value, caption, {}),
     begin: (given) => void (describer = given),
+    pause: () => void (describer = undefined),
     explain(error) {
       const exception = orNull(() => describer && runEvents?.exceptionOf(error, describer));
       if (!exception) return null;

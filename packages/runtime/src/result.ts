@@ -86,6 +86,8 @@ type ErrorDetail =
   | { readonly code: "undefined-name"; readonly name: string; readonly removedFrom?: string }
   | { readonly code: "unknown-module"; readonly module: string }
   | { readonly code: "module-failed"; readonly cause: string }
+  /** The host has ended a run that made no progress for this long. The machine may just be slow. */
+  | { readonly code: "stalled"; readonly seconds: number }
   /** The simulator rejects a handler, so the error has the line that started the run. */
   | { readonly code: "bad-handler"; readonly handler: string; readonly protocol?: string | undefined }
   /** The code as a whole has failed. `deed` is the message without its subject, such as "threw 3." */
@@ -125,7 +127,7 @@ export type CellResult = {
 
 /**
  * A request to run the last cell of `chain`. The others are its ancestors, in the lesson's order. Only the last cell's
- * outputs are returned.
+ * outputs are returned, and if it is the test of an exercise, those of the answer.
  */
 export type RunRequest = {
   readonly chain: readonly CellSource[];

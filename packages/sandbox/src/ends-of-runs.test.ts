@@ -27,6 +27,17 @@ describe("a run ends after", () => {
     expect(error?.message).toBe("The run was ended: for 5 seconds the cell made no progress.");
   });
 
+  test("TIME-1 its own limit, if it has one", async () => {
+    const { sandbox, clock, say, happened } = stage();
+    const result = sandbox.run(request(), { stallSeconds: 30 });
+    say(ready);
+    say(begun);
+    clock.pass(29);
+    expect(await happened()).toBe("open, run");
+    clock.pass(1);
+    expect((await result).error?.detail).toEqual({ code: "stalled", seconds: 30 });
+  });
+
   test("TIME-1 the time counts from the start of the worker, because a slow machine may take long to start it", async () => {
     const { run, clock, say, happened } = stage();
     const result = run();

@@ -1,7 +1,7 @@
 import type { CellError } from "@lightcone/runtime";
 
 /** The error of a run that ended without a result of its worker. */
-export type Failure = Pick<CellError, "kind" | "message" | "hint">;
+export type Failure = Pick<CellError, "kind" | "message" | "hint" | "detail">;
 
 export const stopped: Failure = { kind: "stopped", message: "The run was stopped.", hint: null };
 
@@ -15,6 +15,7 @@ export const stalled = (seconds: number): Failure => ({
   kind: "timeout",
   message: `The run was ended: for ${seconds} seconds the cell made no progress.`,
   hint: "Look for a loop that never ends or that fills the memory, or compute less in one go.",
+  detail: { code: "stalled", seconds },
 });
 
 export const crashed = (reason: string): Failure => ({

@@ -11,7 +11,7 @@ import {
   toFrame,
 } from "./messages.ts";
 import type { Frame } from "./open-frame.ts";
-import type { RunListener, Sandbox } from "./sandbox.ts";
+import type { RunOptions, Sandbox } from "./sandbox.ts";
 import { type After, createWatchdog } from "./watchdog.ts";
 
 /** The functions of the browser that the host needs. Tests replace them. */
@@ -26,7 +26,7 @@ type Run = {
   readonly request: RunRequest;
   readonly entryPoints: readonly EntryPointCode[];
   readonly stays: boolean;
-  readonly listen: RunListener;
+  readonly options: RunOptions;
   readonly resolve: (result: CellResult) => void;
   readonly outputs: Output[];
   size: number; //   the total size of the outputs so far
@@ -134,12 +134,14 @@ export function createHost({ open, after, stallSeconds }: HostParts): Sandbox {
     if (read(toFrame, message) !== null) frame?.post({ ...message, entryPoints: unlessSent(entryPoints) });
   };
 
-  const restartTimeLimit = (parts = stallParts) =>
-    setTimer(stallSeconds / stallParts, () => {
+  const restartTimeLimit = (parts = stallParts) => {
+    const seconds = run?.options.stallSeconds ?? stallSeconds;
+    setTimer(seconds / stallParts, () => {
       if (parts > 1) restartTimeLimit(parts - 1);
       else if (watchdog.isOverdue()) restart();
-      else interrupt({ ...failures.stalled(stallSeconds), ...run?.loop });
+      else interrupt({ ...failures.stalled(seconds), ...run?.loop });
     });
+  };
 
   /** Ends the current run, whose worker may be busy. */
   const interrupt = (failure: Failure) => {
@@ -215,11 +217,11 @@ export function createHost({ open, after, stallSeconds }: HostParts): Sandbox {
         restartTimeLimit();
         if (message.events <= run.events && !hasNewStatus) return;
         run.events = Math.max(run.events, message.events);
-        return run.listen.onProgress?.(run.events, message.status);
+        return run.options.onProgress?.(run.events, message.status);
       }
       case "work":
         restartTimeLimit();
-        return run.listen.onWork?.(message.progress);
+        return run.options.onWork?.(message.progress);
       case "output":
         if (run.repeated > 0) {
           run.repeated -= 1;
@@ -231,7 +233,7 @@ export function createHost({ open, after, stallSeconds }: HostParts): Sandbox {
         // This was the answer, so the rest of the chain does not matter.
         if (run.request.ask) return run.stays ? setTimer(restSeconds, () => end(null)) : end(null);
         restartTimeLimit();
-        return run.listen.onOutput?.(message.output);
+        return run.options.onOutput?.(message.output);
       case "done":
         run.events = message.events;
         return run.stays ? keepWorker(message.error) : end(message.error);
@@ -245,7 +247,7 @@ export function createHost({ open, after, stallSeconds }: HostParts): Sandbox {
 
   const start = (
     request: RunRequest,
-    listen: RunListener,
+    options: RunOptions,
     entryPoints: readonly EntryPointCode[],
     stays: boolean,
   ): Promise<CellResult> => {
@@ -253,7 +255,7 @@ export function createHost({ open, after, stallSeconds }: HostParts): Sandbox {
     preparation = null;
     return new Promise((resolve) => {
       const counts = { size: 0, events: 0, effort: -1, restarts: 0, repeated: 0 };
-      run = { request, entryPoints, stays, listen, resolve, outputs: [], isEndangered: false, ...counts };
+      run = { request, entryPoints, stays, options, resolve, outputs: [], isEndangered: false, ...counts };
       if (read(toFrame, { type: "run", request, entryPoints, stays }) === null) settle(failures.refused);
       else if (frame === null) connect();
       else if (isReady) begin(run);
@@ -262,8 +264,8 @@ export function createHost({ open, after, stallSeconds }: HostParts): Sandbox {
   };
 
   return {
-    run: (request, listen = {}, entryPoints = []) => start(request, listen, entryPoints, false),
-    rerun: (request, listen = {}, entryPoints = []) => start(request, listen, entryPoints, true),
+    run: (request, options = {}, entryPoints = []) => start(request, options, entryPoints, false),
+    rerun: (request, options = {}, entryPoints = []) => start(request, options, entryPoints, true),
     prepare(entryPoints, rehearsal) {
       if (run !== null) return;
       if (entryPoints) preparation = { entryPoints, rehearsal: rehearsal ?? preparation?.rehearsal ?? null };

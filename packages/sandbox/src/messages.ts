@@ -156,6 +156,7 @@ const output = z.discriminatedUnion("kind", [
 
 const errorDetail = z.discriminatedUnion("code", [
   z.object({ code: z.literal("undefined-name"), name: z.string() }),
+  z.object({ code: z.literal("stalled"), seconds: z.number() }),
   z.object({ code: z.literal("unknown-module"), module: z.string() }),
   z.object({ code: z.literal("module-failed"), cause: z.string() }),
   z.object({ code: z.literal("bad-handler"), handler: z.string(), protocol: z.optional(z.string()) }),

@@ -10,7 +10,7 @@ export type Sandbox = {
    */
   run(
     request: RunRequest,
-    listen?: RunListener,
+    options?: RunOptions,
     entryPoints?: readonly EntryPointCode[],
   ): Promise<CellResult>;
   /**
@@ -19,7 +19,7 @@ export type Sandbox = {
    */
   rerun(
     request: RunRequest,
-    listen?: RunListener,
+    options?: RunOptions,
     entryPoints?: readonly EntryPointCode[],
   ): Promise<CellResult>;
   /**
@@ -48,6 +48,9 @@ export type RunListener = {
    */
   onWork?(progress: WorkProgress): void;
 };
+
+/** A run may have its own time limit. */
+export type RunOptions = RunListener & Pick<SandboxOptions, "stallSeconds">;
 
 export type SandboxOptions = {
   /** The address of the sandbox document, such as `/sandbox/index.html`. */

@@ -10,6 +10,7 @@ import { createJobQueue, whenAborted, type QueuedJob } from "./job-queue.ts";
 import { runIn } from "./lesson-state.ts";
 import { gatherProgress } from "./progress.ts";
 import type { Store } from "./store.ts";
+import { createTimeLimits } from "./time-limits.ts";
 
 /** A question about one of the pictures that a cell shows; see `RunRequest` of the sandbox. */
 export type Ask = NonNullable<RunRequest["ask"]>;
@@ -108,6 +109,7 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
   const askedFor = new Map<string, CellSource>();
   const queue = createJobQueue();
   const seeds = rememberFailingSeeds();
+  const limits = createTimeLimits();
   const isSeen = (id: string) => runIn(store.get(), id)?.phase === "running";
 
   /** Null if something could not be loaded. */
@@ -181,7 +183,9 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
         if (!signal.aborted) store.dispatch({ type: "progressed", cell: id, ...news });
       });
       const seeded = { ...request, ...seeds.forRun(id) };
-      const result = await send(id, signal, () => sandbox[way](seeded, progress, entryPoints));
+      const options = { ...progress, ...limits.of(request) };
+      const result = await send(id, signal, () => sandbox[way](seeded, options, entryPoints));
+      limits.learn(request, result);
       progress.end();
       return result;
     };
@@ -258,7 +262,9 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
       const [tools, sandbox, entryPoints] = loaded;
       const way = job.sharesWorker ? "rerun" : "run";
       const execute: Execute = (request) =>
-        send(id, signal, () => sandbox[way]({ ...request, ...usedSeeds, ask }, { onProgress }, entryPoints));
+        send(id, signal, () =>
+          sandbox[way]({ ...request, ...usedSeeds, ask }, { onProgress, ...limits.of(request) }, entryPoints),
+        );
       return answerIn(await job.perform(execute, tools));
     });
   }

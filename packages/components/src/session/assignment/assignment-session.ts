@@ -7,6 +7,7 @@ import {
 } from "@lightcone/notebook/exercises";
 import type { RunRequest } from "../result.ts";
 import type { SessionParts } from "../session.ts";
+import { longLimit } from "../time-limits.ts";
 import type { AssignmentData, Part } from "./assignment.ts";
 import { openResults, type Result } from "./results.ts";
 import { openSavedAnswers, type SavedAnswer } from "./saved-answers.ts";
@@ -76,7 +77,7 @@ export function createAssignmentSession(assignment: AssignmentData, version: str
     const { signal } = (running = { key: row.key, stopper: new AbortController() }).stopper;
     results.set(row.key, "unfinished");
     update();
-    // A sandbox that did not load, or broke down, has not judged the answer.
+    // A sandbox that did not load, broke down or ran out of time has not judged the answer.
     const result = await judge(row, signal).catch(() => "unfinished" as const);
     if (signal.aborted) return;
     results.set(row.key, result);
@@ -91,8 +92,9 @@ export function createAssignmentSession(assignment: AssignmentData, version: str
     async function run(request: RunRequest) {
       const entryPoints = await host.entryPoints(request.chain);
       signal.throwIfAborted();
-      const result = await sandbox.run(request, {}, entryPoints);
-      if (result.error?.kind === "crashed") throw new Error(result.error.message);
+      const result = await sandbox.run(request, longLimit, entryPoints);
+      if (result.error?.kind === "crashed" || result.error?.detail?.code === "stalled")
+        throw new Error(result.error.message);
       return result;
     }
     return judgePart(assignment, part, handedIn, run).finally(() => sandbox.dispose());

@@ -51,8 +51,9 @@ export function statusOf(run: Run, answer: string): StageStatus {
   if (run.phase === "running") return "running";
   if (run.phase === "none" || run.chain.some(({ id, source }) => id === labAnswer && source !== answer))
     return "open";
-  // A sandbox that did not load, or broke down, has not judged the answer.
-  if (run.result.error?.kind === "stopped" || run.result.error?.kind === "crashed") return "stopped";
+  // A sandbox that did not load, broke down or ran out of time has not judged the answer.
+  const { kind, detail } = run.result.error ?? {};
+  if (kind === "stopped" || kind === "crashed" || detail?.code === "stalled") return "stopped";
   return judgmentIn(run.result)?.passes ? "passes" : "fails";
 }
 
