@@ -93,6 +93,7 @@ test.describe("with the light editor", () => {
     await button(exercise, "Check").click();
     await expectInView(
       exercise.locator(".lc-scene-bar"),
+      exercise.locator(".lc-task"),
       exercise.locator(".lc-editor"),
       button(exercise, "Check"),
     );

@@ -80,7 +80,8 @@ test("the site has no secret of a graded exercise, and its receipt is graded", a
   await course.open("lessons/twice/");
   const exercise = page.locator("#exercise-double");
   await expect(exercise).toContainText("More tests follow");
-  await expect(exercise.getByRole("button", { name: "Show the solution" })).toHaveCount(0);
+  await button(exercise, "Stuck?").click();
+  await expect(exercise.locator(".lc-stuck")).toHaveText("Coming from Python?");
   await course.cell("double").write("const double = (n: number) => n * 2;");
   await exercise.getByRole("button", { name: "Check" }).click();
   await exercise.getByRole("button", { name: "Download receipt" }).click();

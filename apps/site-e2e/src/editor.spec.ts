@@ -71,7 +71,7 @@ for (const isLight of [true, false])
       const answer = course.cell("tight-timeout");
       await answer.edit();
       await expectCode("#cell-tight-timeout", "const settings");
-      await answer.button("Open in the workbench").click();
+      await answer.button("Check").press("w");
       await expectCode("dialog", "const settings");
     });
   });

@@ -109,7 +109,7 @@ test("an embedded exercise is checked, and its answer replaces saved work only b
   await expect(exercise.locator(".lc-code")).toContainText("// saved");
   await take.click();
   await expect(exercise.locator(".lc-code")).toContainText("const grants");
-  await expect(exercise.locator("[data-status]")).toHaveText("edited");
+  await expect(exercise.locator(".lc-verdict-line")).toHaveCount(0); // it is not checked unasked
   const versions = async () => (await savedEdits(tab)).map(({ source }) => source.slice(0, 8)).sort();
   await expect.poll(versions).toEqual(["// saved", "const gr"]);
 });
@@ -205,7 +205,7 @@ test("an embed ignores saved work, has no barriers, and fits on a phone", async 
   await page.setViewportSize({ width: 360, height: 740 });
   for (const id of ["vote-once", "gst"]) {
     await course.open(`embed/${lesson}/${id}/`);
-    await expect(course.cell(id).button("Run")).toBeEnabled();
+    await expect(course.cell(id).button("Edit")).toBeEnabled();
     expect(await barriersInBothPalettes(page)).toEqual([]);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
   }

@@ -43,14 +43,15 @@ test("a reader fails, sees feedback and a hint, passes, and the command accepts 
   await expect(inContents).toContainText("0 of 1 exercise solved");
 
   await exercise.cell.write("const settings = { periodMs: 200, timeoutMs: 40 };");
-  await exercise.button("Check").click();
+  await page.keyboard.press("ControlOrMeta+Enter");
   await expect(exercise.verdict).toHaveText("Not yet: 2 of 4 checks fail.");
   await expect(exercise.locator.locator(".lc-feedback")).toContainText("40 ms are enough for the Ping alone");
   await expect(exercise.locator.locator(".lc-evidence svg:visible").first()).toBeInViewport();
 
-  await exercise.button("Hint (1 of 3)").click();
-  await expect(exercise.locator.locator(".lc-hints")).toContainText("Take the three demands one by one");
-  await expect(exercise.button("Hint (2 of 3)")).toBeVisible();
+  await exercise.button("Stuck?").click();
+  await expect(page.locator(":focus")).toContainText("Hint 1 of 3. Take the three demands one by one");
+  await exercise.button("Next hint").click();
+  await expect(page.locator(":focus")).toContainText("Hint 2 of 3.");
 
   await exercise.button("Show the solution").click();
   await expect(exercise.locator.locator(".lc-solution")).toContainText("+ const settings = { periodMs: 200");
@@ -58,10 +59,12 @@ test("a reader fails, sees feedback and a hint, passes, and the command accepts 
     "periodMs: 200, timeoutMs: 40",
   );
 
-  await exercise.cell.write("const settings = { periodMs: 205, timeoutMs: 81 };");
+  await exercise.cell.write("const settings = { periodMs: 205, timeoutMs: 81 }; console.log(6 * 7);");
   await exercise.button("Check").click();
   await expect(exercise.verdict).toHaveText("Correct: all checks pass.");
   await expect(exercise.solved).toHaveText("✓ Solved");
+  await expect(exercise.locator.getByRole("group", { name: "Console" })).toHaveText("42");
+  await expect(exercise.locator.locator(".lc-result").getByText("half of the round trip")).toBeVisible();
   await expect(inContents).toContainText("1 of 1 exercise solved");
 
   await page.reload();
@@ -90,6 +93,28 @@ test("a reader fails, sees feedback and a hint, passes, and the command accepts 
     .locator(".home-contents li")
     .filter({ has: page.getByRole("link", { name: "System models" }) });
   await expect(inHomeContents.locator(".lc-progress")).toHaveText("1 of 2 exercises");
+});
+
+test("a link asks for help with the reader's code, and the guide is under the base path", async ({
+  course,
+  page,
+  basePathSite,
+}) => {
+  await page.addInitScript(() => void Reflect.deleteProperty(Navigator.prototype, "clipboard"));
+  await course.open(`${basePathSite.url}lessons/system-models/`);
+  const exercise = exerciseOn(course, "vote-once");
+  await exercise.cell.write("// Why not?");
+  await exercise.button("Stuck?").click();
+  await expect(page.getByRole("link", { name: "Coming from Python?" })).toHaveAttribute(
+    "href",
+    "/course/docs/typescript/",
+  );
+  await exercise.button("Copy a link to ask for help").click();
+  const link = await page.getByLabel("Link with your code").inputValue();
+  await exercise.cell.write("// The code of a friend");
+  await page.goto(link);
+  await exercise.button("Use the work from the link").click();
+  await expect(exercise.locator.locator(".lc-light-input")).toHaveValue("// Why not?");
 });
 
 test("a wrong election shows the order of events that breaks it, and does not affect later cells", async ({

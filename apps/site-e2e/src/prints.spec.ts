@@ -28,7 +28,6 @@ test("prints and exceptions lead to their events, in a run and in a check", asyn
     await expect(second.locator.getByRole("list", { name: "Call stack" })).toContainText(
       "Called from line 6",
     );
-    if (source.startsWith("judge")) await second.locator.getByText("Show what your code printed").click();
     await second.locator.getByRole("button", { name: /ms A tick 0/ }).press("ArrowDown");
     await course.page.keyboard.press("Enter");
     await expect(second.locator.getByRole("group", { name: "Printed in this event" })).toHaveText("tick 1");

@@ -218,10 +218,17 @@ test("an author saves a starter and a solution, and keeps an edit while the serv
   await answer.write(starter);
   await answer.button("Save the starter").click();
   await expect.poll(() => read(`${folder}/start.ts`)).toBe(`${starter}\n`);
-  await expect(answer.button("Reset")).toBeHidden();
+  // Once the page has the new starter, there is nothing to reset.
+  await expect(async () => {
+    await answer.locator.locator(".lc-menu-button").press("ArrowDown");
+    const items = await answer.locator.getByRole("menuitem", { disabled: false }).allTextContents();
+    expect(items).toContain("Open in the workbench");
+    expect(items).not.toContain("Reset to the starter");
+  }).toPass();
+  await answer.edit();
 
   await answer.button("Edit the solution").click();
-  await expect(answer.locator.locator(".lc-code")).toContainText("Pong");
+  await expect(answer.locator.locator(".lc-code")).toContainText("periodMs: 200");
   const solution = "const settings = { periodMs: 200, timeoutMs: 81 };";
   await answer.write(solution);
   await answer.button("Save the solution").click();

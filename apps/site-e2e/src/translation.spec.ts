@@ -51,7 +51,7 @@ for (const [name, skipped] of [
     await cell.button("Reset").click();
 
     const exercise = page.locator("#exercise-vote-once");
-    await exercise.locator(".lc-check").click();
+    await exercise.locator(".lc-run").click();
     await expect(exercise.locator(".lc-findings").first()).toBeVisible();
     if (skipped === marked)
       expect(await page.locator(":is(pre, code, .lc-diagram) font").allTextContents()).toEqual([]);

@@ -39,7 +39,9 @@ function outputsOf(cells: string): Outputs | null {
       .filter(counts)
       .map((svg) => [...[...svg.querySelectorAll("*")].map(describe), svg.textContent].join("\n"));
     const words = output.cloneNode(true) as Element;
-    words.querySelectorAll(`svg, [role=status], ${ignored}`).forEach((part) => part.remove());
+    words
+      .querySelectorAll(`svg, [role=status], .lc-quiz-verdict, ${ignored}`)
+      .forEach((part) => part.remove());
     return [cell.id, { text: words.textContent.replace(/\s+/g, " "), pictures }] as const;
   });
   dispatchEvent(new Event("afterprint"));

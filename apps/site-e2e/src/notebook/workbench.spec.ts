@@ -159,11 +159,15 @@ test.describe("on a phone", () => {
     const exercise = page.locator("#exercise-tight-timeout");
     const workbench = page.getByRole("dialog", { name: "Workbench" });
     const front = workbench.getByRole("tab", { selected: true });
-    await button(exercise, "Open in the workbench").tap();
+    const open = async () => {
+      await button(exercise, /^More actions/).tap();
+      await page.getByRole("menuitem", { name: "Open in the workbench" }).tap();
+    };
+    await open();
     await expect(front).toHaveText("Task");
     await button(workbench, "Close the workbench").tap();
     await button(exercise, "Edit").tap();
-    await button(exercise, "Open in the workbench").tap();
+    await open();
     await expect(front).toHaveText("Code");
   });
 });

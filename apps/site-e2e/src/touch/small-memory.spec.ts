@@ -51,8 +51,8 @@ test("a device with little memory gets the light editor, and one helper for a lo
   const cell = course.cell("tight-timeout"); // an exercise has a budget that is large enough
   await cell.button("Edit").click();
   await cell.locator.locator(".lc-light-input").fill(longSweep);
-  await cell.run();
-  await expect(cell.value).toHaveText("[400, 400000]");
+  await cell.button("Check").click();
+  await expect(course.page.locator(".lc-answer-outputs")).toHaveText("[400, 400000]");
 
   // The first attempt, the helper, the last attempt, and the worker for the next run.
   await expect.poll(() => changes.filter((change) => change > 0).length).toBeGreaterThanOrEqual(4);

@@ -24,7 +24,7 @@ type FailureSceneProps = {
   readonly tools: ReactNode;
 };
 
-/** A failed check with a run: one sentence, the advice and the scene. Its history and its prints are folded below. */
+/** A failed check with a run: one sentence, the advice and the scene. Its prints and its history follow. */
 export function FailureScene({ finding, verdict, advice, tools }: FailureSceneProps) {
   const { id, check, says, shows, account } = finding;
   const ask = useContext(AskRunContext);
@@ -72,13 +72,11 @@ export function FailureScene({ finding, verdict, advice, tools }: FailureScenePr
         </p>
       )}
       {lines.length > 0 && (
-        <Folded summary="Show what your code printed">
-          <RunPrints
-            title={lines[0]!.event === undefined ? "Printed during this check" : "Printed in this run"}
-            lines={lines}
-            omitted={prints.omitted}
-          />
-        </Folded>
+        <RunPrints
+          title={lines[0]!.event === undefined ? "Printed during this check" : "Printed in this run"}
+          lines={lines}
+          omitted={prints.omitted}
+        />
       )}
       {typeof history === "object" && history !== null && (
         <Folded summary="Show the history">

@@ -9,7 +9,7 @@ import type { CellResult } from "../../session/result.ts";
 import { isEdited, setAside } from "../../session/saved-work/cell-work.ts";
 import type { PanelOf } from "../saved-work/panel.tsx";
 import { words } from "../../ui/words.ts";
-import { WorkbenchButton } from "./workbench-opener.tsx";
+import { SavedMark } from "../saved-work/saved-mark.tsx";
 import { AttackButton, attackLabel } from "./attack-button.tsx";
 import type { CellActions } from "./cell-keys.ts";
 import type { CellMenuProps } from "./cell-menu.tsx";
@@ -29,7 +29,7 @@ export type BarProps = {
 
 /** The buttons of a cell, its menu, and its state in words. */
 export function Bar(props: BarProps) {
-  const { id, name, recorded, versions, actions } = props;
+  const { id, recorded, versions, actions } = props;
   const { session, about, state } = useCourseCode(id);
   const [note, setNote] = useState<ReactNode>(null);
   const isAlive = useIsHydrated();
@@ -39,7 +39,6 @@ export function Bar(props: BarProps) {
   // An author's edit is also set aside by a newer file, without any reset.
   const backToEdit = useContext(AuthoringContext) === null ? words.undoReset : words.earlierEdit;
   const isStopped = cell.run.phase === "ended" && cell.run.kept !== undefined;
-  const isAnswer = state.references[id] !== undefined;
   const isSecondRound = actions?.runWithoutAttack !== undefined;
   return (
     <>
@@ -52,7 +51,7 @@ export function Bar(props: BarProps) {
               label={isSecondRound ? attackLabel : "Run"}
               isQuiet={!isSecondRound && !isStopped && about.oldOutputText(state, id) === null}
             />
-            {edited && cell.editing && !isAnswer && !isSecondRound && <AttackButton id={id} />}
+            {edited && cell.editing && !isSecondRound && <AttackButton id={id} />}
             <EditButton actions={actions} />
           </>
         )}
@@ -67,18 +66,20 @@ export function Bar(props: BarProps) {
         >
           {edited ? words.reset : backToEdit}
         </button>
-        <MenuButton text={words.menu} label={words.menuOf(name)} onNear={prefetchMenu}>
-          {(menu) => <LoadedMenu {...props} menu={menu} onNote={setNote} />}
-        </MenuButton>
-        {/* An answer is long work. Other cells have the workbench in their menu. */}
-        {isAnswer && actions?.expand && <WorkbenchButton onOpen={actions.expand} />}
-        {actions !== null && <Status id={id} recorded={recorded} />}
+        <MoreButton {...props} onNote={setNote} />
+        {actions === null ? <SavedMark id={id} /> : <Status id={id} recorded={recorded} />}
         {actions !== null && <DoneButton actions={actions} />}
       </div>
       {note}
     </>
   );
 }
+
+export const MoreButton = (props: Omit<CellMenuProps, "menu">) => (
+  <MenuButton text={words.menu} label={words.menuOf(props.name)} onNear={prefetchMenu}>
+    {(menu) => <LoadedMenu {...props} menu={menu} />}
+  </MenuButton>
+);
 
 const menuCode = lazily(() => import("./cell-menu.tsx"));
 const prefetchMenu = () => void menuCode.load().catch(() => {}); // the menu itself reports a failure when it opens

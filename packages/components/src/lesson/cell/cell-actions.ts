@@ -22,17 +22,14 @@ export function runActions(
   const canStop =
     run.phase === "running" &&
     (!run.isAutomatic || changedCode(drawnOutput(session.store.get(), id), id).length === 0);
-  const close = () => {
-    flushSync(() => session.store.dispatch({ type: "closed", cell: id }));
-    root.current?.querySelector<HTMLElement>(".lc-edit")?.focus();
-  };
   return {
     run() {
       session.run(id, (effect) => showEffect(effect, root.current));
       if (editing && matchMedia(phone).matches)
         void endOfRun(session.store, id).then(() => showOwnResult(id, root.current));
     },
-    close: editing ? close : null,
+    close: editing ? () => closeEditor(session, id, root) : null,
+    save: session.save,
     runAll: session.runAll,
     stop: canStop ? () => session.stopRun(id) : null,
     next: () => goToCell(1, root.current),
@@ -41,6 +38,11 @@ export function runActions(
       root.current?.querySelector<HTMLElement>(".lc-editor textarea")?.focus();
     },
   };
+}
+
+export function closeEditor(session: CellSession, id: string, root: RefObject<HTMLElement | null>): void {
+  flushSync(() => session.store.dispatch({ type: "closed", cell: id }));
+  root.current?.querySelector<HTMLElement>(".lc-edit")?.focus();
 }
 
 /** Shows the output of a cell, unless the reader has left the cell that caused it while it ran. */

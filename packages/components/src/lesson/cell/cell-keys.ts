@@ -10,6 +10,7 @@ export type CellActions = {
   /** Null if nothing runs. */
   readonly stop: (() => void) | null;
   readonly next: () => void;
+  readonly save: () => void;
   readonly edit: () => void;
   /** Closes the editor; null if it is closed. */
   readonly close: (() => void) | null;
@@ -26,7 +27,7 @@ export type CellActions = {
  */
 export function onCellKeyCapture(
   event: KeyboardEvent,
-  { run, runAll, stop, next }: Pick<CellActions, "run" | "runAll" | "stop" | "next">,
+  { run, runAll, stop, next, save }: Pick<CellActions, "run" | "runAll" | "stop" | "next" | "save">,
 ): void {
   const withCommand = event.ctrlKey || event.metaKey;
   if (event.nativeEvent.isComposing || event.altKey) return;
@@ -37,6 +38,7 @@ export function onCellKeyCapture(
       next();
     });
   else if (event.key === "." && withCommand && stop !== null) handle(event, stop);
+  else if (withCommand && !event.shiftKey && event.key.toLowerCase() === "s") handle(event, save);
 }
 
 /** Handles single letters, except while the reader types: the focused element gets them first. */

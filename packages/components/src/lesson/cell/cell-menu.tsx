@@ -4,6 +4,7 @@ import { courseAround, embedPath } from "./embedding/addresses.ts";
 import { estimatedHeight } from "./embedding/estimated-height.ts";
 import { Note, TextToCopy } from "../../ui/page/note.tsx";
 import { embedSnippet } from "./embedding/snippet.ts";
+import { copy } from "../../ui/clipboard.ts";
 import type { OpenMenu } from "../../ui/menu-button.tsx";
 import { MenuList, type MenuItem } from "../../ui/menu.tsx";
 import { useNotebook } from "../../ui/page/context.ts";
@@ -28,7 +29,7 @@ const words = {
   howToEmbed: "Paste it into the HTML of your page. The embed shows the lesson’s code, without your changes.",
 } as const;
 
-const labWords = { compare: "Compare with the starter", reset: "Reset to the starter" };
+const answerWords = { compare: "Compare with the starter", reset: "Reset to the starter" };
 
 export type CellMenuProps = BarProps & {
   readonly menu: OpenMenu;
@@ -49,7 +50,7 @@ export function CellMenu(props: CellMenuProps) {
       () => {}, // like the view itself, which opens only if its code can be loaded
     );
   };
-  const { compare, reset } = isLesson(session) ? words : labWords;
+  const { compare, reset } = isLesson(session) && !(id in state.references) ? words : answerWords;
   const versionItems: readonly MenuItem[] = [
     { label: compare, isDisabled: versions.compare === null, onChoose: () => versions.compare?.() },
     { label: reset, isDisabled: versions.reset === null, onChoose: () => versions.reset?.() },
@@ -114,14 +115,4 @@ function lessonItems(props: CellMenuProps, session: LessonSession, course: strin
     { label: words.openCell, onChoose: () => void openInNotebook() },
     { label: words.copyEmbed, onChoose: () => void copyEmbedCode() },
   ];
-}
-
-/** Whether the text is now in the clipboard. A page on plain HTTP has none. */
-async function copy(text: string): Promise<boolean> {
-  try {
-    await navigator.clipboard.writeText(text);
-    return true;
-  } catch {
-    return false;
-  }
 }

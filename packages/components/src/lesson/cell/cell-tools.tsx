@@ -1,4 +1,4 @@
-import { useContext, useState, type RefObject } from "react";
+import { useContext, useState, type ReactNode, type RefObject } from "react";
 import { AuthoringContext } from "../../ui/page/authoring.ts";
 import { useCourseCode } from "../../ui/page/context.ts";
 import { isEdited, isOutdated } from "../../session/saved-work/cell-work.ts";
@@ -22,16 +22,20 @@ export function useCellTools(id: string, root: RefObject<HTMLElement | null>) {
   return { id, name, versions, panel, setPanel, focus, choose };
 }
 
-type CellToolsProps = ReturnType<typeof useCellTools> & Pick<BarProps, "recorded" | "actions">;
+type CellToolsProps = ReturnType<typeof useCellTools> &
+  Pick<BarProps, "recorded" | "actions"> & {
+    /** Takes the place of the usual bar. */
+    readonly ownBar?: ReactNode;
+  };
 
 /** Everything between the code of a lesson's cell and its output: the bar, notices and the open panel. */
-export function CellTools({ id, panel, setPanel, focus, choose, ...bar }: CellToolsProps) {
+export function CellTools({ id, panel, setPanel, focus, choose, ownBar, ...bar }: CellToolsProps) {
   const { session, state } = useCourseCode(id);
   const cell = state.cells[id]!;
   const authoring = useContext(AuthoringContext);
   return (
     <>
-      <Bar id={id} {...bar} onPanel={setPanel} />
+      {ownBar ?? <Bar id={id} {...bar} onPanel={setPanel} />}
       {authoring && <authoring.CellSaving id={id} isInWorkbench={bar.actions === null} />}
       <UsedAnswers id={id} />
       <Notices

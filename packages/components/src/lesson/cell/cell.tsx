@@ -37,12 +37,10 @@ export type CellProps = {
   readonly isFolded?: boolean;
   /** The inputs that change the output. They appear in its frame. */
   readonly children?: ReactNode;
-  /** Opens the workbench of the exercise that this cell answers, in place of the cell's own. */
-  readonly onExpand?: (() => void) | null;
 };
 
 /** A cell of the lesson: its code, a bar with buttons, its inputs and its output. */
-export function Cell({ id, recorded, imports, isFolded, children, onExpand }: CellProps) {
+export function Cell({ id, recorded, imports, isFolded, children }: CellProps) {
   const { session, state } = useLesson(id);
   const cell = state.cells[id];
   if (cell === undefined) throw new Error(`The lesson “${session.lesson.slug}” has no cell “${id}”.`);
@@ -64,7 +62,7 @@ export function Cell({ id, recorded, imports, isFolded, children, onExpand }: Ce
     ...running,
     ...(isRepairing && { run: attack.start, runWithoutAttack: running.run }),
     ...versions,
-    expand: onExpand ?? workbench.open,
+    expand: workbench.open,
   };
   const prefetch = () => prefetchDrawing(cell.source);
   usePreparation(section, session, id, recorded);
@@ -80,7 +78,6 @@ export function Cell({ id, recorded, imports, isFolded, children, onExpand }: Ce
   const game = useGames(session).find((one) => one.repairCell === id && one.cell !== id);
   const figure =
     isSilent && cell.editing ? (game?.cell ?? nearestFigure(state, session.lesson, id)) : undefined;
-  // An exercise puts its answer beside the verdict instead.
   const isBeside = useBeside(
     section,
     cell.editing && written !== undefined && (isOpen || !hasFold),

@@ -39,7 +39,7 @@ export function ShownJudgment({ judgment, result }: Pick<ChecklistProps, "judgme
 }
 
 /** An untested check has found nothing, so any real failure matters more. */
-const firstFailureOf = ({ findings }: Judgment): Finding | undefined =>
+export const firstFailureOf = ({ findings }: Judgment): Finding | undefined =>
   findings.find(({ passes, untested, skipped }) => !passes && !untested && !skipped);
 
 /** Whether the result begins with a scene, whose sentence then is the verdict. */

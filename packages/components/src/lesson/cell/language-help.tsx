@@ -7,6 +7,7 @@ import { useNamedCells } from "../../ui/page/named-cells.ts";
 import { cellName } from "../../session/cell-name.ts";
 import { LineLink } from "../../ui/page/line-link.tsx";
 import { WithLinks } from "../../ui/page/with-links.tsx";
+import { PythonGuide } from "../../ui/stuck/python-guide.tsx";
 
 type Problem = { readonly cell: string; readonly line: number; readonly message: string };
 
@@ -37,6 +38,7 @@ export function ProblemList({ title, problems, cell }: ProblemListProps) {
         ))}
         {problems.length > mostShown && <li>And {problems.length - mostShown} more.</li>}
       </ul>
+      <PythonGuide />
     </div>
   );
 }

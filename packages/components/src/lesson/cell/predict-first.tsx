@@ -74,7 +74,13 @@ function Predicted({
         )}
         <div className="lc-covered">{children}</div>
       </div>
-      <div className="lc-quiz-verdict" role="status" translate="yes" tabIndex={-1} ref={explanation}>
+      <div
+        className="lc-quiz-verdict"
+        role={isFresh ? "status" : undefined}
+        translate="yes"
+        tabIndex={-1}
+        ref={explanation}
+      >
         {isAnswered && !isPlaying && <Explanation question={question} given={given} />}
       </div>
       {given === "skipped" && (

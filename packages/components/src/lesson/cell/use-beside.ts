@@ -59,9 +59,9 @@ const programInUse = (frame: HTMLElement) => frame.querySelector(".lc-program:fo
 
 function needsRoom(frame: HTMLElement): boolean {
   const code = programInUse(frame)?.querySelector(".lc-code");
-  if (!code || frame.querySelector(".lc-result figure") === null) return false;
+  if (!code || frame.querySelector(".lc-result :is(figure, [data-passes=false])") === null) return false;
   // The page scrolls to a verdict, which would push even a short answer off the screen.
-  const mayMove = code.clientHeight > shortCode || frame.matches(".lc-attempt");
+  const mayMove = code.clientHeight > shortCode || frame.matches(".lc-exercise");
   return mayMove && frame.offsetHeight > innerHeight;
 }
 

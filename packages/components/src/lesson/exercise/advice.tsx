@@ -10,7 +10,7 @@ import type { CellSource } from "../../session/result.ts";
 import { lessonIn } from "../../session/session.ts";
 import { Feedback } from "./feedback.tsx";
 
-type AdviceProps = {
+export type AdviceProps = {
   readonly exercise: Pick<ExerciseData, "id" | "wrong">;
   readonly chain: readonly CellSource[];
   readonly judgment: Judgment | null;
@@ -19,16 +19,21 @@ type AdviceProps = {
 /** A longer list would push the failing check out of view, although the code ran in spite of its types. */
 const mostOpenTypeErrors = 2;
 
-/** Help after a check. Mistakes in the language come first, because they make advice about ideas misleading. */
-export function Advice({ exercise: { id, wrong }, chain, judgment }: AdviceProps) {
+/** The hints on an answer, and its code with the types of the starter. */
+export function useLanguageHints(id: string, chain: readonly CellSource[]) {
   const lesson = lessonIn(useNotebook(null).session);
   const start = lesson?.exercises?.find((one) => one.id === id)?.start ?? "";
-  const { hints, typed } = useMemo(() => {
+  return useMemo(() => {
     const answer = chain.find((cell) => cell.id === id);
     // The initial code has no type errors, so it need not load the compiler.
     if (answer === undefined || answer.source === start) return { hints: [], typed: null };
     return { hints: hintsFor(answer, chain, start), typed: withExpectedTypes(answer.source, start) };
   }, [chain, id, start]);
+}
+
+/** Help after a check. Mistakes in the language come first, because they make advice about ideas misleading. */
+export function Advice({ exercise: { id, wrong }, chain, judgment }: AdviceProps) {
+  const { hints, typed } = useLanguageHints(id, chain);
   const hasPassed = judgment?.passes === true;
   const typeErrors = useTypeErrors(id, hasPassed ? null : typed)
     .filter(({ line }) => !hints.some((hint) => hint.line === line && hint.isCertain))
@@ -40,7 +45,7 @@ export function Advice({ exercise: { id, wrong }, chain, judgment }: AdviceProps
   }
   return (
     <>
-      <div aria-live="polite">
+      <div>
         <ProblemList
           title="Look at these lines first"
           problems={isFolded ? hints : [...hints, ...typeErrors]}

@@ -1,14 +1,16 @@
 /** What an exercise says about the reader's answer, after each step of the reader. */
 import { hashOf, testId } from "@lightcone/notebook/exercises";
+import type { ReactNode } from "react";
 import { renderToString } from "react-dom/server";
-import { beforeAll, expect, test, vi } from "vitest";
+import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { openLesson } from "../../../test/open-lesson.ts";
 import { Cell } from "../cell/cell.tsx";
-import { cellOf } from "../../../test/examples/lesson.ts";
+import { cellOf, failure } from "../../../test/examples/lesson.ts";
 import { NotebookContext } from "../../ui/page/context.ts";
 import type { Lesson } from "../../session/lesson.ts";
 import { openNotebook } from "../../pages/notebook/open-notebook.ts";
 import { Exercise } from "./exercise.tsx";
+import { Help } from "./help.tsx";
 import { ReceiptForm } from "./receipt-form.tsx";
 import { VerdictView } from "./verdict-view.tsx";
 
@@ -27,7 +29,8 @@ const lesson: Lesson = {
       start: "const double = (n) => n;",
       test: "double(2) === 4",
       solution: "const double = (n) => 2 * n;",
-      hintsHtml: [],
+      explanationHtml: "Twice is two times.",
+      hintsHtml: ["Multiply.", "By two."],
       wrong: [],
     },
   ],
@@ -60,6 +63,7 @@ test("a solved exercise says which code the cells below use, whatever the reader
   const answer = "const double = (n) => n + n;";
   const { session, savedWork, calm, text, resultOf, close } = await solvedWith(answer);
   expect(text()).toContain("✓ Solved");
+  expect(text()).toContain("Twice is two times.");
   expect(text()).toContain("Uses your own solution of “Twice”.");
 
   savedWork.type("double", "const double = (n) => n * n * n;");
@@ -127,4 +131,65 @@ test("feedback is found by a recording of the first release", () => {
       </NotebookContext>,
     ),
   ).toContain("Add more.");
+});
+
+const exercise = lesson.exercises![0]!;
+const htmlOf = (view: ReactNode) => renderToString(<NotebookContext value={parts}>{view}</NotebookContext>);
+const controlsIn = (html: string) => html.match(/[^<>]+(?=<\/(?:button|a)>)/g);
+
+test("an unsolved exercise has no Run, no status and no explanation", () => {
+  const html = htmlOf(<Exercise id="double">Double a number.</Exercise>);
+  expect(controlsIn(html)).toEqual(["Check", "Edit", "Stuck?", "More", "Done"]);
+  expect(html).not.toMatch(/data-status|two times/);
+});
+
+test("help begins with one hint, and a graded exercise offers neither a solution nor a link", () => {
+  const open = htmlOf(<Help exercise={exercise} answer="" />);
+  expect(open).toContain("Multiply.");
+  expect(open).not.toMatch(/By two|two times/);
+  expect(controlsIn(open)).toEqual([
+    "Next hint",
+    "Show the solution",
+    "Coming from Python?",
+    "Copy a link to ask for help",
+  ]);
+  const graded = htmlOf(<Help exercise={{ ...exercise, gradedNote: "Graded." }} answer="" />);
+  expect(controlsIn(graded)).toEqual(["Next hint", "Coming from Python?"]);
+});
+
+/** A lesson whose test always fails with a sentence. `check` returns the HTML of the verdict. */
+function failingLesson() {
+  const failing = { ...exercise, test: '({ findings: [{ says: "It is odd." }] })' };
+  const page = openLesson({ ...lesson, exercises: [failing] });
+  onTestFinished(page.close);
+  async function check(answer: string) {
+    page.session.edit("double", answer);
+    page.session.check("double");
+    await page.rest();
+    const { run } = page.state().cells[testId("double")]!;
+    return htmlOf(<VerdictView exercise={failing} run={run} answer={answer} />);
+  }
+  return { ...page, check };
+}
+
+test("a check shows the answer's prints, and speaks the reason of its failure", async () => {
+  const html = await failingLesson().check('console.log("my " + "print");');
+  expect(html).toContain("my print");
+  expect(html).toMatch(/role="status"[^>]*>Not yet: 1 of 1 checks fails. It is odd./);
+});
+
+test("a check that runs out of time blames no loop until the same code has had more time", async () => {
+  const { sandbox, check } = failingLesson();
+  sandbox.run = async (_, { stallSeconds: seconds = 5 } = {}) =>
+    failure(testId("double"), {
+      kind: "timeout",
+      line: null,
+      hint: "Look for a loop.",
+      detail: { code: "stalled", seconds },
+    });
+  const first = await check("1;");
+  expect(first).toMatch(/ran out of time.*Press Check again/);
+  expect(first).not.toMatch(/loop|Your code/);
+  expect(await check("1;")).toContain("Look for a loop.");
+  expect(await check("2;")).toContain("Press Check again");
 });

@@ -10,8 +10,8 @@ type FeedbackProps = {
   readonly hasHints: boolean;
 };
 
-/** The author's words about a wrong answer that fails in the same way. They claim only as much as the test has found. */
-export function Feedback({ judgment: { signature, findings }, wrong, hasHints }: FeedbackProps) {
+/** The author's words about a wrong answer that fails in the same way, and the failing check that they explain. */
+export function feedbackFor({ signature, findings }: Judgment, wrong: ExerciseData["wrong"]) {
   const known =
     feedbackOn(signature, wrong) ?? wrong.find(({ reason }) => reason === firstSignature(findings));
   const failing = findings.filter(({ passes, skipped }) => !passes && !skipped);
@@ -20,13 +20,24 @@ export function Feedback({ judgment: { signature, findings }, wrong, hasHints }:
   const explained = failing[reasonsIn(signature).indexOf(known.reason)] ?? first;
   // After an exception, other checks often fail as a mere consequence.
   if (explained !== first && first.thrown !== undefined) return null;
+  return {
+    html: known.feedbackHtml,
+    explained,
+    isLater: failing.indexOf(explained) > failing.indexOf(first),
+  };
+}
+
+/** Feedback claims only as much as the test has found. */
+export function Feedback({ judgment, wrong, hasHints }: FeedbackProps) {
+  const found = feedbackFor(judgment, wrong);
+  if (found === null) return null;
+  const { html, explained, isLater } = found;
   const feedback = (
     <>
       {explained.reason === undefined && <p className="lc-possible-cause">One possible explanation:</p>}
-      <Html html={known.feedbackHtml} className="lc-feedback" />
+      <Html html={html} className="lc-feedback" />
     </>
   );
-  const isLater = failing.indexOf(explained) > failing.indexOf(first);
   if (!hasHints && !isLater) return feedback;
   return (
     <details className="lc-more-help">

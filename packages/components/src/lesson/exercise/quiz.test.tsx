@@ -74,3 +74,9 @@ test("shuffled options keep the meaning of a saved answer, and the slides show t
   expect(colorsIn(slide)).toEqual(["green", "blue", "red"]);
   expect(slide).toMatch(/lc-room-answer.*<b>A<\/b>.*green/s);
 });
+
+test.each([null, "run"])("the verdict on a saved answer is not announced, with the cell %s", (id) => {
+  const { question, cell } = page({ kind: "single", cell: id }, [2]);
+  expect(question + cell).toContain("Incorrect.");
+  expect((question + cell).match(/<[^>]*lc-quiz-verdict[^>]*>/g).join()).not.toContain("role=");
+});

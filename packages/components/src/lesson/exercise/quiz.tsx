@@ -19,6 +19,8 @@ export function Quiz({ id }: { readonly id: string }) {
   const answered = saved === "skipped" ? null : saved;
   const [draft, setDraft] = useState<Given>(() => emptyAnswer(question));
   const [isAgain, setAgain] = useState(false);
+  // A saved answer arrives after the page has opened, and a screen reader must not announce it.
+  const [isFresh, setFresh] = useState(false);
   const isOpen = answered === null || isAgain;
   const given = isOpen ? draft : answered;
   const isAlive = useIsHydrated();
@@ -52,6 +54,7 @@ export function Quiz({ id }: { readonly id: string }) {
               if (answered !== null) session.savedWork.keepAsAttempt(id, isRight(question, answered));
               session.savedWork.answer(id, draft);
               setAgain(false);
+              setFresh(true);
               announcePrediction(id);
             }}
           >
@@ -70,7 +73,7 @@ export function Quiz({ id }: { readonly id: string }) {
           </button>
         )}
       </p>
-      <div role="status" className="lc-quiz-verdict">
+      <div role={isFresh ? "status" : undefined} className="lc-quiz-verdict">
         {isJudged && <Explanation question={question} given={given} isBelowOptions />}
       </div>
       <noscript>

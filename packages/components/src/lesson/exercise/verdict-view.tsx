@@ -16,23 +16,19 @@ import type { ExerciseData } from "../../session/lesson.ts";
 import type { Run } from "../../session/lesson-state.ts";
 import { runningText } from "../../session/words.ts";
 import { ErrorLinks } from "../reference/error-links.tsx";
-import type { CellError, CellResult } from "../../session/result.ts";
-import { DiffView } from "../saved-work/diff-view.tsx";
-import { useLoaded } from "../../ui/use-loaded.ts";
-import { words } from "../../ui/words.ts";
+import type { CellError, Output } from "../../session/result.ts";
+import { longLimit } from "../../session/time-limits.ts";
 import { Advice } from "./advice.tsx";
 import { errorOfAnswer, judgmentOfAnswer } from "./own-code.ts";
+import { SpokenVerdict } from "./spoken-verdict.tsx";
 import { useInView } from "./use-in-view.ts";
 import { Checklist, opensWithScene } from "../cell/checklist.tsx";
 
-export { IgnoredChanges } from "./ignored-changes.tsx";
-export { ReceiptForm } from "./receipt-form.tsx";
-
 const texts = {
-  solution: "Reference solution",
-  solutionDiff: "Changes from your code to the reference solution (- your code, + reference)",
   passed: "Correct: all checks pass.",
   stopped: "You stopped the check.",
+  slow: "The check ran out of time.",
+  tryLonger: `Your computer may just be busy. Press Check again, and it waits up to ${longLimit.stallSeconds} seconds.`,
   old: "This result is for an earlier version of your code.",
   noJudgment: "The test returned no result. This is a bug in the course. Please report it.",
 } as const;
@@ -54,17 +50,27 @@ export function VerdictView({ exercise, test = testId(exercise.id), run, answer 
   const advice = run.phase === "ended" && (
     <Advice exercise={exercise} chain={run.chain} judgment={judgment} />
   );
+  const outputs = useMemo(() => outputsOf(run, exercise.id), [run, exercise.id]);
+  const printed = outputs.length > 0 && <TestOutputs test={test} outputs={outputs} />;
   return (
     <div ref={box} className="lc-verdict-box">
+      <div role="status" className="lc-unseen">
+        {run.phase === "ended" && (
+          <SpokenVerdict
+            exercise={exercise}
+            run={run}
+            judgment={judgment}
+            headline={error ? spokenError(error, exercise.id) : headline(judgment)}
+          />
+        )}
+      </div>
       <p
-        role="status"
         className={`lc-verdict-line ${judgment?.passes === true ? "lc-passed" : ""}`}
-        data-in-scene={judgment !== null && opensWithScene(judgment)}
+        data-in-scene={judgment !== null && opensWithScene(judgment) && !printed}
       >
         {run.phase === "running" && <WithLinks text={runningText(run)} here={exercise.id} />}
-        {judgment !== null && headline(judgment)}
         {error !== null && <ErrorLine error={error} id={exercise.id} />}
-        {run.phase === "ended" && judgment === null && error === null && texts.noJudgment}
+        {run.phase === "ended" && error === null && headline(judgment)}
       </p>
       {run.phase === "running" && run.work !== null && <SweepUnderWay texts={run.work.texts} />}
       {error?.hint && (
@@ -81,6 +87,7 @@ export function VerdictView({ exercise, test = testId(exercise.id), run, answer 
             {error !== null && (
               <Exception kind={error.kind} callers={error.callers} during={error.during} cell={exercise.id} />
             )}
+            {printed}
             {judgment !== null && (
               <Checklist
                 judgment={judgment}
@@ -90,7 +97,6 @@ export function VerdictView({ exercise, test = testId(exercise.id), run, answer 
                 advice={advice}
               />
             )}
-            <TestOutputs result={run.result} />
           </EventLinks>
         </TestResult>
       )}
@@ -104,18 +110,33 @@ function outcomeOf(run: Run, test: string) {
   const { error } = run.result;
   // The test of a lab's stage has no such cell: the reader has written the whole program.
   const answer = run.chain.find(({ id }) => testId(id) === test);
-  if (answer === undefined) return { judgment, error };
+  if (answer === undefined) return { judgment, error: error && withoutBlame(error) };
   return {
     judgment: judgment && judgmentOfAnswer(judgment, answer),
-    error: error && errorOfAnswer(error, answer),
+    error: error && withoutBlame(errorOfAnswer(error, answer)),
   };
 }
 
-const headline = (judgment: Judgment): string =>
-  judgment.passes ? texts.passed : `Not yet: ${countOfFailures(judgment)}`;
+/** Running out of time once says nothing about the answer, unless one of its loops was running then. */
+function withoutBlame(error: CellError): CellError {
+  if (error.detail?.code !== "stalled") return error;
+  const loop = error.line === null ? "" : `${error.hint} `;
+  const hint = error.detail.seconds < longLimit.stallSeconds ? loop + texts.tryLonger : error.hint;
+  return { ...error, message: texts.slow, hint };
+}
+
+function headline(judgment: Judgment | null): string {
+  if (judgment === null) return texts.noJudgment;
+  return judgment.passes ? texts.passed : `Not yet: ${countOfFailures(judgment)}`;
+}
+
+function spokenError({ kind, cell, line, message, hint }: CellError, id: string): string {
+  if (kind === "stopped") return texts.stopped;
+  return `${cell === id && line !== null ? `Line ${line}: ` : ""}${message} ${hint ?? ""}`;
+}
 
 function ErrorLine({
-  error: { kind, cell, line, message },
+  error: { kind, cell, line, message, detail },
   id,
 }: {
   readonly error: CellError;
@@ -125,8 +146,9 @@ function ErrorLine({
   if (kind === "stopped") return texts.stopped;
   // The test works with the reference solution, so its lines would only distract from the answer.
   if (exerciseOfTest(cell) !== null) {
-    const subject = kind === "timeout" ? "Your code did not finish" : "Your code could not be checked";
-    return <WithLinks text={`${subject}. ${message}`} />;
+    return (
+      <WithLinks text={detail?.code === "stalled" ? message : `Your code could not be checked. ${message}`} />
+    );
   }
   const place = `${cell === id ? "Your code" : `In ${name}`}${line === null ? "" : `, line ${line}`}`;
   return (
@@ -139,35 +161,21 @@ function ErrorLine({
   );
 }
 
-/** A test may call the answer outside of its checks. These are the prints of such calls, and the picture of an exception. */
-function TestOutputs({ result: { cell, outputs, error } }: { readonly result: CellResult }) {
-  const { session } = useNotebook(null);
-  if (error !== null)
-    return (
-      <AskPictureContext value={(shown, question) => session.ask(cell, { shown, question })}>
-        <Outputs outputs={outputs} />
-      </AskPictureContext>
-    );
-  const prints = outputs.filter(({ kind }) => kind === "console" || kind === "omitted");
-  return (
-    prints.length > 0 && (
-      <details className="lc-more-help">
-        <summary>Prints of all runs</summary>
-        <Outputs outputs={prints} />
-      </details>
-    )
-  );
+/** What the answer has printed or shown outside the checks, which keep their own prints, and the picture of an exception. */
+function outputsOf(run: Run, answer: string): readonly Output[] {
+  if (run.phase !== "ended") return [];
+  const { outputs, error } = run.result;
+  if (error !== null) return outputs;
+  return outputs.filter((each) => each.kind === "console" || each.kind === "omitted" || each.from === answer);
 }
 
-/** The reference solution, as a difference from the reader's code. */
-export function Solution({ mine, solution }: { readonly mine: string; readonly solution: string }) {
-  const loaded = useLoaded(true, () => import("../../session/saved-work/merge.ts"));
-  if (loaded === null || loaded === "failed")
-    return <p className="lc-panel">{loaded === null ? words.loading : words.notLoaded}</p>;
+function TestOutputs({ test, outputs }: { readonly test: string; readonly outputs: readonly Output[] }) {
+  const { session } = useNotebook(null);
   return (
-    <section className="lc-panel lc-solution" aria-label={texts.solution}>
-      <p>{texts.solutionDiff}</p>
-      <DiffView lines={loaded.diff(mine, solution)} label={texts.solutionDiff} />
-    </section>
+    <div className="lc-answer-outputs" translate="no">
+      <AskPictureContext value={(shown, question) => session.ask(test, { shown, question })}>
+        <Outputs outputs={outputs} />
+      </AskPictureContext>
+    </div>
   );
 }

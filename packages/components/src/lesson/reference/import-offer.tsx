@@ -24,7 +24,7 @@ export function ImportOffer({ cell, name }: { readonly cell: string; readonly na
   return (
     <p className="lc-hint" role="status">
       {offers.length === 0
-        ? `The code now imports ${fixed.join(", ")}. Run it again.`
+        ? `The code now imports ${fixed.join(", ")}. Try it again.`
         : "Each cell needs its own imports."}
       {offers.map((offer) => (
         <button

@@ -93,17 +93,6 @@ export function WorkbenchDialog({
               </div>
             )}
             {shown === cell ? result : <CellOutput key={shown} id={shown} recorded={null} />}
-            {check !== undefined && (
-              <>
-                <div className="lc-bar lc-own-run">
-                  <button type="button" className="lc-button" onClick={run.stop ?? run.run}>
-                    {run.stop === null ? "Run without checks" : "Stop the run"}
-                  </button>
-                  {phase !== "none" && <Status id={cell} recorded={null} />}
-                </div>
-                <CellOutput id={cell} recorded={null} />
-              </>
-            )}
           </>
         }
       />

@@ -91,7 +91,7 @@ export function Workbench({
     resultPane.current!.scrollTo({ top: 0, behavior: "instant" }); // the verdict is at the top
     action.run();
   };
-  const actions = { run, runAll: run, stop: action.stop, next: () => {} };
+  const actions = { run, runAll: run, stop: action.stop, next: () => {}, save: session.save };
 
   return (
     <div

@@ -23,7 +23,7 @@ type Outcome = Asked | Taken | Refused;
 const words = {
   refused: "The work in the link was not opened",
   code: "The code in the link",
-  taken: "The work from the embedded cell is here",
+  taken: "The work from the link is here",
   notRun: "The code came with the link and has not run. Read it first if somebody else sent you the link.",
   onlyInputs: "The inputs have the values that came with the link.",
   leftOut: "The link also has values of inputs that this lesson does not allow. They were left out.",

@@ -5,7 +5,7 @@ import { isInputChanged } from "../../session/current-inputs.ts";
 import { valueOf, valueText } from "../../session/inputs.ts";
 import type { LessonState } from "../../session/lesson-state.ts";
 import { isEdited } from "../../session/saved-work/cell-work.ts";
-import type { CarriedWork } from "./carried-work.ts";
+import type { CarriedWork } from "../../session/carried-work.ts";
 
 /** The saved work that the carried work would replace. */
 export type Conflicts = {

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { initialState, type LessonState } from "../../session/lesson-state.ts";
 import { courseAround } from "../../lesson/cell/embedding/addresses.ts";
 import { arrivalOf } from "./arrival.ts";
-import { fragmentOf, longestFragment, readFragment, workOn } from "./carried-work.ts";
+import { fragmentOf, longestFragment, readFragment, workOn } from "../../session/carried-work.ts";
 import { embedsOf } from "./embedded-lesson.ts";
 import { embedSnippet } from "../../lesson/cell/embedding/snippet.ts";
 

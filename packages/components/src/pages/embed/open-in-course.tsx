@@ -1,7 +1,7 @@
 "use client";
 import { cellAnchor, exerciseAnchor } from "../../ui/page/anchors.ts";
 import { useLesson } from "../../ui/page/context.ts";
-import { fragmentOf, workOn } from "./carried-work.ts";
+import { fragmentOf, workOn } from "../../session/carried-work.ts";
 
 export type OpenInCourseProps = {
   /** The id of the embedded cell or exercise. */

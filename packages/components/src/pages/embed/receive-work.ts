@@ -4,7 +4,7 @@ import { cellAnchor, exerciseAnchor } from "../../ui/page/anchors.ts";
 import type { LessonSession } from "../../session/session.ts";
 import { arrivalOf } from "./arrival.ts";
 import { showArrival } from "./arrival-panel.tsx";
-import { readFragment } from "./carried-work.ts";
+import { readFragment } from "../../session/carried-work.ts";
 
 /** Receives the work in the page's address, which begins with `#work=`. */
 export async function receiveWork(session: LessonSession): Promise<void> {

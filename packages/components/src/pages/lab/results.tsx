@@ -52,7 +52,7 @@ export function Results({ lab, check, onStage }: Props) {
   return (
     <>
       <div className="lc-lab-status">
-        <p role="status">{headline()}</p>
+        <p>{headline()}</p>
         {goal.number > 1 && (
           <div role="group" aria-label="Results by stage">
             {lab.stages.slice(0, goal.number).map((stage) => (
@@ -78,6 +78,9 @@ export function Results({ lab, check, onStage }: Props) {
           </button>
         )}
       </div>
+      <p role="status" className="lc-unseen">
+        {!check.isRunning && headline()}
+      </p>
       <div key={shown.id}>
         {views === "failed" && <p role="alert">{loadingWords.notLoaded}</p>}
         {views !== null && views !== "failed" && status(shown) !== "open" && (

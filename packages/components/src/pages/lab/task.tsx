@@ -1,10 +1,11 @@
 import { labAnswer, suppliedFiles } from "@lightcone/notebook/exercises";
 import { useState } from "react";
 import { Html } from "../../lesson/exercise/html.tsx";
-import { words } from "../../lesson/exercise/words.ts";
 import { useIsHydrated } from "../../ui/hydration.ts";
 import { useTextLanguage } from "../../ui/page/language.tsx";
 import { useCourseCode } from "../../ui/page/context.ts";
+import { StuckPanel } from "../../ui/stuck/stuck-panel.tsx";
+import { Stuck } from "../../ui/stuck/stuck.tsx";
 import { answerIn, passedVersion, type LabData, type StageData } from "../../session/lab/lab.ts";
 
 type Props = { readonly lab: LabData; readonly stage: StageData };
@@ -14,8 +15,6 @@ export function Task({ lab, stage }: Props) {
   const { project } = useCourseCode(null);
   const language = useTextLanguage();
   const isAlive = useIsHydrated();
-  const [hints, setHints] = useState(0);
-  const all = stage.hintsHtml.length;
   return (
     <>
       <details className="lc-lab-overview">
@@ -26,29 +25,7 @@ export function Task({ lab, stage }: Props) {
         Stage {stage.number}: <span {...language}>{stage.title}</span>
       </h2>
       <Html html={stage.taskHtml} />
-      <div role="status" className="lc-hints">
-        {hints > 0 && (
-          <ol aria-label={words.hints}>
-            {stage.hintsHtml.slice(0, hints).map((html) => (
-              <li key={html}>
-                <Html html={html} />
-              </li>
-            ))}
-          </ol>
-        )}
-      </div>
       <p className="lc-choices">
-        {all > 0 && (
-          <button
-            type="button"
-            className="lc-button"
-            disabled={!isAlive}
-            aria-disabled={hints === all}
-            onClick={() => setHints(Math.min(hints + 1, all))}
-          >
-            {words.hint(Math.min(hints + 1, all), all)}
-          </button>
-        )}
         {suppliedFiles(lab.tests).map(([path, text]) => (
           <button
             key={path}
@@ -61,7 +38,15 @@ export function Task({ lab, stage }: Props) {
           </button>
         ))}
       </p>
-      <Versions lab={lab} stage={stage} />
+      <Stuck>
+        <StuckPanel
+          hints={stage.hintsHtml.map((html) => (
+            <Html key={html} html={html} />
+          ))}
+        >
+          <Versions lab={lab} stage={stage} />
+        </StuckPanel>
+      </Stuck>
     </>
   );
 }
@@ -76,8 +61,8 @@ function Versions({ lab, stage }: Props) {
   ]);
   const choose = (source: string) => session.savedWork.choose(labAnswer, { source, original: lab.start });
   return (
-    <details className="lc-lab-versions">
-      <summary>Stuck? Continue from another version</summary>
+    <div className="lc-lab-versions">
+      <b>Continue from another version</b>
       <ul>
         {versions.map(
           ({ name, source }) =>
@@ -114,6 +99,6 @@ function Versions({ lab, stage }: Props) {
         The page keeps your code for each stage that you pass. Replaced code stays under “More”, “Other
         versions”, below the editor.
       </p>
-    </details>
+    </div>
   );
 }

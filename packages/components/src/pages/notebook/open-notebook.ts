@@ -41,9 +41,7 @@ export function openSession<Own extends CourseSession>(
     recordedChoices: choices === undefined ? undefined : once(() => loadChoices(choices)),
   });
   const attach = () => {
-    const ends = [session.attach(), ...(keepsWork ? [watchForLoss(session)] : [])];
-    if (keepsWork && isLesson(session) && location.hash.startsWith("#work="))
-      void import("../embed/receive-work.ts").then(({ receiveWork }) => receiveWork(session));
+    const ends = [session.attach(), ...(keepsWork ? [watchForLoss(session), watchForLinks(session)] : [])];
     return () => ends.forEach((end) => end());
   };
   const about = { statusOf, announcement, oldOutputText };
@@ -73,6 +71,18 @@ function watchForLoss(session: CourseSession): () => void {
     () => {}, // the next page tries again
   );
   return () => ended.abort();
+}
+
+/** Receives the work in a link, even if its lesson is already open. Returns a function that ends this. */
+function watchForLinks(session: CourseSession): () => void {
+  const receive = () => {
+    if (isLesson(session) && location.hash.startsWith("#work="))
+      void import("../embed/receive-work.ts").then(({ receiveWork }) => receiveWork(session));
+  };
+  const onChange = ({ oldURL, newURL }: HashChangeEvent) => oldURL !== newURL && receive();
+  receive();
+  addEventListener("hashchange", onChange);
+  return () => removeEventListener("hashchange", onChange);
 }
 
 /** What the editors of a session need. */

@@ -46,6 +46,8 @@ export type EntryPoints = {
   provided(): Promise<string>;
   /** The exported names of each entry point that cells may import. */
   exports(): Promise<Readonly<Record<string, readonly Exported[]>>>;
+  /** The address of the site's manual, with a slash at its end. */
+  readonly docs: string;
   /** The names in the site's API reference. A notebook has this method once it is open. */
   reference?(): Promise<Reference>;
 };
@@ -102,6 +104,7 @@ export function openEntryPoints(url: string): EntryPoints {
       sources(Object.keys((await index()).entryPoints).filter((name) => !isCourseModule(name))),
     provided: async () => (await index()).provided,
     exports: async () => json(at((await index()).exports)),
+    docs: url.replace(/(?:[^/]+\/)?[^/]*$/, "docs/"),
     reference: async () => ({
       ...(await json<ReferenceNames>(at("../docs/names.json"))),
       address: at("../docs/"),

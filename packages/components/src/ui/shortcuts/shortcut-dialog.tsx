@@ -89,10 +89,11 @@ export const shortcutGroups = (platform: string): readonly ShortcutGroup[] => {
     {
       title: "In a cell and in its editor",
       shortcuts: [
-        { keys: [`${command} Enter`], does: "Run the cell" },
+        { keys: [`${command} Enter`], does: "Run the cell, or check the answer" },
         { keys: ["Shift Enter"], does: "Run the cell and go to the next one" },
         { keys: [`${command} Shift Enter`], does: "Run all cells of the lesson" },
         { keys: [`${command} .`], does: "Stop the run" },
+        { keys: [`${command} S`], does: "Save now; the page also saves as you type" },
       ],
     },
     {

@@ -1,9 +1,9 @@
-/** The work that "Open in the course" takes from an embed to its lesson, and its form in an address. */
+/** The work that a link takes to a lesson, from an embed or from a reader who asks for help, and its form in an address. */
 import type { InputValue } from "@lightcone/notebook/inputs";
-import { isInputChanged } from "../../session/current-inputs.ts";
-import { valueOf } from "../../session/inputs.ts";
-import type { LessonState } from "../../session/lesson-state.ts";
-import { isEdited } from "../../session/saved-work/cell-work.ts";
+import { isInputChanged } from "./current-inputs.ts";
+import { valueOf } from "./inputs.ts";
+import type { LessonState } from "./lesson-state.ts";
+import { isEdited } from "./saved-work/cell-work.ts";
 
 export type CarriedWork = {
   /** The id of the cell or the exercise. */
@@ -65,9 +65,7 @@ function isWork(value: unknown): value is CarriedWork {
 }
 
 const refusals = {
-  tooLong:
-    "The work in this link is too long to open. Copy your code from the embedded cell and paste it here.",
+  tooLong: "The work in this link is too long to open. Copy the code itself and paste it here.",
   newer: "This link was made by a newer version of the course. Reload the page while you are online.",
-  damaged:
-    "The work in this link is incomplete or damaged. Go back to the embedded cell and choose “Open in the course” again.",
+  damaged: "The work in this link is incomplete or damaged. Get the whole link again from where it came.",
 } as const;

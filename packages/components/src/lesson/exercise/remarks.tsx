@@ -1,0 +1,68 @@
+import { testId } from "@lightcone/notebook/exercises";
+import { useState } from "react";
+import { passedAnswer } from "../../session/accepted.ts";
+import type { ExerciseData } from "../../session/lesson.ts";
+import { useLesson } from "../../ui/page/context.ts";
+import { Html } from "./html.tsx";
+import { IgnoredChanges } from "./ignored-changes.tsx";
+import { Loaded } from "./loaded.tsx";
+import { words } from "./words.ts";
+
+/** The end of an exercise: what a reader gets for passing it, and what depends on the answer. */
+export function Remarks({ exercise }: { readonly exercise: ExerciseData }) {
+  const { id, explanationHtml, gradedNote, assignments, usedBy } = exercise;
+  const { session, state } = useLesson(testId(id));
+  const [isReceiptOpen, setReceiptOpen] = useState(false);
+  const { source, original } = state.cells[id]!;
+  const isChecked = state.cells[testId(id)]!.run.phase === "ended";
+  const receipt = state.done[id]?.receipt ?? null;
+  const passed = passedAnswer(state, id);
+  const untilPassed = gradedNote ? words.cellsWait : words.cellsUseReference;
+  const oncePassed = passed === source ? words.cellsUseOwn : words.cellsUseEarlier;
+  return (
+    <div className="lc-remarks">
+      {passed !== null && explanationHtml && (
+        <details className="lc-more-help" open={isChecked && passed === source}>
+          <summary>{words.why}</summary>
+          <Html html={explanationHtml} className="lc-why-it-works" />
+        </details>
+      )}
+      {isChecked && <IgnoredChanges exercise={id} />}
+      {receipt !== null && passed === null && <p className="lc-remark">{words.testChanged}</p>}
+      {passed !== null && passed !== source && (
+        <p className="lc-remark">
+          {words.changedSince}{" "}
+          <button
+            type="button"
+            className="lc-button"
+            onClick={() => session.savedWork.choose(id, { source: passed, original })}
+          >
+            {words.restore}
+          </button>
+        </p>
+      )}
+      {assignments?.map(({ title, href }) => (
+        <p className="lc-remark" key={href}>
+          {words.partOf} <a href={href}>{title}</a>.
+        </p>
+      ))}
+      {gradedNote && <p className="lc-remark">{gradedNote}</p>}
+      {usedBy.length > 0 && <p className="lc-remark">{passed === null ? untilPassed : oncePassed}</p>}
+      {receipt !== null && !(gradedNote && assignments) && (
+        <button
+          type="button"
+          className="lc-button"
+          aria-expanded={isReceiptOpen}
+          onClick={() => setReceiptOpen(!isReceiptOpen)}
+        >
+          {words.receipt}
+        </button>
+      )}
+      {receipt !== null && isReceiptOpen && (
+        <Loaded load={() => import("./receipt-form.tsx")}>
+          {({ ReceiptForm }) => <ReceiptForm exercise={id} receipt={receipt} />}
+        </Loaded>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,36 @@
+import { useEffect, useMemo } from "react";
+import type { EndedRun } from "../../session/lesson-state.ts";
+import { firstFailureOf } from "../cell/checklist.tsx";
+import { type AdviceProps, useLanguageHints } from "./advice.tsx";
+import { feedbackFor } from "./feedback.tsx";
+import { Html } from "./html.tsx";
+
+type Props = Omit<AdviceProps, "chain"> & { readonly run: EndedRun; readonly headline: string };
+
+/** A result comes back when a workbench closes, but it is not news then. */
+const spoken = new WeakSet<EndedRun>();
+
+/** What a screen reader says after a check: the verdict, its reason, and the first advice. */
+export function SpokenVerdict({ exercise: { id, wrong }, run, judgment, headline }: Props) {
+  const isNews = useMemo(() => !spoken.has(run), [run]);
+  useEffect(() => void spoken.add(run), [run]);
+  const [hint] = useLanguageHints(id, run.chain).hints;
+  if (!isNews) return null;
+  if (judgment?.passes || run.result.error?.kind === "stopped") return headline;
+  const failure = judgment && firstFailureOf(judgment);
+  const feedback = judgment && !hint ? feedbackFor(judgment, wrong) : null;
+  const sentences = [
+    headline,
+    failure?.account?.headline ?? failure?.says ?? (failure && `The check “${failure.check}” fails.`),
+    hint && `Line ${hint.line}: ${hint.message}`,
+  ];
+  return (
+    <>
+      {sentences.filter(Boolean).join(" ").replaceAll("`", "")}{" "}
+      {feedback?.isLater === false && <Html html={withoutLinks(feedback.html)} />}
+    </>
+  );
+}
+
+/** The keyboard must not stop in invisible text. */
+const withoutLinks = (html: string) => html.replaceAll(/<\/?a\b[^>]*>/g, "");

@@ -1,0 +1,30 @@
+import { useState, type ReactNode } from "react";
+import { useIsHydrated } from "../hydration.ts";
+
+type StuckButtonProps = { readonly isOpen: boolean; readonly setOpen: (isOpen: boolean) => void };
+
+/** Opens a `StuckPanel`, which its owner shows below the bar. */
+export function StuckButton({ isOpen, setOpen }: StuckButtonProps) {
+  return (
+    <button
+      type="button"
+      className="lc-button lc-stuck-button"
+      disabled={!useIsHydrated()}
+      aria-expanded={isOpen}
+      onClick={() => setOpen(!isOpen)}
+    >
+      Stuck?
+    </button>
+  );
+}
+
+/** The button together with its panel, for a task without a bar. */
+export function Stuck({ children }: { readonly children: ReactNode }) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <div className="lc-stuck-alone">
+      <StuckButton isOpen={isOpen} setOpen={setOpen} />
+      {isOpen && children}
+    </div>
+  );
+}
