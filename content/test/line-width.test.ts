@@ -20,9 +20,12 @@ const openCells = filesNamed("lesson.mdx").flatMap(({ path, text }) =>
     .map(([, , code]) => ({ path, text: code })),
 );
 
+const solutions = filesNamed("solution.ts").filter(({ path }) => path.startsWith("lessons"));
+
 test.each([
   ["an open cell", openCells],
   ["a starter", filesNamed("start.ts")],
+  ["the solution of an exercise", solutions],
 ])("no line of %s wraps in the editor", (_, sources) => {
   const tooWide = sources.flatMap(({ path, text }) =>
     text
