@@ -110,13 +110,13 @@ export function EvidencePicture({ finding }: { readonly finding: Finding }) {
   const { type, data, hasRun = false } = shows ?? {};
   const history = useMemo(() => ({ ...(data as object), hasRun }), [data, hasRun]);
   if (typeof data !== "object" || data === null) return null;
+  const caption = account?.headline ?? `The check “${check}” fails here:`;
   return (
     <div className="lc-evidence" translate="no" role="group" aria-label={`Failure of the check: ${check}`}>
-      <p>{account?.headline ?? `The check “${check}” fails here:`}</p>
       <AskRunContext value={hasRun ? ask : null}>
         <InnerRun of={{ finding: id }}>
-          {type === "history" && <ShownView kind="history" data={history} />}
-          {type === "exploration" && <ShownView kind="exploration" data={data} />}
+          {type === "history" && <ShownView kind="history" data={history} caption={caption} />}
+          {type === "exploration" && <ShownView kind="exploration" data={data} caption={caption} />}
         </InnerRun>
       </AskRunContext>
     </div>
