@@ -134,6 +134,7 @@ test.describe("with the light editor", () => {
 
 test("the keyboard skips the contents, and paper leaves folded code out @quick", async ({ course, page }) => {
   await course.open(lesson);
+  await expect(course.cell("courier").button("Run")).toBeEnabled();
   await page.getByRole("link", { name: "Skip to the content" }).press("Enter");
   await page.keyboard.press("Tab");
   await expect(page.locator("#cell-courier :focus")).toBeVisible();

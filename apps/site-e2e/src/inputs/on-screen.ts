@@ -60,7 +60,7 @@ async function mattersWithAnother(input: Locator, cell: Cell): Promise<boolean> 
   return false;
 }
 
-/** Why a reader who scrolled to an input does not see it together with its picture; null if they do. */
+/** Why a reader who scrolled to an input does not see it together with 200 pixels of its picture; null if they do. */
 const whyApart = (input: Locator): Promise<string | null> =>
   input.evaluate((element) => {
     const controls = element.closest(".lc-controls")!.getBoundingClientRect();
@@ -68,7 +68,8 @@ const whyApart = (input: Locator): Promise<string | null> =>
     const picture = element.closest("figure")!.querySelector(pictures)!.getBoundingClientRect();
     if (picture.height === 0) return "its frame has no picture";
     if (Math.abs(controls.top - picture.bottom) > 1) return "it is not directly below its picture";
-    return controls.height > innerHeight / 4 + 1 ? "the inputs take more than a quarter of the screen" : null;
+    const isTogether = controls.height + Math.min(picture.height, 200) <= innerHeight;
+    return isTogether ? null : "its picture is not on the same screen";
   });
 
 /** Whether some value of an input gives another output than the lesson's value. Nobody presses Run. */

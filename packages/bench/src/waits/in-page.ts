@@ -46,7 +46,9 @@ export const stopwatch = {
   /** The output of this cell changes, is up to date, and lacks no picture. */
   expectOutput(cell: Element) {
     const output = cell.querySelector(".lc-output")!;
-    const look = () => output.textContent + drawingsIn(output);
+    // An input shows its new value at once.
+    const inputs = () => output.querySelector(".lc-controls")?.textContent ?? "";
+    const look = () => output.textContent.replace(inputs(), "") + drawingsIn(output);
     const before = look();
     time(() => isComplete(output) && look() !== before);
   },

@@ -149,10 +149,10 @@ async function open({ page, site }: Reader, path: string): Promise<void> {
 
 /** The reader uncovers the output of an element's cell, scrolls to it with a finger on the margin, and reads. */
 async function read(reader: Reader, element: Locator): Promise<void> {
-  const { y } = (await element.boundingBox())!;
-  if (y > reader.page.viewportSize()!.height) await reader.press(1, 300);
   const cover = cellOf(element).locator(".lc-cover button");
   if ((await cover.count()) > 0) await cover.first().dispatchEvent("click");
+  const { y } = (await element.boundingBox())!;
+  if (y > reader.page.viewportSize()!.height) await reader.press(1, 300);
   await element.evaluate((shown) => shown.scrollIntoView({ block: "center", behavior: "instant" }));
   await reader.page.waitForTimeout(readingMs);
 }

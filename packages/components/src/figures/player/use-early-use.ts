@@ -12,6 +12,9 @@ export type EarlyUse = {
 const controlAt = ({ target }: { readonly target: EventTarget | null }) =>
   (target as Element).closest<HTMLElement>("[data-do]")?.dataset["do"];
 
+/** The inputs of a cell are in the same figure, and already work. */
+const isInStill = ({ target }: MouseEvent) => (target as Element).closest(".lc-scene-still") !== null;
+
 /**
  * Keeps what a reader does before the code of a scene has arrived, so that the live scene can carry it out. The served
  * picture must stay while a finger is on it, or the browser would send no click.
@@ -48,7 +51,7 @@ export function useEarlyUse(figure: RefObject<ClickedFigure | null>) {
         : { presses, focus: focus ?? controlAt(last) };
     },
     listeners: {
-      onPointerDown: ({ button }: MouseEvent) => setPressed(button === 0),
+      onPointerDown: (event: MouseEvent) => setPressed(event.button === 0 && isInStill(event)),
       onPointerCancel: release,
       onPointerLeave: ({ pointerType }: { pointerType: string }) => pointerType !== "touch" && release(),
       onContextMenu: release,
@@ -57,8 +60,7 @@ export function useEarlyUse(figure: RefObject<ClickedFigure | null>) {
         if ((event.target as Element).isConnected) focused.current = undefined;
       },
       onClick(event: MouseEvent) {
-        if ((event.target as Element).closest(".lc-scene-still"))
-          (figure.current!.earlyClicks ??= new Set()).add(event.nativeEvent);
+        if (isInStill(event)) (figure.current!.earlyClicks ??= new Set()).add(event.nativeEvent);
         setWantsCode(true);
         release();
       },

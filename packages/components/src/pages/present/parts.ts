@@ -26,9 +26,9 @@ export function partsOf(blocks: readonly Element[], room: number): Element[][] {
   return withInputs(parts, blocks);
 }
 
-/** An author's drawing after a cell keeps the cell's inputs in view, even if it needs a part of its own. */
+/** Every part keeps the inputs of its cell in view, also a second picture or an author's drawing after the cell. */
 function withInputs(parts: Element[][], blocks: readonly Element[]): Element[][] {
-  const inputs = blocks.some((block) => block.matches(".lc-own")) && blocks[0]!.querySelector(".lc-controls");
+  const inputs = blocks[0]!.querySelector(".lc-controls");
   if (!inputs || heightOf(inputs) === 0 || parts.length === 1) return parts;
   const withoutInputs = (piece: Element): Element[] =>
     piece.contains(inputs)
