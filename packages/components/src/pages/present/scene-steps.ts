@@ -5,7 +5,7 @@ export function sceneSteps(body: Element) {
   let waiting: number | null = null;
   const player = () =>
     [...body.querySelectorAll<HTMLElement>('[data-on-slide] .lc-scene-player:not([data-stops="0"])')].find(
-      (each) => each.offsetHeight > 0,
+      (each) => each.querySelector(".lc-scene-caption")!.clientHeight > 0, // with inputs, the player has no box
     );
   const stops = () => Number(player()?.dataset["stops"] ?? 0);
   function deliver(): void {
