@@ -18,7 +18,7 @@ const skew = [
 ].join("");
 
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
-const verdict = (page: Page) => page.locator(".lc-gist");
+const verdict = (page: Page) => page.locator(".lc-headline");
 
 async function choose(page: Page, files: Readonly<Record<string, string | Buffer>>): Promise<void> {
   const chooser = page.waitForEvent("filechooser");
@@ -76,7 +76,7 @@ test("a dropped file is checked in the browser, and its page works from the disk
 
   await expect(page.getByRole("status").filter({ hasText: "Not strict serializable" })).toBeAttached();
   await expect(page.getByRole("heading", { name: "Result" })).toBeFocused();
-  await expect(page.locator(".lc-report")).toContainText("<b>secret-name.edn");
+  await expect(page.locator(".lc-frame-details")).toContainText("<b>secret-name.edn");
   await expect(page.locator(".lc-step-line").first()).toContainText("<img src=/secret-key>");
   await expect(page.getByRole("row", { name: /^snapshot isolation/ })).toContainText("Holds");
   await expectHighlights(page);
@@ -148,7 +148,7 @@ for (const viewport of [
     await button(page, "A stale read").click();
     await expect(verdict(page)).toBeInViewport({ ratio: 1 });
     await expect(page.locator(".lc-report svg:visible").first()).toBeInViewport();
-    await expect(page.locator(".lc-report")).toContainText("set the option “Data type”");
+    await expect(page.locator(".lc-frame-picture")).toContainText("set the option “Data type”");
     await expect(page.locator(".lc-checker")).not.toContainText("--");
   });
 

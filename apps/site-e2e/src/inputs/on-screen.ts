@@ -114,7 +114,9 @@ const contentOf = (cell: Locator): Promise<string> =>
   cell.locator(".lc-output").evaluate((output) => {
     const copy = output.cloneNode(true) as Element;
     copy
-      .querySelectorAll("button, details, .lc-controls, .lc-quiz-verdict, [role=status]:not(.lc-editors *)")
+      .querySelectorAll(
+        "button, details, .lc-frame-details, .lc-controls, .lc-quiz-verdict, [role=status]:not(.lc-editors *)",
+      )
       .forEach((part) => part.remove());
     const drawn = [...copy.querySelectorAll("svg path")].map((path) => path.getAttribute("d"));
     const bars = [...copy.querySelectorAll(".lc-plot-bar")].map((bar) => bar.getAttribute("height"));

@@ -72,8 +72,8 @@ import { checkLinearizability, register } from "lightcone/checkers";
 const { history } = simulate(store(99), options);
 ({ history, verdict: checkLinearizability(register, history) });`,
   );
-  await expect(page.locator(".lc-headline")).toContainText("c1's write(5), which failed");
-  await page.locator(".lc-fate-failed .lc-bar:visible").click();
+  await expect(page.locator(".lc-headline")).toContainText("c1 was told that write(5) failed");
+  await page.locator(".lc-fate-failed .lc-label:visible").click();
   await expect(page.getByText("Only the path of request c1-5")).toBeVisible();
   await expect(page.locator(".lc-stage [data-event]")).toHaveCount(3);
 });
@@ -147,6 +147,7 @@ test("the counterexample of an exploration takes a fault", async ({ page }) => {
 import { explore } from "lightcone/checkers";
 explore(store(3), { nodes: 2, model: systemModel({ timing: asynchronous(), failures: crashStop({ f: 1 }) }) });`,
   );
+  await page.locator(".lc-frame-toggle").click();
   await button(page, "Add faults in the simulator").click();
   await expect(page.locator(".lc-requested-run .lc-scene-player")).toBeVisible();
   await inspect(page);

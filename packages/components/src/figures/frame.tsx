@@ -31,6 +31,8 @@ type FrameProps = {
   readonly actions?: ReactNode;
   /** What waits behind one control of the bar. */
   readonly details?: { readonly label: string; readonly content: ReactNode } | undefined;
+  /** A scene that ends the picture. Its bar serves the whole frame. */
+  readonly scene?: ReactNode;
   /** The picture. */
   readonly children: ReactNode;
 };
@@ -38,13 +40,26 @@ type FrameProps = {
 const longestTitle = 60;
 
 /** The frame of every figure but a scene, whose look it shares: one caption, the picture, its inputs and one bar. */
-export function Frame({ caption, verdict, actions, details, children }: FrameProps) {
+export function Frame({ caption, verdict, actions, details, scene, children }: FrameProps) {
   const { title: cellTitle, inputs, status, code } = useContext(CellPartsContext);
   const id = useId();
   const isText = typeof caption === "string" && caption !== "";
   const words = isText ? withFormulas(caption + periodAfter(caption)) : caption;
   const isTitle = isText && caption.length <= longestTitle && periodAfter(caption) !== "";
   const title = isTitle ? words : cellTitle;
+  const tools = (
+    <>
+      {/* The style sheet shows the details while this is open, which needs no script. */}
+      {details && (
+        <details className="lc-frame-toggle" suppressHydrationWarning>
+          <summary className="lc-button" aria-controls={id}>
+            {details.label}
+          </summary>
+        </details>
+      )}
+      {code}
+    </>
+  );
   return (
     <CellPartsContext value={noCellParts}>
       <figure className="lc-frame" translate="no">
@@ -54,25 +69,18 @@ export function Frame({ caption, verdict, actions, details, children }: FramePro
             {verdict}
           </figcaption>
         )}
-        <div className="lc-frame-picture">{children}</div>
-        {inputs && <SteadyInputs>{inputs}</SteadyInputs>}
-        <div className="lc-frame-bar">
-          {status}
-          {actions}
-          {(details || code) && (
-            <div className="lc-frame-tools">
-              {/* The style sheet shows the details while this is open, which needs no script. */}
-              {details && (
-                <details className="lc-frame-toggle" suppressHydrationWarning>
-                  <summary className="lc-button" aria-controls={id}>
-                    {details.label}
-                  </summary>
-                </details>
-              )}
-              {code}
-            </div>
-          )}
+        <div className="lc-frame-picture">
+          {children}
+          {scene && <CellPartsContext value={{ status, code: tools }}>{scene}</CellPartsContext>}
         </div>
+        {inputs && <SteadyInputs>{inputs}</SteadyInputs>}
+        {!scene && (
+          <div className="lc-frame-bar">
+            {status}
+            {actions}
+            {(details || code) && <div className="lc-frame-tools">{tools}</div>}
+          </div>
+        )}
         {details && (
           <div className="lc-frame-details" id={id}>
             {details.content}

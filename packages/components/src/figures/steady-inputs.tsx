@@ -36,7 +36,9 @@ function holdInPlace(row: HTMLElement): () => void {
     restorePicture();
     for (let outer = row.parentElement; outer !== null && hasMoved(); outer = outer.parentElement)
       outer.scrollBy({ top: top() - wanted, behavior: "instant" });
-    resized = hasMoved() ? (row.previousElementSibling as HTMLElement | null) : null;
+    resized = hasMoved()
+      ? row.closest("figure")!.querySelector<HTMLElement>(".lc-frame-picture, .lc-sc-picture")
+      : null;
     if (resized === null) return;
     const slideScale = row.getBoundingClientRect().width / row.offsetWidth;
     resized.style.height = `${Math.max(0, resized.offsetHeight + (wanted - top()) / slideScale)}px`;

@@ -24,10 +24,10 @@ test.each([320, 720])("a stale read is drawn with the write that it misses: %i p
 });
 
 test("a write that overlaps the read is not blamed, and no allowed answers are listed", () => {
-  const shown = checked(write(1, 0, 2), read(9, 1, 3));
+  const shown = checked(write(1, 0, 2), { ...read(9, 1, 3), client: "2" });
   expect(fittedHistory(shown, 720).conflict).toBeUndefined();
   expect(historyFinding(shown.history, shown.verdict).reason).toBe(
-    "Ben asked for read() and was told 9, but no order of the operations allows that.",
+    "client 2 asked for read() and was told 9, but no order of the operations allows that.",
   );
 });
 

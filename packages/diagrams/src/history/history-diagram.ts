@@ -7,7 +7,7 @@ import { isRecord } from "../words/inspect.ts";
 import { brief } from "../words/visible.ts";
 import { aligned } from "./aligned.ts";
 import { type Axis, axisOf, type Span } from "./axis.ts";
-import { conflictOf } from "./conflict.ts";
+import { clientName, conflictOf } from "./conflict.ts";
 import type { EffectMark, HistoryDrawing, HistoryLane, OperationBar, Refutation } from "./drawing.ts";
 import { effectsOf } from "./effects.ts";
 import { hasFailed } from "./failed.ts";
@@ -200,7 +200,7 @@ function conflictMark(
   if (!isEarlier(first.operation, second.operation)) return { operation, arrow: null, label: null };
   const from = { x: tenth(first.at.x + first.width), y: first.at.y + first.height / 2 };
   const to = { x: tenth(second.at.x - 2), y: second.at.y + second.height / 2 };
-  const text = `ends before ${brief(second.operation.client, 24)} asks`;
+  const text = `ends before ${brief(clientName(second.operation.client), 24)} asks`;
   const at = { x: tenth(Math.max(frame.left, from.x - 0.9 * textWidth(text, "name"))), y: first.at.y - 7 };
   return { operation, arrow: { from, to }, label: frame.isNarrow ? null : { text, at } };
 }

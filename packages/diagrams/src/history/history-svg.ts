@@ -29,6 +29,7 @@ export function historySvg({
   const witness = bars.find(({ operation }) => operation.index === conflict?.operation);
   // Dots explain what a witness has read. Any other conflict is clearer without them.
   const dots = witness?.operation.result === null ? [] : effects;
+  const state = dots.find((dot) => dot.state !== null)?.state;
   const groups = [
     element("g", { class: "lc-lanes", ...hidden }, lanes.map(laneElement)),
     element("g", { class: "lc-conflict", ...hidden }, conflict ? conflictElements(conflict) : []),
@@ -44,6 +45,15 @@ export function historySvg({
       refutation?.lines.map(({ text, at }) => textElement(text, at, { class: "lc-label lc-why" })),
     ),
     element("g", { class: "lc-note", ...hidden }, [
+      ...(state
+        ? [
+            textElement(
+              "state",
+              { x: Math.max(2, lanes[0]!.nameAt.x - 28), y: state.at.y },
+              { class: "lc-label" },
+            ),
+          ]
+        : []),
       ...(timeAt ? [textElement("time →", timeAt, { class: "lc-label" })] : []),
       ...(note ? [textElement(note.text, note.at, { class: "lc-label" })] : []),
     ]),

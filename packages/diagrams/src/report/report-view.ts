@@ -62,8 +62,9 @@ export function reportFigure(
   const evidence = report.kind === "checked" ? evidenceOf(report, words) : [];
   const isDetail = (part: Child) => typeof part === "object" && part?.attributes["class"] === "lc-more";
   const [reason = "", ...others] = firstOf(withConflict(report, words.details));
+  const stop = /^\p{Ll}/u.test(reason) ? ":" : ".";
   return {
-    finding: { tone: tones[words.mark], verdict: reportGist(report).replace(/(?<![.:?!])$/, "."), reason },
+    finding: { tone: tones[words.mark], verdict: reportGist(report).replace(/(?<![.:?!])$/, stop), reason },
     picture: html(
       "div",
       "lc-report",

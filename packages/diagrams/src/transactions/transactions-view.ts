@@ -31,7 +31,7 @@ export function transactionsView(verdict: TransactionVerdict, history: readonly 
   );
 }
 
-/** The same for a frame. The picture has the anomalies and the names of the levels; the reasons and counts are details. */
+/** The same for a frame. The picture has the first anomaly and the names of the levels; the rest is details. */
 export function transactionsFigure(
   verdict: TransactionVerdict,
   history: readonly HistoryEvent[],
@@ -42,17 +42,26 @@ export function transactionsFigure(
     return html("p", `lc-is-${kind}`, html("b", {}, levelHeadings[kind]), ` ${listed(names)}`);
   });
   const found = verdict.anomalies.slice(0, mostAnomalies).flatMap(({ names }) => names.slice(0, 1));
+  const first = verdict.anomalies[0] && anomalyPicture(verdict.anomalies[0]);
   return {
     finding: {
       tone: toneOf(verdict),
       verdict:
         found.length === 0 ? "No anomaly was found." : `Found: ${brief(listed([...new Set(found)]), 200)}.`,
-      reason: "",
+      reason: found.length > 1 ? "The picture shows the first." : "",
     },
-    picture: html("div", "lc-report", ...anomaliesOf(verdict), html("div", "lc-levels", ...levels)),
+    picture: html(
+      "div",
+      "lc-report",
+      first !== undefined && (first.boxes.length > 0 ? boxList(first) : html("p", {}, first.why)),
+      html("div", "lc-levels", ...levels),
+    ),
     details: html(
       "div",
       "lc-report",
+      first !== undefined &&
+        html("p", {}, html("b", {}, `${first.title}.`), ` ${first.why} ${first.caption}`),
+      ...anomaliesOf(verdict).slice(1),
       countsOf(verdict),
       levelTable(verdict),
       history.length > 0 && transactionTable(history),
@@ -114,15 +123,17 @@ const anomalyElement = ({ title, why, caption, isCycle, boxes }: AnomalyPicture,
         caption,
         isCycle && " Point at an arrow or select it to highlight the steps that cause it.",
       ),
-    boxes.length > 0 &&
-      html(
-        "ol",
-        {
-          class: isCycle ? "lc-boxes lc-cycle" : "lc-boxes",
-          "aria-label": isCycle ? "The cycle" : "The transactions",
-        },
-        ...boxes.map((box) => html("li", {}, boxElement(box), box.arrow && arrowElement(box.arrow))),
-      ),
+    boxes.length > 0 && boxList({ isCycle, boxes }),
+  );
+
+const boxList = ({ isCycle, boxes }: Pick<AnomalyPicture, "isCycle" | "boxes">): Markup =>
+  html(
+    "ol",
+    {
+      class: isCycle ? "lc-boxes lc-cycle" : "lc-boxes",
+      "aria-label": isCycle ? "The cycle" : "The transactions",
+    },
+    ...boxes.map((box) => html("li", {}, boxElement(box), box.arrow && arrowElement(box.arrow))),
   );
 
 const boxElement = ({ name, about, lines }: Box): Markup =>

@@ -79,7 +79,7 @@ type PanelProps = Size & {
 };
 
 /** The drawing of one run at one moment. */
-function Panel({ name, staging, view, moment, stateKey, width, height, touching }: PanelProps) {
+export function Panel({ name, staging, view, moment, stateKey, width, height, touching }: PanelProps) {
   const floor = useMemo(() => floorOf(staging, { width, height }, view), [staging, width, height, view]);
   const { marks, targets } = floor.front(moment);
   return (

@@ -1,5 +1,6 @@
 import {
   describeCall,
+  historyDiagram,
   historySvg,
   historyTable,
   type OperationBar,
@@ -19,17 +20,16 @@ import { Verdict } from "./verdict.tsx";
 /** A history of clients' operations and its verdict: an order that explains them, or the operations that conflict. */
 export function historyParts(shown: ShownHistory, isLive: boolean): Parts {
   const { history, verdict, hasRun } = shown;
-  const wide = fittedHistory(shown, 720);
   const finding = verdict && historyFinding(history, verdict);
   const { columns, rows } = historyTable(history, verdict, describeCall);
-  const bars = hasRun === true ? wide.bars : [];
+  const bars = hasRun === true ? historyDiagram(history, verdict).bars : [];
   const blocking = bars.find(({ fate }) => fate === "blocking");
   const watched = blocking ? requestOf(blocking) : { title: "The run of this history" };
   return {
     verdict: finding && <Verdict {...finding} />,
     picture: (
       <Diagram bars={bars}>
-        <div className="lc-if-wide">{nodeOf(historySvg(wide))}</div>
+        <div className="lc-if-wide">{nodeOf(historySvg(fittedHistory(shown, 720)))}</div>
         <div className="lc-if-narrow">{nodeOf(historySvg(fittedHistory(shown, 320)))}</div>
       </Diagram>
     ),

@@ -1,4 +1,4 @@
-import type { Chart, ChartDrawing, SvgElement } from "@lightcone/diagrams";
+import type { Chart, ChartDrawing } from "@lightcone/diagrams";
 import { lineNames } from "@lightcone/diagrams/figures";
 import { nodeOf } from "../nodes.tsx";
 
@@ -13,7 +13,7 @@ type PlotProps = {
 /** The least width of a plot with its margins, and the size of its type, as `shown.css` sets them. */
 const layouts = [
   { name: "wide", width: 640, fontSize: 15 },
-  { name: "narrow", width: 290, fontSize: 13 },
+  { name: "narrow", width: 300, fontSize: 13 },
 ];
 
 /** A drawn chart. Its titles and its legend are text, so they wrap on a phone. */
@@ -24,11 +24,9 @@ export function Plot({ drawing, xTitle, yTitle, chart }: PlotProps) {
     const texts = chart && legend.length > 0 && lineNames(chart, width - left - right, fontSize);
     return texts ? [{ name, texts }] : [];
   });
-  const names = named.map(({ name, texts }): SvgElement => ({
-    tag: "g",
-    attributes: { "data-layout": name },
-    children: texts,
-  }));
+  const names = named.flatMap(({ name, texts }) =>
+    texts.map((text) => ({ ...text, attributes: { ...text.attributes, "data-layout": name } })),
+  );
   return (
     <div className="lc-chart-view lc-inset">
       <div className="lc-chart-head">

@@ -53,17 +53,19 @@ export const ShownView = memo(function ShownView({ kind, data, caption }: ShownV
       <div className="lc-shown">
         <Frame
           caption={caption}
+          scene={
+            counterexample && (
+              <AskRunContext value={null}>
+                <Scene execution={counterexample} />
+              </AskRunContext>
+            )
+          }
           verdict={hasVerdict && partOf("verdict")}
           actions={kind === "history" && partOf("actions")}
           details={label === undefined ? undefined : { label, content: partOf("details") }}
         >
           {data !== noPicture && partOf("picture")}
           {live === "failed" && !wasServed && <p className="lc-inset">{words.drawingNotLoaded}</p>}
-          {counterexample && (
-            <AskRunContext value={null}>
-              <Scene execution={counterexample} />
-            </AskRunContext>
-          )}
         </Frame>
         {isLive && opening.request && (
           <CellPartsContext value={noCellParts}>{partOf("run")}</CellPartsContext>

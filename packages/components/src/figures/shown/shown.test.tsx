@@ -22,13 +22,18 @@ describe("the frame", () => {
     );
 
   test.each<[ViewKind, unknown]>([
-    ["exploration", refuted],
+    ["exploration", explored],
     ["history", history],
     ["sweep", swept],
     ["table", { rows: "malformed" }],
   ])("places each part of the cell once: %s", (kind, data) => {
     const order = ["TITLE", "A sentence", "lc-frame-picture", "INPUTS", "STATUS", "CODE"];
     expect(inCell(kind, data, "A sentence.").match(new RegExp(order.join("|"), "g"))).toEqual(order);
+  });
+
+  test("leaves the only bar to the scene of a counterexample", () => {
+    const found = inCell("exploration", refuted).match(/lc-\w+-bar"|>Details|CODE|INPUTS/g);
+    expect(found).toEqual(['lc-scene-bar"', ">Details", "CODE", "INPUTS"]);
   });
 
   test("prefers the figure's own title", () => {
@@ -84,7 +89,8 @@ describe("transactions", () => {
     ["report", report],
   ] as const)("are served with their open cycle and their levels: %s", (kind, data) => {
     const html = served(kind, data);
-    expect(html).toContain('<details class="lc-anomaly" open=""><summary>Write skew (G2-item)');
+    expect(html).toMatch(/lc-cycle.*lc-frame-bar/);
+    expect(html).toContain("Write skew (G2-item)");
     expect(html.match(/lc-dependency lc-by-rw/g)).toHaveLength(2);
     expect(textOf(html)).toContain("snapshot isolation Holds.");
   });

@@ -46,9 +46,9 @@ export const TableView = ({ columns, rows }: Table) => (
   </div>
 );
 
-/** A number, perhaps with a mark and a unit. A table of these is aligned on the right. */
+/** A number, perhaps with a mark, a word and a unit. A table of these is aligned on the right. */
 const isNumeric = (cell: Name | Preset) =>
-  !isPreset(cell) && /^\W{0,3}\d[\d.,]*\s?\S{0,8}$/.test(String(cell));
+  !isPreset(cell) && /^.{0,9}\b\d[\d.,]*\s?\S{0,8}$/.test(String(cell));
 
 /** A cell that begins with one of these gets the color of its verdict. */
 const symbols = new Map([
