@@ -47,16 +47,17 @@ export function Frame({ caption, verdict, actions, details, scene, children }: F
   const words = isText ? withFormulas(caption + periodAfter(caption)) : caption;
   const isTitle = isText && caption.length <= longestTitle && periodAfter(caption) !== "";
   const title = isTitle ? words : cellTitle;
+  // The style sheet shows the details while this is open, which needs no script.
+  const toggle = details && (
+    <details className="lc-frame-toggle" suppressHydrationWarning>
+      <summary className="lc-button" aria-controls={id}>
+        {details.label}
+      </summary>
+    </details>
+  );
   const tools = (
     <>
-      {/* The style sheet shows the details while this is open, which needs no script. */}
-      {details && (
-        <details className="lc-frame-toggle" suppressHydrationWarning>
-          <summary className="lc-button" aria-controls={id}>
-            {details.label}
-          </summary>
-        </details>
-      )}
+      {toggle}
       {code}
     </>
   );
@@ -74,7 +75,9 @@ export function Frame({ caption, verdict, actions, details, scene, children }: F
           {scene && <CellPartsContext value={{ status, code: tools }}>{scene}</CellPartsContext>}
         </div>
         {inputs && <SteadyInputs>{inputs}</SteadyInputs>}
-        {!scene && (
+        {scene ? (
+          <noscript>{toggle}</noscript>
+        ) : (
           <div className="lc-frame-bar">
             {status}
             {actions}

@@ -32,7 +32,9 @@ describe("the frame", () => {
   });
 
   test("leaves the only bar to the scene of a counterexample", () => {
-    const found = inCell("exploration", refuted).match(/lc-\w+-bar"|>Details|CODE|INPUTS/g);
+    const found = inCell("exploration", refuted)
+      .replace(/<noscript>.*<\/noscript>/, "")
+      .match(/lc-\w+-bar"|>Details|CODE|INPUTS/g);
     expect(found).toEqual(['lc-scene-bar"', ">Details", "CODE", "INPUTS"]);
   });
 
