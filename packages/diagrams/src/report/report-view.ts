@@ -64,7 +64,7 @@ export function reportFigure(
   const [reason = "", ...others] = firstOf(withConflict(report, words.details));
   const stop = /^\p{Ll}/u.test(reason) ? ":" : ".";
   return {
-    finding: { tone: tones[words.mark], verdict: reportGist(report).replace(/(?<![.:?!])$/, stop), reason },
+    finding: { tone: tones[words.mark], verdict: reportGist(report).replace(/[.:]?$/, stop), reason },
     picture: html(
       "div",
       "lc-report",
