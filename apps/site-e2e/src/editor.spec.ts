@@ -201,7 +201,7 @@ test.describe("on a phone", () => {
     await cell.locator.getByRole("button", { name: /^More actions/ }).tap();
     await cell.locator.getByRole("menuitem", { name: "Show the source of imported packages" }).tap();
     await expect(sources(page).getByRole("region")).toContainText("ping");
-    await sources(page).getByRole("button", { name: "Close" }).tap();
+    await page.goBack();
     await expect(sources(page)).toHaveCount(0);
 
     await cell.button("Edit").tap();

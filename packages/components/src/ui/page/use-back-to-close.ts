@@ -1,5 +1,7 @@
 import { type RefObject, useEffect } from "react";
 
+/** The dialogs that have an entry in the history. Back closes only the last one. */
+const stack: HTMLDialogElement[] = [];
 let hasClosed = false;
 
 /** Whether the last step in the history has only closed a dialog. It also undoes a change of the address during the dialog. */
@@ -15,15 +17,18 @@ export function useBackToClose(dialog: RefObject<HTMLDialogElement | null>): voi
     // A router may wrap `history.pushState`, but this entry is not a route.
     History.prototype.pushState.call(history, history.state, "");
     history.scrollRestoration = "auto";
+    stack.push(element);
 
     // These listeners outlive the dialog, because the browser goes back some time after it has closed.
     const goBack = () => history.back();
     element.addEventListener("close", goBack);
     addEventListener("popstate", function onStep() {
+      if (stack.at(-1) !== element) return;
       element.removeEventListener("close", goBack);
       const isBack = location.href === address;
       if (!isBack && element.open) return; // a link within the dialog
       removeEventListener("popstate", onStep);
+      stack.pop();
       if (!isBack) return;
       hasClosed = true;
       addEventListener("popstate", () => (hasClosed = false), { once: true });

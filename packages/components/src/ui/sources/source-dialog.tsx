@@ -1,6 +1,7 @@
 import { useEffect, useId, useLayoutEffect, useRef, useState } from "react";
 import type { Sources } from "../../session/entry-points/entry-points.ts";
 import { tokens } from "../../session/syntax/tokens.ts";
+import { useBackToClose } from "../page/use-back-to-close.ts";
 import { isEntryPointFile } from "./imported-sources.ts";
 import type { Opened } from "./source-view.tsx";
 
@@ -25,6 +26,7 @@ export function SourceDialog({ opened, onClose }: SourceDialogProps) {
   useEffect(() => {
     if (!dialog.current!.open) dialog.current!.showModal();
   }, []);
+  useBackToClose(dialog);
   useEffect(() => {
     let isGone = false;
     opened
