@@ -3,6 +3,7 @@ export { type Instant, spanOf } from "./cluster/clock.ts";
 export { countdownsAt } from "./cluster/countdowns.ts";
 export type { Floor, Size, Target } from "./scene/floor/floor.ts";
 export { floorOf, NARROW, sizeOf } from "./scene/floor/floors.ts";
+export { labeledRun } from "./scene/labels.ts";
 export { hasClock, memberWords, type Moment, momentAt, momentWords } from "./scene/moment.ts";
 export { paperScene } from "./scene/paper.ts";
 export { playedFor, secondsBetween } from "./scene/pace.ts";
@@ -25,3 +26,4 @@ export {
 export type { Step } from "./scene/story/steps.ts";
 export { storyOf } from "./scene/story/story.ts";
 export { sceneStyleSheet } from "./scene/style-sheet.ts";
+export { describeEvent, describeMessage } from "./words/event-details.ts";

@@ -119,11 +119,11 @@ test("the selection outlasts the workbench, and goes into a saved picture", asyn
   await expect(page.locator(".lc-scene-player")).toBeVisible();
   await button(page, "Open in the workbench").last().click();
   await inspect(page);
-  await page.locator('[data-event][aria-label*="c1 received Reply"]').first().press("Enter");
+  await page.locator("[data-event][aria-label*=/c1 received “.+” from/]").first().press("Enter");
   await expect(page.getByRole("dialog").getByLabel("Follow this request")).toBeVisible();
   await button(page, "Close the workbench").click();
   await button(page, "Open in the workbench").last().click();
-  await expect(panel(page)).toContainText("c1 received Reply");
+  await expect(panel(page)).toContainText(/c1 received “.+” from/);
   const { buffer } = await downloaded(page, () =>
     choose(button(page, "Save this execution"), "Picture (SVG)"),
   );

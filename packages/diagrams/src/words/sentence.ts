@@ -28,13 +28,18 @@ function stateText(execution: Execution, event: number): string {
   const step = execution.events[event];
   if (step === undefined || step.kind === "crash") return "";
   if (step.before === null) return `Its first state is ${inspect(execution.states[step.after] ?? null)}.`;
+  const changes = changeWords(execution, event, MOST_CHANGES);
+  return changes.length === 0 ? "Its state did not change." : `Its state changed: ${listed(changes)}.`;
+}
+
+/** The fields that an event has changed: "acks from 0 to 1". */
+export function changeWords(execution: Execution, event: number, limit: number): string[] {
   const changes = stateChange(execution, event);
-  if (changes.length === 0) return "Its state did not change.";
-  const shown = changes.slice(0, MOST_CHANGES).map(({ field, before, after }) => {
+  const shown = changes.slice(0, limit).map(({ field, before, after }) => {
     if (before === null) return `${field} is now ${after}`;
     return after === null ? `${field} was removed` : `${field} from ${before} to ${after}`;
   });
   const rest = changes.length - shown.length;
   if (rest > 0) shown.push(plainCount(rest, "more field"));
-  return `Its state changed: ${listed(shown)}.`;
+  return shown;
 }

@@ -5,9 +5,8 @@ import {
   handlerOf,
   type Layout,
   lettersAt,
-  sentence,
 } from "@lightcone/diagrams/executions";
-import type { Instant } from "@lightcone/diagrams/scene";
+import { describeEvent, type Instant } from "@lightcone/diagrams/scene";
 import { type ReactNode, useContext, useLayoutEffect, useMemo, useRef } from "react";
 import { withFormulas } from "../../ui/page/formulas.tsx";
 import { showLine } from "../../ui/page/show-line.ts";
@@ -17,7 +16,7 @@ import { Console } from "../prints/console.tsx";
 import { linesOf, PrintedLinesContext } from "../prints/event-links.tsx";
 import { MissingAssumptions, Stopped } from "./faults.tsx";
 import { IconButton } from "./icon-button.tsx";
-import { MessageView } from "./message-view.tsx";
+import { MessageButton, MessageDetails } from "./message-view.tsx";
 import { stepped } from "./moment.ts";
 import { World } from "./world.tsx";
 
@@ -35,13 +34,25 @@ export type MomentPanelProps = {
   readonly onGo: (event: number, envelope?: number | null) => void;
 };
 
+/** A broadcast may go to hundreds of nodes. */
+const MAX_MESSAGES = 12;
+
 /** The event at the cursor, its messages and prints, and the states after it. */
 export function MomentPanel({ run, layout, now, message, fork, isAnnounced, onGo }: MomentPanelProps) {
   const { execution } = layout;
   const { event } = now;
   const box = useGrowingHeight();
   const { received, sent } = lettersAt(execution, event);
-  const messages = [...new Set([...(received === null ? [] : [received]), ...sent])];
+  const { action, changes, timers, violations } = describeEvent(execution, event);
+  const messageButton = (envelope: number, direction: "from" | "to") => (
+    <MessageButton
+      execution={execution}
+      envelope={envelope}
+      direction={direction}
+      isOpen={envelope === message}
+      onToggle={() => onGo(event, envelope === message ? null : envelope)}
+    />
+  );
   const printed = useContext(PrintedLinesContext);
   const lines = (fork === null ? printed : linesOf(fork.prints, execution))
     .filter(
@@ -54,10 +65,15 @@ export function MomentPanel({ run, layout, now, message, fork, isAnnounced, onGo
     <section ref={box} className="lc-moment-panel" aria-label="Selected moment">
       <dl>
         {run !== "" && <Row name="Run">{withFormulas(run)}</Row>}
-        <Row name="Event">
+        <Row name={`At ${duration(execution.events[event]!.at)}`}>
           <div className="lc-moment-head">
             <div>
-              <p aria-live={isAnnounced ? "polite" : "off"}>{momentSentence(layout, now)}</p>
+              <p aria-live={isAnnounced ? "polite" : "off"} aria-atomic="true">
+                {action} {received !== null && messageButton(received, "from")}
+                {violations.map((property) => (
+                  <b key={property}> Now “{property}” is false.</b>
+                ))}
+              </p>
               <HandlerLink handler={handlerOf(execution, event)} />
             </div>
             <IconButton
@@ -74,19 +90,20 @@ export function MomentPanel({ run, layout, now, message, fork, isAnnounced, onGo
             />
           </div>
         </Row>
-        {(messages.length > 0 || message !== null) && (
-          <Row name="Messages">
-            <MessageView
-              execution={execution}
-              messages={messages}
-              received={received}
-              picked={message}
-              event={event}
-              onMessage={(envelope) => onGo(event, envelope)}
-              onGo={onGo}
-            />
+        {sent.length > 0 && (
+          <Row name="It sent">
+            {sent.slice(0, MAX_MESSAGES).map((envelope) => (
+              <p key={envelope}>{messageButton(envelope, "to")}</p>
+            ))}
+            {sent.length > MAX_MESSAGES && <p>and {sent.length - MAX_MESSAGES} more</p>}
           </Row>
         )}
+        {message !== null && (
+          <Row name="Message">
+            <MessageDetails execution={execution} envelope={message} event={event} onGo={onGo} />
+          </Row>
+        )}
+        {changes.length + timers.length > 0 && <Row name="Changes">{[...changes, ...timers].join("; ")}</Row>}
         {lines.length > 0 && (
           <Row name="Prints">
             <Console label="Printed in this event" lines={lines} />
@@ -108,13 +125,6 @@ const Row = ({ name, children }: { readonly name: string; readonly children: Rea
     <dd>{children}</dd>
   </div>
 );
-
-function momentSentence({ execution }: Layout, { micros, event }: Instant): string {
-  const text = sentence(execution, event);
-  return micros - execution.events[event]!.at < 1
-    ? text
-    : `Time: ${duration(Math.round(micros))}. Last event: ${text}`;
-}
 
 function HandlerLink({ handler }: { readonly handler: Handler | null }) {
   const shownBy = useContext(ShownByContext);

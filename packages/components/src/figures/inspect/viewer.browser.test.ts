@@ -152,14 +152,14 @@ describe("the time cursor", () => {
   test("moves by click, Enter, buttons and arrow keys, and announces the event", async () => {
     await open("short");
     await event(3).click();
-    await expect.poll(() => panel().textContent()).toContain("At 10 ms, node B received Hello from A");
+    await expect.poll(() => panel().textContent()).toContain("B received Hello from A");
     await button("Later event").click();
     await expect.poll(now).toBe("20 ms, event 6 of 7");
     await slider().focus();
     await press("ArrowRight");
     await expect.poll(now).toBe("25 ms, event 5 of 7");
     const told = panel().locator("[aria-live=polite]");
-    await expect.poll(() => told.textContent()).toContain("node A received Answer from B");
+    await expect.poll(() => told.textContent()).toContain("A received Answer from B");
     await event(6).focus();
     await press("Enter");
     await expect.poll(now).toBe("30 ms, event 7 of 7");

@@ -48,14 +48,14 @@ describe("the panel of a moment", () => {
 
   test("shows the event, its message, and every node's state with the changes marked", () => {
     const html = panel(momentAfter(layout, 3));
-    expect(textOf(html)).toContain("At 10 ms, node B received Hello from A");
+    expect(textOf(html)).toContain("At 10 ms B received Hello from A");
     const state = markup(<World layout={layout} event={3} />);
     expect(state).toMatch(/<del[^>]*>0<\/del>.*<ins[^>]*>1<\/ins>/);
     expect(textOf(state)).toMatch(/greeted.* A .* B .* C /);
   });
 
-  test("describes a time between events, and nodes that have not started", () => {
-    expect(textOf(panel({ micros: 15_000, event: 3 }))).toContain("Time: 15 ms. Last event: At 10 ms");
+  test("describes the last event before the time, and nodes that have not started", () => {
+    expect(textOf(panel({ micros: 15_000, event: 3 }))).toContain("At 10 ms B received");
     expect(textOf(markup(<World layout={layout} event={0} />))).toContain("not started");
   });
 
@@ -70,6 +70,14 @@ describe("the panel of a moment", () => {
     const event = momentAfter(layout, 3);
     expect(textOf(panel(event))).toContain("Handled by onMessage.Hello");
     expect(textOf(panel(momentAfter(layout, 6)))).not.toContain("Handled by");
+  });
+
+  test("calls messages what the scene calls them, and lists the changes", () => {
+    const labeled = { ...greeting, appearance: { labels: ["Anyone there?", "Yes"] } };
+    const html = panel(momentAfter(layout, 3), { layout: layoutFor(labeled, formats.page) });
+    expect(textOf(html)).toMatch(
+      /B received “Anyone there\?” from A.*It sent “Yes” to A Changes greeted from 0 to 1/,
+    );
   });
 
   test("names its run among several", () => {

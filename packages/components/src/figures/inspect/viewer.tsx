@@ -1,6 +1,6 @@
 /** Inspect: the runs of a play as space-time diagrams, and the details of the event at its cursor. Loaded on demand. */
 import { coneOf, draw, legendOf, noDifferences } from "@lightcone/diagrams/executions";
-import type { Instant } from "@lightcone/diagrams/scene";
+import { type Instant, labeledRun } from "@lightcone/diagrams/scene";
 import { useContext, useEffect, useEffectEvent, useMemo, useRef, useState } from "react";
 import { createPortal } from "react-dom";
 import { withFormulas } from "../../ui/page/formulas.tsx";
@@ -71,7 +71,8 @@ function Viewer({ play, player, panel, now, format, details }: ViewerProps) {
   const { execution } = staging;
   const fork = changes?.panel === panel ? changes.fork : null;
 
-  const viewport = useViewport(execution, format, () => {
+  const labeled = useMemo(() => labeledRun(staging), [staging]);
+  const viewport = useViewport(labeled, format, () => {
     if (picture.followed) return { ...nothingHidden, allButRequest: picture.followed.request };
     const isEvidence = picture.shrinking === "done" && play.part === null;
     return isEvidence && failing !== null ? allButStory(execution, failing) : null;
@@ -193,7 +194,6 @@ function Viewer({ play, player, panel, now, format, details }: ViewerProps) {
                 noReturn={noReturn}
                 keepsCone={keepsCone}
                 onCone={setKeepsCone}
-
                 onGo={goTo}
                 open={open}
               />

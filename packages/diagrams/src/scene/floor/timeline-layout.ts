@@ -6,8 +6,7 @@ import { position, zoomed } from "../../space-time/scale.ts";
 import { textWidth } from "../../space-time/type-size.ts";
 import { roleLabelOf } from "../../state/role-label.ts";
 import { nodeName } from "../../words/message.ts";
-import { operationWords } from "../part-words.ts";
-import { isOfClient, speechOf } from "../speech.ts";
+import { labelsOf } from "../labels.ts";
 import type { Staging } from "../staging.ts";
 import type { Size } from "./floor.ts";
 import { clamp } from "./marks.ts";
@@ -132,22 +131,4 @@ function reworded(staging: Staging): Execution {
     timers: timers.map((timer) => ({ ...timer, setBy: timer.firedBy ?? timer.setBy })),
     appearance: { ...appearance, labels: labelsOf(staging), mustLabel },
   };
-}
-
-/** The labels of messages, with requests and replies in the words of the clients' bubbles. */
-function labelsOf({ execution, clients }: Staging): (string | null)[] {
-  const { messages, envelopes, events, appearance } = execution;
-  const labels = messages.map((_, place) => appearance?.labels?.[place] ?? null);
-  for (const { node } of clients) {
-    for (const { event, answer } of node === null ? [] : speechOf(execution, node)) {
-      const reply = envelopes[events[event]!.envelope ?? -1]?.message;
-      if (answer !== undefined && reply !== undefined) labels[reply] ??= answer;
-    }
-  }
-  messages.forEach((message, place) => {
-    if (!isOfClient(message)) return;
-    const { type, operation, outcome } = message as { type: string; operation?: never; outcome?: string };
-    labels[place] ??= type === "Request" ? operationWords(operation) : outcome === "ok" ? "answer" : "no";
-  });
-  return labels;
 }

@@ -1,0 +1,34 @@
+import type { Execution } from "@lightcone/simulation";
+import { operationWords } from "./part-words.ts";
+import { isOfClient, speechOf } from "./speech.ts";
+import type { Staging } from "./staging.ts";
+
+/** The labels of messages, with requests and replies in the words of the clients' bubbles. */
+export function labelsOf({ execution, clients }: Staging): (string | null)[] {
+  const { messages, envelopes, events, appearance } = execution;
+  const labels = messages.map((_, place) => appearance?.labels?.[place] ?? null);
+  for (const { node } of clients) {
+    for (const { event, answer } of node === null ? [] : speechOf(execution, node)) {
+      const reply = envelopes[events[event]!.envelope ?? -1]?.message;
+      if (answer !== undefined && reply !== undefined) labels[reply] ??= answer;
+    }
+  }
+  messages.forEach((message, place) => {
+    if (!isOfClient(message)) return;
+    const { type, operation, outcome } = message as { type: string; operation?: never; outcome?: string };
+    labels[place] ??= type === "Request" ? operationWords(operation) : outcome === "ok" ? "answer" : "no";
+  });
+  return labels;
+}
+
+/** The run with the scene's labels, and without the timers that drive a workload's clients. */
+export function labeledRun(staging: Staging): Execution {
+  const { execution } = staging;
+  const { nodes, clients, timers, appearance } = execution;
+  if (clients === 0) return execution;
+  return {
+    ...execution,
+    timers: timers.filter(({ node }) => node < nodes.length - clients),
+    appearance: { ...appearance, labels: labelsOf(staging) },
+  };
+}
