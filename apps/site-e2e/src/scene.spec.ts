@@ -17,7 +17,7 @@ async function open(course: Course, cell: string, lesson = "scenes"): Promise<Sc
 
 const heightOf = async ({ locator }: Scene) => (await locator.boundingBox())!.height;
 const controlsOf = ({ locator }: Scene) =>
-  locator.locator(".lc-scene-bar > :not(.lc-scene-moves) button:not(.lc-scene-switch):visible").count();
+  locator.locator(".lc-scene-bar > :not(.lc-scene-moves) button:visible").count();
 
 const relayCaptions = [
   "The run begins with A, B and C.",
@@ -50,8 +50,17 @@ test("a recorded scene steps without the sandbox, hides the future, and takes a 
   await expect(scene.caption).toHaveText("The run ends differently. C is down.");
 });
 
-test("the space-time view of a scene shows only the past", async ({ course }) => {
+test("a scene speaks only after the reader has used it", async ({ course }) => {
   const scene = await open(course, "relay");
+  await scene.wake();
+  await expect(scene.caption).toHaveAttribute("aria-live", "off");
+  await scene.button("Next").click();
+  await expect(scene.caption).toHaveAttribute("aria-live", "polite");
+});
+
+test("on a slide, the space-time view of a scene shows only the past", async ({ course }) => {
+  await course.arrive("lessons/scenes/#slide=cell-relay");
+  const { scene } = course.cell("relay");
   await scene.button("Show the space-time diagram").click();
   const messages = scene.player.locator("svg text", { hasText: "News" });
   await expect(scene.button("Show the states")).toHaveText("States");
@@ -61,7 +70,7 @@ test("the space-time view of a scene shows only the past", async ({ course }) =>
 });
 
 for (const width of [360, 1280])
-  test(`the frame keeps its height, and a plain scene has at most five controls and the view switch: ${width} px`, async ({
+  test(`the frame keeps its height, and a plain scene has at most five controls: ${width} px`, async ({
     course,
     page,
   }) => {
@@ -81,9 +90,6 @@ for (const width of [360, 1280])
       await scene.button("Next").click();
       await expect(scene.caption).toHaveText(caption);
     }
-    await scene.button("Show the space-time diagram").click();
-    await expectSameFrame();
-    await scene.button("Show the states").click();
     await scene.button("Back").click();
     await scene.touch(/^Message News/, "Lose it");
     await expect(scene.caption).toContainText("The run ends differently.");

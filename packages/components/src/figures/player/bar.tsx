@@ -22,6 +22,8 @@ export type BarProps = {
   readonly moves: readonly { readonly label: string; readonly reason: string | null }[];
   readonly isGame: boolean;
   readonly view: Staging["view"] | "inspect";
+  /** Whether the view differs from the one that the author chose. */
+  readonly isSwitched?: boolean;
   readonly isPlaying?: boolean;
   /** Whether the scene is meant to play, rather than to be stepped through. */
   readonly runsOn: boolean;
@@ -70,6 +72,7 @@ export function Bar(props: BarProps) {
     moves,
     isGame,
     view,
+    isSwitched = false,
     isPlaying = false,
     runsOn,
     isChanged = false,
@@ -160,6 +163,7 @@ export function Bar(props: BarProps) {
           type="button"
           className="lc-button lc-scene-switch"
           data-do="view"
+          data-only-slides={(otherView === otherViews.states && !isSwitched) || undefined}
           aria-label={otherView.label}
           onClick={onControl && (() => onControl("view"))}
         >

@@ -81,10 +81,16 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
   const step = story.steps[cursor.step]!;
   usePlayInView(figure, found, isSeen);
 
+  // A scene comes alive while the reader is elsewhere, and must not interrupt their screen reader.
+  const [hasPressed, setHasPressed] = useState(false);
+  const [firstPicture] = useState(picture);
+  const hasActed = hasPressed || view.isInspecting || found !== undefined || picture !== firstPicture;
+
   const foldedCode = useContext(FoldedCodeContext);
   const focus = (selector: string) =>
     figure.current!.querySelector<HTMLElement>(selector)?.focus({ preventScroll: true });
   function press(pressed: Press) {
+    if (pressed.kind !== "autoplay") setHasPressed(true);
     if (cursor !== play.cursor) player.dispatch({ type: "animated", of: play.cursor, micros: cursor.micros });
     player.press(pressed);
   }
@@ -144,7 +150,7 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
         <Caption
           story={found?.kind === "idle" ? story : originalScene(play).story}
           isOpenEnded={scene.isGame}
-          isAnnounced={!isPlaying(cursor) || (cursor.motion !== "autoplay" && story.steps.length <= 30)}
+          isAnnounced={hasActed && (!isPlaying(cursor) || story.steps.length <= 30)}
         >
           {play.refusal === null ? captionNodes(step) : refusalWords(play.refusal)}
         </Caption>
@@ -174,6 +180,7 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
           isGame={scene.isGame}
           runsOn={scene.runsOn}
           view={view.isInspecting ? "inspect" : mainViewOf(play, 0)}
+          isSwitched={view.isSwitched}
           isPlaying={isPlaying(cursor)}
           isChanged={changes !== null || isWatching}
           canUndo={canUndo(play) && (scene.isGame || view.isInspecting)}
