@@ -3,19 +3,11 @@
  * new data a code and fields.
  */
 
-// Released data that lacks a field.
+// Texts that authors write, and to which a release has given a meaning.
 
 /** The caption of a game without the sentence that marks a dead end; null if it has none. New games have `isDeadEnd`. */
 export const deadEndCaption = (missed: string): string | null =>
   /^(.*) Start again\.$/s.exec(missed)?.[1] ?? null;
-
-/** The length of a pause, from the words of its fault. New recordings have `pauseMs`. */
-export function pauseMsIn(words: string): number | undefined {
-  const ms = / pauses for (\S+) ms$/.exec(words)?.[1];
-  return ms === undefined ? undefined : Number(ms);
-}
-
-// Texts that authors write, and to which a release has given a meaning.
 
 /** A solution may shorten any name, even that of a button: "Lose Copy" for "Lose Copy from A to B". */
 export const withoutNodes = (name: string): string => name.replace(/^(.*) (?:from|between) .*$/, "$1");
@@ -36,6 +28,12 @@ export const tableVerdictIn = (text: string): string | undefined =>
   Object.entries(verdicts).find(([, words]) => words.test(text))?.[0];
 
 // Texts that are still written, and that must not change, because fingerprints and recordings contain them.
+
+/** The length of a pause, from the words of its fault. Version 1 of traces has no field for it. */
+export function pauseMsIn(words: string): number | undefined {
+  const ms = / pauses for (\S+) ms$/.exec(words)?.[1];
+  return ms === undefined ? undefined : Number(ms);
+}
 
 /** The `checked` of an exploration, without the remarks that repeat its other fields. */
 export const withoutExplorationRemarks = (checked: string): string =>

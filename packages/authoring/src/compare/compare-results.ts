@@ -40,8 +40,6 @@ const shapes = [
   ["read-committed", "strict-serializable"],
   ["runs", "failed", "reached"],
   ["requests", "succeeded", "checks"],
-  ["kind", "format", "failMeans"],
-  ["words", "at", "event", "envelope"],
 ];
 
 /** Whether a result is the recorded one in everything but the memory figures, which depend on the engine. */

@@ -1,12 +1,5 @@
 import { checkLinearizability, historyOf, register } from "@lightcone/histories";
-import {
-  asynchronous,
-  crashRecovery,
-  defineProtocol,
-  pause,
-  simulate,
-  systemModel,
-} from "@lightcone/simulation";
+import { asynchronous, crashRecovery, simulate, systemModel } from "@lightcone/simulation";
 import { describe, expect, test } from "vitest";
 import { explore } from "../explore/explore.ts";
 import { mutants, oneVote } from "../mutants/fixtures/one-vote.ts";
@@ -221,13 +214,4 @@ describe("wrong answers", () => {
       judgments.get("votes twice")!.fingerprint,
     );
   });
-});
-
-test("a failure that shows a pause keeps its released fingerprint", () => {
-  const idle = defineProtocol({ name: "idle", init: () => [0], onMessage: {} });
-  const faults = [pause("A", { atMs: 1, forMs: 5 })];
-  const shows = simulate(idle, { nodes: 1, model: systemModel({ timing: asynchronous() }), faults });
-  const { findings, fingerprint } = judge({ wakes: () => fails("It sleeps.", { shows }) });
-  expect(findings[0].shows.data.faults).toMatchObject([{ pauseMs: 5 }]);
-  expect(fingerprint).toBe("807a61b6b1089eef");
 });

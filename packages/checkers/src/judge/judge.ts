@@ -1,5 +1,4 @@
 import {
-  type Execution,
   merge,
   type Meter,
   Mistake,
@@ -270,23 +269,9 @@ function runChecks(checks: Checks, options: JudgeOptions, host: Host): Judgment 
     signature: failing.length === 0 ? "" : signatureOf(failing),
     verdict: digestOf(findings.map(({ id, passes, code }) => [id, passes, code])),
     fingerprint: digestOf(
-      findings.map(({ check, passes, says, reason, shows }) => ({
-        check,
-        passes,
-        says,
-        reason,
-        shows: fingerprinted(shows),
-      })),
+      findings.map(({ check, passes, says, reason, shows }) => ({ check, passes, says, reason, shows })),
     ),
   };
-}
-
-/** The words of a pause have its length too, so released fingerprints stay valid without `pauseMs`. */
-function fingerprinted(shows: Finding["shows"]): Finding["shows"] {
-  if (shows?.type !== "execution") return shows;
-  const execution = shows.data as Execution;
-  const faults = execution.faults?.map(({ pauseMs: _, ...fault }) => fault);
-  return faults === undefined ? shows : { ...shows, data: { ...execution, faults } };
 }
 
 /** The reference solution does not reach the situation of this check either, so the test is at fault. */

@@ -15,11 +15,7 @@ const execution = executionOf(
   simulate(idle, { nodes: 1, model, faults: [pause("A", { atMs: 1, forMs: 2.5 })] }),
 );
 
-test.each([
-  ["in other words", { words: "A schläft" }],
-  ["in a released recording", { pauseMs: undefined }],
-])("a pause %s ends in time", (_, change) => {
-  const fault = { ...execution.faults[0], ...change };
-  const at = (micros) => conditionAt({ ...execution, faults: [fault] }, fault.event, micros);
+test("a pause ends after its length", () => {
+  const at = (micros) => conditionAt(execution, execution.faults[0].event, micros);
   expect([at(3_499), at(3_500)]).toEqual(["paused", "up"]);
 });

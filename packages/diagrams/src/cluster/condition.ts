@@ -15,8 +15,9 @@ export function conditionAt(execution: Execution, lastEvent: number | null, micr
 function endOfPause({ events, faults = [] }: Execution, pause: number): number {
   const ends = faults
     .filter(({ event }) => event <= pause && events[event]!.node === events[pause]!.node)
-    .flatMap(({ words, at, pauseMs = pauseMsIn(words) }) =>
-      pauseMs === undefined ? [] : at + pauseMs * 1_000,
-    );
+    .flatMap(({ words, at }) => {
+      const ms = pauseMsIn(words);
+      return ms === undefined ? [] : at + ms * 1_000;
+    });
   return ends.length === 0 ? Infinity : Math.max(...ends);
 }

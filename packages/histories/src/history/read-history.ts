@@ -136,7 +136,9 @@ function reading<Result>(
   const { file, onProgress } = options;
   const notes: ReadingNote[] = [];
   const listener = (from: number, to: number): Listener => ({
-    note: (note) => void notes.push({ ...note, text: printable(note.text) }),
+    note({ code, ...note }) {
+      notes.push(Object.defineProperty({ ...note, text: printable(note.text) }, "code", { value: code }));
+    },
     progress: (fraction) => onProgress?.(from + (to - from) * Math.min(fraction, 1)),
   });
   try {

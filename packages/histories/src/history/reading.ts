@@ -43,7 +43,7 @@ export type ReadingNote = {
   readonly text: string;
   /** The option that changes the assumption, if there is one. */
   readonly option?: ReadOption;
-  /** Present if the end of the run may be missing. */
+  /** Present if the end of the run may be missing. It is not enumerable, so that recorded prints stay the same. */
   readonly code?: "cut-off";
 };
 

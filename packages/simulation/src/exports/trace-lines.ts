@@ -13,7 +13,6 @@ import type {
 import { Mistake } from "../values/mistake.ts";
 import {
   anything,
-  check,
   count,
   flag,
   integer,
@@ -53,15 +52,7 @@ export const readHeader = record<Header>({
   clients: count,
   missingAssumptions: orAbsent(listOf(text)),
   faults: orAbsent(
-    listOf(
-      record<ExecutionFault>({
-        words: text,
-        at: integer,
-        event: count,
-        envelope: orNull(count),
-        pauseMs: orAbsent(check<number>(Number.isFinite, "a number")),
-      }),
-    ),
+    listOf(record<ExecutionFault>({ words: text, at: integer, event: count, envelope: orNull(count) })),
   ),
   captions: orAbsent(listOf(record<ExecutionCaption>({ text, event: orNull(count), error: orAbsent(text) }))),
   endedAt: integer,

@@ -22,7 +22,6 @@ const faultOf = ({ fault, node, at, events }: Strike, names: readonly string[]):
   at,
   event: own.has(fault.kind) ? events : Math.max(0, events - 1),
   envelope: null,
-  ...(fault.kind === "pause" && { pauseMs: fault.forMs }),
 });
 
 /** The faults on messages that were sent. */

@@ -94,8 +94,6 @@ export type ExecutionFault = {
   readonly event: number;
   /** The affected message (index in `envelopes`); null for faults on nodes and networks. */
   readonly envelope: number | null;
-  /** The length of a pause. */
-  readonly pauseMs?: number;
 };
 
 /** A violated property, with the first event that violated it. */

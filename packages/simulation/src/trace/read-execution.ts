@@ -44,15 +44,7 @@ const head = {
   violations: listOf(record({ property: isText, event: isInteger })),
   missingAssumptions: orAbsent(listOf(isText)),
   faults: orAbsent(
-    listOf(
-      record({
-        words: isText,
-        at: isInteger,
-        event: isInteger,
-        envelope: orNull(isInteger),
-        pauseMs: orAbsent(Number.isFinite),
-      }),
-    ),
+    listOf(record({ words: isText, at: isInteger, event: isInteger, envelope: orNull(isInteger) })),
   ),
   captions: orAbsent(listOf(record({ text: isText, event: orNull(isInteger), error: orAbsent(isText) }))),
   endedAt: isInteger,
