@@ -18,12 +18,6 @@ const sample: Readonly<Record<string, string>> = {
   spanner: "phone-call", // a slider
 };
 
-/** The solutions of these games name a message, to which a reader must first step. */
-const presses: Readonly<Record<string, readonly string[]>> = {
-  introduction: ["Next", "Lose Copy", "Crash A"],
-  "two-generals": ["Next", "Next", "Next", "Catch this messenger"],
-};
-
 type PlayStep = string | { readonly set: Readonly<Record<string, string | number | boolean>> };
 type Execution = { readonly appearance?: { readonly goal?: { readonly solution?: readonly PlayStep[] } } };
 type Recording = {
@@ -58,11 +52,21 @@ async function press(scene: Scene, text: string): Promise<void> {
   if ((await scene.button(text).count()) > 0) return scene.button(text).click();
   const [verb, target] = text.split(" ");
   const isMessage = verb === "Lose" || verb === "Delay";
+  if (isMessage) await stepTo(scene, target!);
   await scene
     .button(new RegExp(`^${isMessage ? "Message" : "Node"} ${target}`))
     .last()
     .click();
   await scene.item(isMessage ? `${verb} it` : text).click();
+}
+
+/** Presses Next until a message is on its way. */
+async function stepTo(scene: Scene, message: string): Promise<void> {
+  while ((await scene.button(new RegExp(`^Message ${message}`)).count()) === 0) {
+    const step = await scene.player.getAttribute("data-step");
+    await scene.button("Next").click();
+    await expect(scene.player).not.toHaveAttribute("data-step", step!);
+  }
 }
 
 async function play(cell: Cell, folder: string, solution: readonly PlayStep[]): Promise<void> {
@@ -73,7 +77,9 @@ async function play(cell: Cell, folder: string, solution: readonly PlayStep[]): 
         await setInput(cell, labelOf(folder, name), value);
       continue;
     }
-    await press(scene, step);
+    const [move = "", sent] = step.split(" @sent ");
+    if (sent !== undefined) await stepTo(scene, sent);
+    await press(scene, move);
     if (step === "Next" || step === "Back") continue;
     await expect(scene.button("Start again")).toBeVisible();
     await expect(scene.player).toHaveAttribute("aria-busy", "false");
@@ -116,7 +122,7 @@ for (const [name, screen] of Object.entries(screens))
         if (await cell.button("Show it anyway").isVisible()) await cell.button("Show it anyway").click();
         await cell.scene.wake();
         await expect(cell.scene.caption).not.toContainText("You win");
-        await play(cell, folder, presses[slug] ?? solutionOf(folder, id));
+        await play(cell, folder, solutionOf(folder, id));
         await expectWin(cell);
         expect(await hasSideways(course)).toBe(false);
       });
@@ -137,8 +143,13 @@ if (lessons.some(({ slug }) => slug === "system-models"))
     await scene.item("Delay it").click();
     await expect(scene.caption).toContainText(/^Any delay: .*You win/);
 
-    await scene.openTools();
-    await expect(scene.changes).toContainText("Your moves in “Any delay”");
+    const workbench = await scene.inspect();
+    await expect(workbench.getByRole("region", { name: "Your changed run" })).toHaveCount(1);
+    await expect(workbench.locator(".lc-inspected")).toContainText(
+      /Any delay.*only in your run.*Delays up to 50 ms/s,
+    );
+    await expect(workbench).not.toContainText("cannot be applied");
+    await workbench.getByRole("button", { name: "Close the workbench" }).click();
     await expect(scene.caption).toContainText(/^Any delay: .*You win/);
     await expect(locator).not.toContainText("cannot be applied");
   });

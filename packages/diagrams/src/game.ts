@@ -15,6 +15,6 @@ export { resumed } from "./game/resume.ts";
 export { firstOpenStep, keepsModel, objectionTo, restingStep, turnsAfter } from "./game/timing.ts";
 export type { Attack } from "./opponent/attack.ts";
 export { type AttackQuestion, readAttack } from "./opponent/question.ts";
-export { describeMoves, type ScriptMove } from "./opponent/script-moves.ts";
+export { describeMoves } from "./opponent/script-moves.ts";
 export { scriptOf } from "./opponent/script-of.ts";
 export { movesIn, type Turn } from "./scene/story/change.ts";

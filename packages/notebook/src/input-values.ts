@@ -18,22 +18,11 @@ export type Settings = {
   readonly isComplete: boolean;
 };
 
-export type Solution = readonly (string | { readonly move: string } | { readonly set: Setting })[];
-
-/** A play as an author would write it. */
-export const solutionCode = (steps: Solution): string => `[${steps.map(codeOf).join(", ")}]`;
-
-function codeOf(value: InputValue | object): string {
-  if (typeof value !== "object") return JSON.stringify(value);
-  const fields = Object.entries(value).map(([name, field]) => `${name}: ${codeOf(field)}`);
-  return `{ ${fields.join(", ")} }`;
-}
+type Solution = readonly (string | { readonly set: Setting })[];
 
 /** The values after a goal's solution. Without one, they are the lesson's own. */
 export function settingAfter(inputs: readonly InputRange[], solution: Solution = []): Setting {
-  const set = new Map(
-    solution.flatMap((step) => (typeof step === "string" || "move" in step ? [] : Object.entries(step.set))),
-  );
+  const set = new Map(solution.flatMap((step) => (typeof step === "string" ? [] : Object.entries(step.set))));
   return Object.fromEntries(inputs.map(({ name, value }) => [name, set.get(name) ?? value]));
 }
 

@@ -1,12 +1,21 @@
 /** Writes a winning play into the goal of a game, in the source of a cell. */
-import { type Solution, solutionCode } from "./input-values.ts";
 import { parseCell } from "./parse-cell.ts";
 import { child, children, nameOf, type Node, parseProgram } from "./syntax.ts";
 
-export const solutionProperty = (steps: Solution): string => `solution: ${solutionCode(steps)}`;
+/** The text of a button or a menu's item, or values of inputs. */
+type Step = string | { readonly set: Readonly<Record<string, string | number | boolean>> };
+
+export const solutionProperty = (steps: readonly Step[]): string =>
+  `solution: [${steps.map(stepCode).join(", ")}]`;
+
+function stepCode(step: Step): string {
+  if (typeof step === "string") return JSON.stringify(step);
+  const values = Object.entries(step.set).map(([name, value]) => `${name}: ${JSON.stringify(value)}`);
+  return `{ set: { ${values.join(", ")} } }`;
+}
 
 /** The source in which the goal with this text has this solution. Null if the cell writes no such goal, or several. */
-export function withSolution(source: string, text: string, steps: Solution): string | null {
+export function withSolution(source: string, text: string, steps: readonly Step[]): string | null {
   if (!parseCell(source).ok) return null;
   const goals = goalsIn(parseProgram(source));
   const named = goals.filter((goal) => textOf(goal) === text);

@@ -1,5 +1,5 @@
 import type { LessonCell, LessonIR } from "@lightcone/lessons";
-import { type Setting, type Solution, solutionCode } from "@lightcone/notebook/input-values";
+import type { Setting } from "@lightcone/notebook/input-values";
 import { inCell } from "../check/in-cell.ts";
 import type { Problem } from "../course/problem.ts";
 
@@ -21,5 +21,8 @@ export function placed(lesson: LessonIR, cells: readonly LessonCell[], { at, ...
 }
 
 /** A play as an author would write it in `solution`. */
-export const playText = (changed: Setting, script: Solution = []): string =>
-  solutionCode(Object.keys(changed).length === 0 ? script : [{ set: changed }, ...script]);
+export function playText(changed: Setting, script: readonly string[] = []): string {
+  const values = Object.entries(changed).map(([name, value]) => `${name}: ${JSON.stringify(value)}`);
+  const set = values.length === 0 ? [] : [`{ set: { ${values.join(", ")} } }`];
+  return `[${[...set, ...script.map((step) => JSON.stringify(step))].join(", ")}]`;
+}

@@ -29,9 +29,7 @@ export function lessonNameFindings({ goals, inputs }: Game, lesson: LessonIR): F
   const ofCell = { noun: "input", names: inputs.map(({ name }) => name) };
   return goals.flatMap((goal) => {
     const { repair, solution = [], inputs: declared = [] } = goal ?? {};
-    const set = solution.flatMap((step) =>
-      typeof step === "string" || "move" in step ? [] : Object.entries(step.set),
-    );
+    const set = solution.flatMap((step) => (typeof step === "string" ? [] : Object.entries(step.set)));
     return [
       ...unknown("inputs", declared, ofCell),
       ...set.flatMap(([name, value]) => {

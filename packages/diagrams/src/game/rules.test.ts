@@ -309,6 +309,6 @@ test.each([
   [true, "Vorbei. Undo, or start again."],
   [false, "Vorbei. 2 moves left."],
 ])("a dead end needs no English caption: %s", (isDeadEnd, caption) => {
-  const goal = { text: "Gewinne.", moves: 3, missed: () => ({ text: "Vorbei.", isDeadEnd }) };
+  const goal = { text: "Gewinne.", moves: 3, missed: () => "Vorbei.", isDeadEnd: () => isDeadEnd };
   expect(ending(game.drawn({ goal }), "cut")).toBe(caption);
 });

@@ -6,7 +6,7 @@ import { horizonOf } from "../game/timing.ts";
 import { movesIn, type Turn } from "../scene/story/change.ts";
 import { dutyOf, neglectOf } from "./duty.ts";
 import { costOf, playsOf, type Reach } from "./plays.ts";
-import { describeMoves, type Script } from "./script-moves.ts";
+import { describeMoves } from "./script-moves.ts";
 import { follow, type Play } from "./script.ts";
 import { type Table, tableFor } from "./table.ts";
 
@@ -23,14 +23,14 @@ export type Attack =
   | {
       readonly kind: "won" | "threw" | "unjudged";
       readonly turns: readonly Turn[];
-      readonly script: Script;
+      readonly script: readonly string[];
     }
   /** No play wins, but after this one the code has not done its job, which `duty` names. */
   | {
       readonly kind: "idle";
       readonly duty: string;
       readonly turns: readonly Turn[];
-      readonly script: Script;
+      readonly script: readonly string[];
     }
   | {
       readonly kind: "survived";

@@ -2,14 +2,13 @@
 import type { Goal, Meter, Run } from "@lightcone/simulation";
 import { outcomeOf } from "../game/position.ts";
 import type { Turn } from "../scene/story/change.ts";
-import type { Script } from "./script-moves.ts";
 import { follow } from "./script.ts";
 import { tableFor } from "./table.ts";
 
 export type Neglect = {
   readonly duty: string;
   readonly turns: readonly Turn[];
-  readonly script: Script;
+  readonly script: readonly string[];
 };
 
 export function dutyOf({ protocol }: Run): Goal<unknown>["duty"] {

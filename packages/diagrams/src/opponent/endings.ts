@@ -5,14 +5,13 @@ import { momentAt, momentWords } from "../scene/moment.ts";
 import type { Step } from "../scene/story/steps.ts";
 import { depthOf } from "./attack.ts";
 import { costOf, playsOf, type RefusedPlay } from "./plays.ts";
-import type { Script } from "./script-moves.ts";
 import { follow, type Play } from "./script.ts";
 import { tableFor } from "./table.ts";
 
 /** A caption, with its shortest play and the picture at that step in words. */
 export type Sighting = {
   readonly caption: string;
-  readonly script: Script;
+  readonly script: readonly string[];
   readonly state: string;
 };
 

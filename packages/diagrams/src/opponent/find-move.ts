@@ -6,7 +6,7 @@ import type { Position } from "../game/position.ts";
 import { offersAt } from "../game/step-offers.ts";
 import { firstOpenStep, restingStep } from "../game/timing.ts";
 import { once } from "../once.ts";
-import type { ScriptMove, TimedMove } from "./script-moves.ts";
+import { parseMove, type TimedMove } from "./script-moves.ts";
 
 export type Choice = { readonly step: number; readonly offer: Offer };
 
@@ -16,8 +16,10 @@ const MOST_LISTED = 12;
  * Returns the reason if the position has no such move.
  * @param chosen the step to which "Next" and "Back" have led
  */
-export function findMove(position: Position, entry: ScriptMove, chosen?: number): Choice | string {
-  const timed = typeof entry === "string" ? { move: entry } : entry;
+export function findMove(position: Position, entry: string, chosen?: number): Choice | string {
+  // The name of a button may itself look like a move with a moment.
+  const isButton = position.original.execution.appearance?.moves?.some(({ name }) => name === entry);
+  const timed: TimedMove = isButton ? { move: entry } : parseMove(entry);
   const moment = findStep(position, timed) ?? chosen;
   if (typeof moment === "string") return moment;
   const step = moment ?? restingStep(position);
@@ -46,7 +48,7 @@ function findMessageMove(
   if (named.length === 0)
     return nth === undefined
       ? undefined
-      : "`nth` counts messages, but the move names no message of this run.";
+      : "`@nth` counts messages, but the move names no message of this run.";
   if (nth !== undefined && nth > named.length) return tooFew(named.length);
   const wanted = nth === undefined ? named : [named[nth - 1]!];
   const names = new Map(wanted.map(({ envelope, name }) => [envelope, name]));

@@ -3,10 +3,9 @@ import type { Offer } from "../game/offers.ts";
 import type { Position } from "../game/position.ts";
 import { restingStep } from "../game/timing.ts";
 import { type Choice, findMove, hasHappened, messagesIn } from "./find-move.ts";
-import type { Script, ScriptMove } from "./script-moves.ts";
 
 /** The simplest entry by which `findMove` finds this choice again. */
-export function nameMove(position: Position, choice: Choice): Script {
+export function nameMove(position: Position, choice: Choice): string[] {
   const { step, offer } = choice;
   const distance = step - restingStep(position);
   if (distance === 0 && offer.envelope === undefined) return [offer.name];
@@ -18,18 +17,18 @@ export function nameMove(position: Position, choice: Choice): Script {
   return [...Array<string>(Math.abs(distance)).fill(distance > 0 ? "Next" : "Back"), offer.name];
 }
 
-function* candidatesFor(position: Position, { step, offer }: Choice): Generator<ScriptMove> {
+function* candidatesFor(position: Position, { step, offer }: Choice): Generator<string> {
   const move = offer.name;
   const { micros, subject } = position.story.steps[step]!;
-  const atMs = Math.floor(micros) / 1_000;
+  const timed = `${move} @${Math.floor(micros) / 1_000}ms`;
   if (offer.envelope !== undefined) {
     const { nth } = identify(position, offer.envelope);
     if (nth === 1) yield move;
-    yield { move, nth };
-    yield { move, atMs, nth };
+    yield `${move} @nth ${nth}`;
+    yield `${timed} @nth ${nth}`;
     return;
   }
-  if (step === 0) yield { move, atMs };
+  if (step === 0) yield timed;
   const isNew = (event: number | null) =>
     hasHappened(position, event, step) && !hasHappened(position, event, step - 1);
   // A reader recognizes the step by the event of its caption, or else by its latest one.
@@ -41,9 +40,9 @@ function* candidatesFor(position: Position, { step, offer }: Choice): Generator<
     .sort((a, b) => Number(b.event === subject) - Number(a.event === subject) || b.event - a.event);
   if (best !== undefined) {
     const { name, nth } = identify(position, best.envelope);
-    yield { move, [best.key]: name, ...(nth > 1 && { nth }) };
+    yield `${move} @${best.key} ${name}${nth > 1 ? ` @nth ${nth}` : ""}`;
   }
-  yield { move, atMs };
+  yield timed;
 }
 
 function identify(position: Position, envelope: number): { name: string; nth: number } {

@@ -34,7 +34,7 @@ test("it uses menus and earlier steps if buttons are not enough", () => {
   const atEnd = ({ states, down }) => down.includes("A") && states.A === null && states.B === null;
   const late = (end) => atEnd(end) && end.past.findIndex(({ node }) => node === "Ann") === 2;
   const { script } = attack(edited({}, { faults: { crash: ["A"] }, atEnd: late }));
-  expect(script).toEqual(["write", { move: "Crash A", sent: expect.stringContaining("from Ann to A") }]);
+  expect(script).toEqual(["write", expect.stringMatching(/^Crash A @sent .* from Ann to A$/)]);
 });
 
 test("it says how far it has come", () => {

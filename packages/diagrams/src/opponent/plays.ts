@@ -5,7 +5,6 @@ import { offersAt } from "../game/step-offers.ts";
 import { firstOpenStep, restingStep } from "../game/timing.ts";
 import type { Turn } from "../scene/story/change.ts";
 import { nameMove } from "./name-move.ts";
-import type { Script } from "./script-moves.ts";
 import type { Play } from "./script.ts";
 import type { Table } from "./table.ts";
 
@@ -13,13 +12,14 @@ import type { Table } from "./table.ts";
 export type Reach = "buttons" | "everything";
 
 /** A move that the rules offered and the simulator refused. */
-export type RefusedPlay = { readonly script: Script; readonly refusal: string };
+export type RefusedPlay = { readonly script: readonly string[]; readonly refusal: string };
 
 /** Each play of up to this many moves, once. The caller decides when to stop. */
 export function* playsOf(table: Table, reach: Reach, moves: number): Generator<Play | RefusedPlay> {
   const seen = new Set<string>();
   // The queue keeps turns and not runs, so that a search needs little memory.
-  const queue: { turns: readonly Turn[]; script: Script }[] = moves > 0 ? [{ turns: [], script: [] }] : [];
+  const queue: { turns: readonly Turn[]; script: readonly string[] }[] =
+    moves > 0 ? [{ turns: [], script: [] }] : [];
   for (const { turns, script: before } of queue) {
     const position = table.after(turns);
     const earlier = turns.flatMap(({ edits }) => edits);

@@ -1,14 +1,5 @@
 /** What a page asks the opponent in the sandbox, and how it reads the answer. */
-import {
-  isBoolean,
-  isInteger,
-  isText,
-  listOf,
-  oneOf,
-  orAbsent,
-  type Predicate,
-  record,
-} from "@lightcone/base";
+import { isBoolean, isInteger, isText, listOf, oneOf, type Predicate, record } from "@lightcone/base";
 import type { Attack } from "./attack.ts";
 
 export type AttackQuestion = {
@@ -39,14 +30,7 @@ const isTurn = record({
   edits: listOf(record({ at: isCount, words: isText, edit: record({ kind: isText }) })),
   until: Number.isFinite,
 });
-const isTimedMove = record({
-  move: isText,
-  sent: orAbsent(isText),
-  received: orAbsent(isText),
-  atMs: orAbsent(Number.isFinite),
-  nth: orAbsent(isCount),
-});
-const play = { turns: listOf(isTurn), script: listOf((move) => isText(move) || isTimedMove(move)) };
+const play = { turns: listOf(isTurn), script: listOf(isText) };
 const isCovered = record({ plays: isCount, moves: isCount });
 const isAttack = oneOf({
   won: record(play),

@@ -4,7 +4,6 @@ import { goalOf, type Outcome, outcomeOf } from "../game/position.ts";
 import { dutyOf, neglectOf } from "./duty.ts";
 import { type Survey, SURVEY_EFFORT, survey } from "./endings.ts";
 import { type Inventory, openInventory } from "./inventory.ts";
-import type { Script } from "./script-moves.ts";
 import { follow, type Play } from "./script.ts";
 import { type Table, tableFor } from "./table.ts";
 
@@ -20,12 +19,12 @@ export type ReviewQuestion = {
 export type Failure = {
   readonly option: string | null;
   readonly message: string;
-  readonly script: Script;
+  readonly script: readonly string[];
 };
 
 export type Review = {
   /** The shortest winning play among those that were tried. */
-  readonly win: Script | null;
+  readonly win: readonly string[] | null;
   /** Null without a solution. `reason` is the impossible step, or else the last caption. */
   readonly solved: { readonly outcome: Outcome; readonly reason: string } | null;
   /** The text of a neglected duty, and the impossible step of its play, if it has one. */
@@ -44,7 +43,7 @@ function review(run: Run, { checksDuty, share, listsEndings }: ReviewQuestion, m
   const failures = new Map<string | null, Failure>();
   let win: Review["win"] = null;
   const note = (play: Play) => {
-    const isShorter = (other?: Script | null) => play.script.length < (other?.length ?? Infinity);
+    const isShorter = (other?: readonly string[] | null) => play.script.length < (other?.length ?? Infinity);
     if (outcomeOf(play.position) === "won" && isShorter(win)) win = play.script;
     for (const failure of failuresIn(play))
       if (isShorter(failures.get(failure.option)?.script)) failures.set(failure.option, failure);

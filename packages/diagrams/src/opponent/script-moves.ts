@@ -1,18 +1,34 @@
 /** The notation of `goal.solution`, and how the page puts it into words. */
 import type { PlayStep } from "@lightcone/simulation";
 
-export type ScriptMove = Exclude<PlayStep, { readonly set: unknown }>;
-export type TimedMove = Exclude<ScriptMove, string>;
-export type Script = readonly ScriptMove[];
+/** The parts of an entry such as "Crash A @sent Copy @nth 2". It has at most one of `sent`, `received` and `atMs`. */
+export type TimedMove = {
+  readonly move: string;
+  readonly sent?: string;
+  readonly received?: string;
+  readonly atMs?: number;
+  /** Which of the run's messages with the name in `sent`, `received` or else `move` is meant, from 1. */
+  readonly nth?: number;
+};
 
-export const withoutInputs = (steps: readonly PlayStep[]): Script =>
-  steps.filter((step) => typeof step === "string" || "move" in step);
+const notation = /^(.*?)(?: @sent (.+?)| @received (.+?)| @(\d+(?:\.\d+)?) ?ms)?(?: @nth ([1-9]\d*))?$/s;
+
+export function parseMove(entry: string): TimedMove {
+  const [, move = "", sent, received, atMs, nth] = notation.exec(entry)!;
+  return {
+    move,
+    ...(sent && { sent }),
+    ...(received && { received }),
+    ...(atMs && { atMs: Number(atMs) }),
+    ...(nth && { nth: Number(nth) }),
+  };
+}
 
 /** One text for each move, with its moment. */
 export function describeMoves(steps: readonly PlayStep[]): string[] {
   const texts: string[] = [];
   let distance = 0;
-  for (const move of withoutInputs(steps)) {
+  for (const move of steps.filter((step) => typeof step === "string")) {
     if (move === "Next" || move === "Back") {
       distance += move === "Next" ? 1 : -1;
       continue;
@@ -25,9 +41,8 @@ export function describeMoves(steps: readonly PlayStep[]): string[] {
   return texts;
 }
 
-export function describeMove(entry: ScriptMove): string {
-  if (typeof entry === "string") return entry;
-  const { move, sent, received, atMs, nth = 1 } = entry;
+function describeMove(entry: string): string {
+  const { move, sent, received, atMs, nth = 1 } = parseMove(entry);
   const which = nth === 1 ? "" : ` (number ${nth})`;
   if (sent !== undefined) return `${move}, just after ${sent}${which} is sent`;
   if (received !== undefined) return `${move}, just after ${received}${which} arrives`;

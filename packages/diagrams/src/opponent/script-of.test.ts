@@ -16,10 +16,7 @@ test("a win becomes the script that repeats it", async () => {
 test("a move at another step, or from a menu, gets its moment", async () => {
   const stepped = [];
   for (const found of playsOf(table, "everything", 3)) {
-    if (
-      found.position?.execution.appearance.goal.reached &&
-      found.script.some((move) => typeof move !== "string")
-    )
+    if (found.position?.execution.appearance.goal.reached && found.script.some((move) => move.includes(" @")))
       stepped.push(found);
     if (stepped.length === 3) break;
   }

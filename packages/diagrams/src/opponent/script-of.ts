@@ -6,7 +6,6 @@ import { firstOpenStep, restingStep, turnsAfter } from "../game/timing.ts";
 import type { Turn } from "../scene/story/change.ts";
 import type { Choice } from "./find-move.ts";
 import { effectsOf, nameMove } from "./name-move.ts";
-import type { ScriptMove } from "./script-moves.ts";
 
 /**
  * The script of a won position, in the notation of `goal.solution`. A reader can move at instants that no script names, so it plays
@@ -16,8 +15,8 @@ import type { ScriptMove } from "./script-moves.ts";
 export async function scriptOf(
   won: Position,
   play: (turns: readonly Turn[]) => Promise<Played | null>,
-): Promise<ScriptMove[] | null> {
-  const script: ScriptMove[] = [];
+): Promise<string[] | null> {
+  const script: string[] = [];
   let position = startOf(won.original);
   for (const turn of won.turns) {
     const choice = choiceFor(position, turn);

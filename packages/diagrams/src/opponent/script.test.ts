@@ -1,7 +1,7 @@
 import { defineProtocol, effects, simulate, steady } from "@lightcone/simulation";
 import { expect, test } from "vitest";
 import { play } from "../../test/scenes.ts";
-import { describeMoves, readAttack, scriptOf } from "../game.ts";
+import { describeMoves, scriptOf } from "../game.ts";
 import { effectsOf } from "./name-move.ts";
 import { playsOf } from "./plays.ts";
 import { follow } from "./script.ts";
@@ -29,18 +29,16 @@ test("a move finds the step of its message, however many captions there are", ()
     game.drawn({ narrate: () => "Something happens." }),
     game.drawn({ narrate: () => "" }),
   ])
-    expect(faultsAfter(run, { move: "Lose Ask from A to B", nth: 2 }, "Lose Vote from C to A")).toMatchObject(
-      [
-        { from: "A", to: "B", nth: 2 },
-        { from: "C", to: "A", nth: 1 },
-      ],
-    );
+    expect(faultsAfter(run, "Lose Ask from A to B @nth 2", "Lose Vote from C to A")).toMatchObject([
+      { from: "A", to: "B", nth: 2 },
+      { from: "C", to: "A", nth: 1 },
+    ]);
 });
 
 test.each([
-  [[{ move: "Crash B", sent: "Vote from C to A" }], "Crash B, just after Vote from C to A is sent"],
-  [[{ move: "Crash B", received: "Ask", nth: 3 }], "Crash B, just after Ask (number 3) arrives"],
-  [[{ move: "Crash B", atMs: 5 }], "Crash B, at 5 ms"],
+  [["Crash B @sent Vote from C to A"], "Crash B, just after Vote from C to A is sent"],
+  [["Crash B @received Ask @nth 3"], "Crash B, just after Ask (number 3) arrives"],
+  [["Crash B @5ms"], "Crash B, at 5 ms"],
   [["Next", "Next", "Back", "Crash B"], "Next, then Crash B"],
   [["Next", "Next", "Crash B"], "Next ×2, then Crash B"],
 ])("%j crashes B when it has been asked", (script, words) => {
@@ -64,19 +62,18 @@ test("the script of each searched play repeats it, and counts no presses", () =>
 });
 
 test.each([
-  [{ move: "Crash B", sent: "Veto" }, "no such message. It has Ask from A to B;"],
-  [{ move: "Crash B", atMs: 900 }, "ends before 900 ms"],
-  [{ move: "Crash B", nth: 2 }, "names no message"],
-  [{ move: "Lose Ask", nth: 4 }, "only 3 such messages"],
-  [{ move: "Lose Ask", received: "Vote" }, "No menu offers that"],
+  ["Crash B @sent Veto", "no such message. It has Ask from A to B;"],
+  ["Crash B @900ms", "ends before 900 ms"],
+  ["Crash B @nth 2", "names no message"],
+  ["Lose Ask @nth 4", "only 3 such messages"],
+  ["Lose Ask @received Vote", "No menu offers that"],
+  ["Crash B @sent Ask @1ms", "no such message"],
+  ["Lose Ask @nth 0", "Step 1 offers"],
 ])("%j is refused with a reason", (move, reason) => {
   expect(follow(table, [move]).problem).toContain(reason);
 });
 
-test("a malformed move is refused, from an author and from the sandbox", () => {
-  const solution = [{ move: "Crash B", sent: "Ask", atMs: 1 }];
-  expect(() => game.drawn({ goal: { ...goal, solution } })).toThrow("several moments");
-  const read = (move) => readAttack({ type: "attack", data: { kind: "won", turns: [], script: [move] } });
-  expect(read({ move: "Crash B", sent: "Ask" }).kind).toBe("won");
-  expect(read({ move: "Crash B", sent: {} })).toContain("no answer");
+test("a button keeps a name that looks like a move with a moment", () => {
+  const run = game.drawn({ moves: { "Stop B @900ms": { crash: "B" } } });
+  expect(faultsAfter(run, "Stop B @900ms")).toMatchObject([{ kind: "crash", node: "B" }]);
 });

@@ -3,11 +3,10 @@ import type { PlayStep } from "@lightcone/simulation";
 import { outcomeOf, type Position } from "../game/position.ts";
 import { restingStep } from "../game/timing.ts";
 import { findMove } from "./find-move.ts";
-import { describeMove, type Script, type ScriptMove, withoutInputs } from "./script-moves.ts";
 import type { Table } from "./table.ts";
 
 /** A position, and what to press for it. */
-export type Play = { readonly position: Position; readonly script: Script };
+export type Play = { readonly position: Position; readonly script: readonly string[] };
 
 /**
  * Follows a script until it ends or the game does. `problem` says why it could not go on. The run must already have the
@@ -18,15 +17,15 @@ export function follow(
   steps: readonly PlayStep[],
   onMove?: (play: Play) => void,
 ): Play & { readonly problem: string | null } {
-  const script: ScriptMove[] = [];
+  const script: string[] = [];
   let position = table.start;
   let chosen: number | undefined;
-  const stuck = (entry: ScriptMove, reason: string) => ({
+  const stuck = (entry: string, reason: string) => ({
     position,
     script,
-    problem: `“${describeMove(entry)}” is impossible. ${reason}`,
+    problem: `“${entry}” is impossible. ${reason}`,
   });
-  for (const entry of withoutInputs(steps)) {
+  for (const entry of steps.filter((step) => typeof step === "string")) {
     if (["won", "threw"].includes(outcomeOf(position))) break;
     if (entry === "Next" || entry === "Back") {
       chosen = (chosen ?? restingStep(position)) + (entry === "Next" ? 1 : -1);

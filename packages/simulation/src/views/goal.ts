@@ -1,7 +1,5 @@
 /** The goal of a game: what an author writes, and the plain data that an execution keeps of it. */
 import type { Tagged } from "../protocol/protocol.ts";
-import { isRecord } from "../values/is-record.ts";
-import { Mistake } from "../values/mistake.ts";
 import {
   check,
   count,
@@ -22,25 +20,12 @@ export type GoalFaults = Readonly<
   Partial<Record<"crash" | "restart" | "cut" | "lose" | "delay", boolean | readonly string[]>>
 >;
 
-/** One thing that a reader does: a move, or new values for inputs. */
-export type PlayStep = ScriptMove | InputValues;
-
-type InputValues = { readonly set: Readonly<Record<string, string | number | boolean>> };
-
-/** The text of a button or of a menu's item, such as "Crash A" or "Lose Copy from A to B", optionally with its moment. */
-type ScriptMove = string | TimedMove;
-
-type TimedMove = {
-  readonly move: string;
-  /** The move comes at the first step at which this message has been sent, such as "Copy" or "Copy from A to B". */
-  readonly sent?: string;
-  /** The move comes at the first step at which this message has been received. */
-  readonly received?: string;
-  /** The move comes at the first step that is not before this time. */
-  readonly atMs?: number;
-  /** Which of the run's messages with the name in `sent`, `received` or else `move` is meant, from 1. */
-  readonly nth?: number;
-};
+/**
+ * One thing that a reader does: the text of a button, such as "Next", "Back" or a move; an item of a menu, such as "Crash A" or
+ * "Lose Copy from A to B"; or new values for inputs. A move may end with its moment: "@sent Copy", "@received Copy" or "@40ms".
+ * After that, "@nth 2" chooses the second message with its name.
+ */
+export type PlayStep = string | { readonly set: Readonly<Record<string, string | number | boolean>> };
 
 /** The second round of a game, which follows a win. */
 export type SecondRound = {
@@ -74,8 +59,6 @@ type GoalRules = {
   readonly attack?: boolean;
 };
 
-type Missed = { readonly text: string; readonly isDeadEnd: boolean };
-
 /** A task for the reader of a scene. */
 export type Goal<State, Message = Tagged, Operation = Fields> = GoalRules & {
   /** Whether an event reaches the goal. Without `when` and `atEnd`, a violation or a wrong answer does. */
@@ -84,17 +67,16 @@ export type Goal<State, Message = Tagged, Operation = Fields> = GoalRules & {
   atEnd?(end: SceneEvent<State, Message, Operation>): boolean | undefined;
   /** The caption of the winning event. An empty one is replaced by a generated caption. */
   won?(event: SceneEvent<State, Message, Operation>): string;
-  /**
-   * The last caption of a play that has not won: what has happened, and why that is not enough. By default it is generated.
-   * If no move can help, return `{ text, isDeadEnd: true }`, so that the scene does not ask for another move.
-   */
-  missed?(end: SceneEvent<State, Message, Operation>): string | Missed | undefined | false;
+  /** The last caption of a play that has not won: what has happened, and why that is not enough. By default it is generated. */
+  missed?(end: SceneEvent<State, Message, Operation>): string | undefined | false;
+  /** Whether no further move can win this play. The scene then does not ask for one. */
+  isDeadEnd?(end: SceneEvent<State, Message, Operation>): boolean | undefined;
   /** What a repair must still achieve, so that doing nothing does not count. */
   readonly duty?: {
     /** A sentence, such as "Without faults, the phone must hear that its photo is saved." */
     readonly text: string;
     /** The moves after which `atEnd` must hold. Default: none. */
-    readonly play?: readonly ScriptMove[];
+    readonly play?: readonly string[];
     atEnd(end: SceneEvent<State, Message, Operation>): boolean | undefined;
   };
 };
@@ -106,7 +88,6 @@ export type StoredGoal = GoalRules & {
   /** Whether the end of the run has decided, for or against the goal. */
   readonly isJudgedAtEnd?: boolean;
   readonly missed?: string;
-  /** Whether no further move can win. Missing if the author has given only a text. */
   readonly isDeadEnd?: boolean;
 };
 
@@ -124,31 +105,15 @@ const inputValue = check<string | number | boolean>(
   (value) => ["string", "number", "boolean"].includes(typeof value),
   "a text, a number, true or false",
 );
-const fromOne = check<number>((value) => Number.isInteger(value) && (value as number) > 0, "a number from 1");
-
-const timedMove = record<TimedMove>({
-  move: text,
-  sent: orAbsent(text),
-  received: orAbsent(text),
-  atMs: orAbsent(check<number>((value) => Number.isFinite(value) && (value as number) >= 0, "a time from 0")),
-  nth: orAbsent(fromOne),
-});
-
-const scriptMove: Shape<ScriptMove> = (value, where) => {
-  if (typeof value === "string") return value;
-  const move = timedMove(value, where);
-  if ([move.sent, move.received, move.atMs].filter((moment) => moment !== undefined).length > 1)
-    throw new Mistake(`${where} has several moments: give only one of sent, received and atMs.`);
-  return move;
-};
-
-const setting = record<InputValues>({ set: dictionaryOf(inputValue) });
+const setting = record<Exclude<PlayStep, string>>({ set: dictionaryOf(inputValue) });
 const playStep: Shape<PlayStep> = (value, where) =>
-  isRecord(value) && !("move" in value) ? setting(value, where) : scriptMove(value, where);
+  typeof value === "string" ? value : setting(value, where);
 
 const rules = {
   text,
-  moves: orAbsent(fromOne),
+  moves: orAbsent(
+    check<number>((value) => Number.isInteger(value) && (value as number) > 0, "a number from 1"),
+  ),
   faults: orAbsent(
     record<GoalFaults>({ crash: targets, restart: targets, cut: targets, lose: targets, delay: targets }),
   ),
@@ -170,21 +135,14 @@ const readGoal = record<Goal<Fields>>({
   atEnd: orAbsent(aFunction),
   won: orAbsent(aFunction),
   missed: orAbsent(aFunction),
+  isDeadEnd: orAbsent(aFunction),
   duty: orAbsent(
-    record<NonNullable<Goal<Fields>["duty"]>>({ text, play: orAbsent(listOf(scriptMove)), atEnd: aFunction }),
+    record<NonNullable<Goal<Fields>["duty"]>>({ text, play: orAbsent(listOf(text)), atEnd: aFunction }),
   ),
 });
 
 export const checkGoal: Shape<string | Goal<Fields>> = (value, where) =>
   typeof value === "string" ? value : readGoal(value, where);
-
-/** The stored form of the result of a goal's `missed`. */
-export function readMissed(result: unknown): Pick<StoredGoal, "missed" | "isDeadEnd"> {
-  const where = "The result of missed";
-  if (!isRecord(result)) return result ? { missed: text(result, where) } : {};
-  const { text: missed, isDeadEnd } = record<Missed>({ text, isDeadEnd: flag })(result, where);
-  return { ...(missed !== "" && { missed }), isDeadEnd };
-}
 
 export const readStoredGoal = record<StoredGoal>({
   ...rules,

@@ -5,7 +5,7 @@ import type { HistoryEvent } from "../trace/history.ts";
 import { Mistake } from "../values/mistake.ts";
 import { text } from "../values/shape.ts";
 import type { Fields } from "./caption-event.ts";
-import { type Goal, readMissed, type StoredGoal } from "./goal.ts";
+import type { Goal, StoredGoal } from "./goal.ts";
 import type { AnswerVerdict } from "./picture-options.ts";
 import { eventFinder } from "./scene-calls.ts";
 import { asEnd, type SceneEvent, type SceneEvents } from "./scene-event.ts";
@@ -54,9 +54,11 @@ export function goalIn(
   tried: Tried,
 ): StoredGoal {
   const goal: Goal<Fields> = typeof given === "string" ? { text: given } : given;
-  const { atEnd, when = atEnd ? undefined : isFailure, won, missed, duty: _duty, ...rules } = goal;
+  const { atEnd, when = atEnd ? undefined : isFailure, won, missed, isDeadEnd, duty: _duty, ...rules } = goal;
+  const caption = (name: string, write: () => unknown) =>
+    tried(name, () => text(write() || "", `The result of ${name}`)) ?? "";
   const reachedAt = (event: number, described: SceneEvent<Fields>) => ({
-    reached: { event, text: tried("won", () => text(won?.(described) || "", "The result of won")) ?? "" },
+    reached: { event, text: caption("won", () => won?.(described)) },
   });
   const { events, skipped = 0, total } = execution;
   for (const [event, described] of seen) {
@@ -65,8 +67,13 @@ export function goalIn(
     if (!described.isLast || skipped + events.length < total) continue;
     const end = asEnd(execution, described);
     if (atEnd?.(end)) return { ...rules, isJudgedAtEnd: true, ...reachedAt(event, end) };
-    const reason = tried("missed", () => readMissed(missed?.(end)));
-    return { ...rules, ...(atEnd && { isJudgedAtEnd: true }), ...reason };
+    const reason = caption("missed", () => missed?.(end));
+    return {
+      ...rules,
+      ...(atEnd && { isJudgedAtEnd: true }),
+      ...(reason !== "" && { missed: reason }),
+      ...(tried("isDeadEnd", () => isDeadEnd?.(end)) && { isDeadEnd: true }),
+    };
   }
   return rules;
 }

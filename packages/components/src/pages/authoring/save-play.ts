@@ -1,6 +1,6 @@
 /** Writes a play into the cell that shows its scene, runs the cell to see that the new code is right, and saves it. */
 import { faultCode, type Fork, type ForkEdit, readExecution } from "@lightcone/diagrams/executions";
-import type { ScriptMove, StoredGoal } from "@lightcone/diagrams/game";
+import type { StoredGoal } from "@lightcone/diagrams/game";
 import { inputId } from "@lightcone/notebook/inputs";
 import { solutionProperty, withSolution } from "@lightcone/notebook/with-solution";
 import { rewritten } from "../../figures/fork/into-code.ts";
@@ -61,7 +61,7 @@ export async function saveFigure(
 export async function saveSolution(
   scene: Scene,
   goal: StoredGoal,
-  findScript: () => Promise<readonly ScriptMove[] | null>,
+  findScript: () => Promise<readonly string[] | null>,
 ): Promise<void> {
   const { session, saver, cell } = scene;
   const objection = objectionTo(scene, goal.inputs ?? []);
@@ -147,11 +147,7 @@ function solutionsIn({ type, data }: Shown): StoredGoal["solution"][] {
 /** The simulator may store the inputs in another order. */
 function isSamePlay(...plays: readonly StoredGoal["solution"][]): boolean {
   const [first, second] = plays.map((play) =>
-    JSON.stringify(
-      play?.map((step) =>
-        typeof step === "string" ? step : Object.entries("set" in step ? step.set : step).sort(),
-      ),
-    ),
+    JSON.stringify(play?.map((step) => (typeof step === "string" ? step : Object.entries(step.set).sort()))),
   );
   return first === second;
 }

@@ -71,7 +71,7 @@ export function closingStep(staging: Staging, steps: readonly Step[], change: Ch
 }
 
 function withDeadEnd(goal: StoredGoal): StoredGoal {
-  const missed = goal.isDeadEnd === undefined ? deadEndCaption(goal.missed ?? "") : null;
+  const missed = deadEndCaption(goal.missed ?? "");
   return missed === null ? goal : { ...goal, missed, isDeadEnd: true };
 }
 
