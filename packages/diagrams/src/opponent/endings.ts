@@ -44,20 +44,21 @@ export function survey(run: Run, { meter, effort = SURVEY_EFFORT, onPlay }: Surv
   const note = (play: Play) => {
     plays++;
     onPlay?.(play);
-    const { position, script } = play;
+    const { position } = play;
     const { steps } = position.story;
     const last = steps.at(-1)!;
     const ending = {
       caption: captionAt(last),
       state: stateAt(position, last),
-      script,
       outcome: outcomeOf(position),
     };
     const key = `${ending.caption} ${ending.state}`;
-    if (script.length < (endings.get(key)?.script.length ?? Infinity)) endings.set(key, ending);
+    if (position.turns.length < (endings.get(key)?.script.length ?? Infinity))
+      endings.set(key, { ...ending, script: play.script });
     for (const step of steps.slice(0, -1).filter(({ isWritten }) => isWritten)) {
       const caption = captionAt(step);
-      if (!captions.has(caption)) captions.set(caption, { caption, script, state: stateAt(position, step) });
+      if (!captions.has(caption))
+        captions.set(caption, { caption, script: play.script, state: stateAt(position, step) });
     }
   };
   note({ position: table.start, script: [] });

@@ -46,7 +46,8 @@ function review(run: Run, { checksDuty, share, listsEndings }: ReviewQuestion, m
     const isShorter = (other?: readonly string[] | null) => play.script.length < (other?.length ?? Infinity);
     if (outcomeOf(play.position) === "won" && isShorter(win)) win = play.script;
     for (const failure of failuresIn(play))
-      if (isShorter(failures.get(failure.option)?.script)) failures.set(failure.option, failure);
+      if (isShorter(failures.get(failure.option)?.script))
+        failures.set(failure.option, { ...failure, script: play.script });
   };
   note({ position: table.start, script: [] });
   const solved = solve(table, note);
@@ -81,8 +82,8 @@ function neglectIn(run: Run, table: Table, meter: Meter): Review["neglect"] {
   return problem === null ? [neglect.duty] : [neglect.duty, problem];
 }
 
-function failuresIn({ position: { execution, thrown }, script }: Play): Failure[] {
+function failuresIn({ position: { execution, thrown } }: Play): Omit<Failure, "script">[] {
   const { mistakes = [], failedOptions = [] } = execution.appearance ?? {};
-  const inPicture = failedOptions.map((option, place) => ({ option, message: mistakes[place]!, script }));
-  return thrown === undefined ? inPicture : [{ option: null, message: thrown, script }, ...inPicture];
+  const inPicture = failedOptions.map((option, place) => ({ option, message: mistakes[place]! }));
+  return thrown === undefined ? inPicture : [{ option: null, message: thrown }, ...inPicture];
 }
