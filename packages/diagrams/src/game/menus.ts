@@ -1,7 +1,8 @@
 /** The menus of nodes, links and messages. They have the faults that both the model and the goal allow. */
+import { groupBy } from "@lightcone/base";
 import type { GoalFaults, Value } from "@lightcone/simulation";
 import { guest } from "../cluster/actions.ts";
-import { isLinkDrawn } from "../scene/drawn.ts";
+import { drawnServers, isLinkDrawn, undrawnFlights } from "../scene/drawn.ts";
 import type { Moment } from "../scene/moment.ts";
 import { operationWords } from "../scene/part-words.ts";
 import { isOfClient } from "../scene/speech.ts";
@@ -92,17 +93,26 @@ function linkItems(staging: Staging, hand: Hand, a: number, b: number): Item[] {
   return [...cutItems(staging, hand, a, b), ...(next === null ? [] : messageItems(staging, hand, next))];
 }
 
-/** In a game, a link that the picture leaves out is cut from the menus of its nodes. */
-function undrawnLinkItems(staging: Staging, hand: Hand, node: number): Item[] {
+/** In a game, the menu of a server also has the links and messages that the picture may leave out. */
+function undrawnItems(staging: Staging, moment: Moment, hand: Hand, node: number): Item[] {
   if (staging.execution.appearance?.goal === undefined) return [];
-  return staging.pairs
+  const servers = drawnServers(staging);
+  const ofLinks = staging.pairs
     .filter((pair) => (pair.a === node || pair.b === node) && !isLinkDrawn(staging, pair))
-    .flatMap(({ a, b }) => cutItems(staging, hand, a, b))
-    .map(({ name, attempt }) => item(name, attempt));
+    .flatMap(({ a, b }) => cutItems(staging, hand, a, b));
+  const ofMessages = undrawnFlights(staging, moment)
+    .filter(({ from, to }) => node === ([from, to].find((end) => servers.includes(end)) ?? servers[0]))
+    .flatMap(({ envelope }) => (hand.canStrike(envelope) ? messageItems(staging, hand, envelope) : []));
+  // The page chooses an item by its name, so equal messages get numbers.
+  return [...groupBy([...ofLinks, ...ofMessages], ({ name }) => name).values()].flatMap((equal) =>
+    equal.map(({ name, attempt }, index) =>
+      item(index === 0 ? name : `${name} (number ${index + 1})`, attempt),
+    ),
+  );
 }
 
-function nodeItems(staging: Staging, { members }: Moment, hand: Hand, node: number): Item[] {
-  const { name, condition, isClient } = members[node]!;
+function nodeItems(staging: Staging, moment: Moment, hand: Hand, node: number): Item[] {
+  const { name, condition, isClient } = moment.members[node]!;
   if (isClient) return [];
   const may = (kind: keyof GoalFaults) => counts(staging, kind, staging.execution.nodes[node]!);
   const isUp = condition !== "crashed";
@@ -118,7 +128,7 @@ function nodeItems(staging: Staging, { members }: Moment, hand: Hand, node: numb
     const repairs = cut.flatMap((b) => hand.act({ kind: "heal", a: node, b }));
     items.push(item(`Reconnect ${name}`, repairs));
   }
-  items.push(...undrawnLinkItems(staging, hand, node));
+  items.push(...undrawnItems(staging, moment, hand, node));
   for (const operation of isUp ? usualOperations(staging) : [])
     items.push(item(`Ask ${name}: ${operationWords(operation)}`, hand.request(guest, node, operation)));
   return items;

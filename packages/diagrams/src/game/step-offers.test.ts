@@ -1,6 +1,7 @@
 import { defineProtocol, effects, simulate, steady } from "@lightcone/simulation";
 import { expect, test } from "vitest";
 import { menuAt } from "../game.ts";
+import { effectsOf } from "../opponent/name-move.ts";
 import { tableFor } from "../opponent/table.ts";
 import { floorOf, momentAt, sizeOf } from "../scene.ts";
 import { contains } from "../scene/floor/marks.ts";
@@ -37,5 +38,29 @@ test.each(cases)("the opponent has only moves that a reader can touch: %s with %
     expect(offered.filter((name) => !touchable.includes(name))).toEqual([]);
     const own = targets.find(({ thing }) => thing.envelope === 0);
     expect(contains({ x: 0, y: 0, ...size }, own.box)).toBe(true);
+  }
+});
+
+test.each([
+  ["clients have no room", 9, 1, [..."BCDEFGHI"]],
+  ["a hundred equal messages are on their way", 2, 100, []],
+])("a reader can make each of the opponent's moves although %s", (_, nodes, copies, clients) => {
+  const init = ({ self, cluster }) => [
+    0,
+    ...broadcast(self === "B" ? Array(copies).fill(cluster).flat() : [], { type: "Vote" }),
+  ];
+  const run = simulate({ ...voting, init }, { nodes, model: steady({ latencyMs: 10, loss: 0 }) });
+  const { start } = tableFor(run.drawn({ clients, goal: "Win." }));
+  const { staging, story } = start;
+  const step = story.steps.findLastIndex(({ micros }) => micros < 10_000);
+  const moment = momentAt(staging, story.steps[step], { since: null, subject: null });
+  for (const width of [326, 820]) {
+    const { targets } = floorOf(staging, sizeOf([staging], width)).front(moment);
+    expect(targets.length).toBeLessThan(moment.flights.length);
+    const touchable = targets.flatMap(({ thing }) => {
+      const menu = menuAt(start, moment.now, thing);
+      return menu.map(({ name }) => effectsOf(menu.find((item) => item.name === name)));
+    });
+    expect(new Set(touchable)).toEqual(new Set(offersAt(start, step).map(effectsOf)));
   }
 });

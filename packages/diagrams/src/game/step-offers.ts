@@ -14,15 +14,11 @@ function listOffers(position: Position, step: number): Offer[] {
   const { staging, story, execution } = position;
   const now = story.steps[step]!;
   const next = story.steps[step + 1]?.micros ?? now.micros;
-  const servers = drawnServers(staging);
-  const omitted = staging.servers.slice(servers.length);
   const things: Thing[] = [
-    ...execution.envelopes.flatMap(({ sentAt, sentBy, from, to }, envelope) =>
-      (sentAt < next || sentBy <= now.event) && !omitted.includes(from) && !omitted.includes(to)
-        ? [{ kind: "message", envelope } as const]
-        : [],
+    ...execution.envelopes.flatMap(({ sentAt, sentBy }, envelope) =>
+      sentAt < next || sentBy <= now.event ? [{ kind: "message", envelope } as const] : [],
     ),
-    ...servers.map((node) => ({ kind: "node", node }) as const),
+    ...drawnServers(staging).map((node) => ({ kind: "node", node }) as const),
     ...staging.pairs
       .filter((pair) => isLinkDrawn(staging, pair))
       .map((pair) => ({ kind: "link", ...pair }) as const),

@@ -1,10 +1,14 @@
-/** The servers and links that a scene draws at every size. Only these have menus, so the rules of games ask too. */
+/** The servers, links and messages that a scene draws at every size. Only these have menus, so the rules of games ask too. */
+import type { Moment } from "./moment.ts";
 import type { Pair, Staging } from "./staging.ts";
 
 const MOST_NODES = 64;
 const MOST_ROWS = 12;
 /** With more rows, only neighbors have a lasting link. */
 export const FEW_ROWS = 3;
+export const MOST_FLIGHTS = 80;
+/** Even the lowest drawing has room for one client on each side. */
+const FEW_CLIENTS = 2;
 
 const hasRows = ({ stateView }: Staging) => stateView === "logs" || stateView === "clock";
 
@@ -16,4 +20,12 @@ export function isLinkDrawn(staging: Staging, { a, b }: Pair): boolean {
   const { servers, stateView } = staging;
   if (!hasRows(staging)) return stateView !== "ring";
   return servers.length <= FEW_ROWS || servers.indexOf(b) - servers.indexOf(a) === 1;
+}
+
+/** The messages on their way that a drawing may leave out, because they are too many or one of their nodes has no room. */
+export function undrawnFlights(staging: Staging, { flights }: Moment): Moment["flights"] {
+  const seated = [...drawnServers(staging), ...staging.clients.slice(0, FEW_CLIENTS).map(({ node }) => node)];
+  return flights.filter(
+    ({ from, to }, index) => index >= MOST_FLIGHTS || !seated.includes(from) || !seated.includes(to),
+  );
 }

@@ -5,6 +5,7 @@ import { classes } from "../../state/rows.ts";
 import type { SvgElement } from "../../svg/element.ts";
 import { nodeClass } from "../../svg/style-sheet.ts";
 import { nodeName } from "../../words/message.ts";
+import { MOST_FLIGHTS } from "../drawn.ts";
 import { isOfClient } from "../speech.ts";
 import type { Staging } from "../staging.ts";
 import {
@@ -50,7 +51,7 @@ type Network = Omit<Surroundings, "marks"> & {
 
 const DOT = 11;
 const TEAR = 26;
-const MOST = { flights: 80, tried: 24, labels: 6 };
+const MOST = { tried: 24, labels: 6 };
 
 /** A message on the part of its way that it can travel. */
 type Traveler = {
@@ -67,7 +68,7 @@ export function placeFlights(staging: Staging, flights: readonly Flight[], netwo
   const important = new Set(staging.execution.appearance?.mustLabel);
   const rank = ({ envelope, isLost }: Flight) => Number(important.has(envelope)) + Number(isLost) / 2;
   const travelers = flights
-    .slice(0, MOST.flights)
+    .slice(0, MOST_FLIGHTS)
     .sort((a, b) => rank(b) - rank(a) || Number(isLoop(a)) - Number(isLoop(b)) || a.envelope - b.envelope)
     .flatMap((flight) => travelerOf(staging, flight, network) ?? []);
   const marks = network.links.filter(({ isCut }) => isCut).map(({ at }) => boxAround(at, TEAR, TEAR));
