@@ -39,5 +39,6 @@ export {
 
 // Only for other packages of the workspace.
 export { areEqual } from "./history/equality.ts";
+export { allowedResultsOf } from "./linearizability/evidence.ts";
 export { keyOf } from "./specifications/by-name.ts";
 export { brief, type Call, callOf } from "./specifications/specification.ts";

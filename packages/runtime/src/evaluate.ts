@@ -1,8 +1,9 @@
+import { messageAbout } from "@lightcone/notebook/code-failure";
 import { helperName } from "@lightcone/services/compile";
 import { callersOf, positionOf } from "./callers.ts";
 import { functionIn, linesBefore } from "./compile.ts";
 import { consoleOf, printTo, showOf } from "./console.ts";
-import { type Failure, failureOf, isOverflow, messageAbout, overBudget } from "./failure.ts";
+import { type Failure, failureOf, isOverflow, overBudget } from "./failure.ts";
 import { freezeDeeply, isObject } from "./freeze.ts";
 import { inspect } from "./inspect/inspect.ts";
 import type { Exports, Script } from "./library.ts";

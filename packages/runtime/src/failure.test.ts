@@ -1,6 +1,7 @@
+import { messageAbout } from "@lightcone/notebook/code-failure";
 import { defineProtocol, effects, simulate, steady } from "@lightcone/simulation";
 import { expect, test } from "vitest";
-import { failureOf, messageAbout } from "./failure.ts";
+import { failureOf } from "./failure.ts";
 
 const { send, setTimer } = effects();
 

@@ -1,3 +1,4 @@
+import { cellFailed } from "@lightcone/notebook/code-failure";
 import { errorText, isError } from "./inspect/class-name.ts";
 import { inspect } from "./inspect/inspect.ts";
 import { cut, grouped } from "./inspect/text.ts";
@@ -59,17 +60,6 @@ function badHandlerIn(thrown: object): Pick<Failure, "detail"> {
 }
 
 const isName = (value: unknown): value is string => typeof value === "string" && value.length <= longest;
-
-type Described = Pick<Failure, "message" | "detail">;
-
-export const cellFailed = (deed: string): Described => ({
-  message: `The cell ${deed}`,
-  detail: { code: "code-failed", deed },
-});
-
-/** The message of an error in code that its author does not know as a cell, such as the file of a lab. */
-export const messageAbout = (subject: string, { message, detail }: Described): string =>
-  detail?.code === "code-failed" ? `${subject} ${detail.deed}` : message;
 
 /** V8 and Firefox `ReferenceError: x is not defined`, WebKit `ReferenceError: Can't find variable: x`. */
 const unknownName = /^ReferenceError: (?:(\S+) is not defined|Can't find variable: (\S+))$/;

@@ -13,4 +13,3 @@ export { openWarmRealm, type WarmRealm } from "./warm-realm.ts";
 // Earlier names, which released programs use.
 export { openWarmRealm as openStanding, type WarmRealm as Standing } from "./warm-realm.ts";
 export { isCourseModule } from "@lightcone/notebook/module-names";
-export { cellFailed, messageAbout } from "./failure.ts";

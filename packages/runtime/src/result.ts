@@ -82,8 +82,7 @@ export type FailedEvent = {
 
 /** What a program may need to know about an error. Its message is only for people. */
 type ErrorDetail =
-  /** The page adds `removedFrom` if the reader has removed the definition from that cell. */
-  | { readonly code: "undefined-name"; readonly name: string; readonly removedFrom?: string }
+  | { readonly code: "undefined-name"; readonly name: string }
   | { readonly code: "unknown-module"; readonly module: string }
   | { readonly code: "module-failed"; readonly cause: string }
   /** The simulator rejects a handler, so the error has the line that started the run. */
@@ -107,8 +106,6 @@ export type CellError = {
   readonly during?: FailedEvent | undefined;
   /** The earlier cell of the chain that failed while it ran. The last cell has then not run. */
   readonly failedCell?: string | undefined;
-  /** Set by the page if `line` is only the first line that the reader has changed. */
-  readonly isLineGuessed?: boolean;
 };
 
 /** A loop that has run for a long time, as the fields that the host adds to its error if it must end the run. */

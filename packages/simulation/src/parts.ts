@@ -55,7 +55,7 @@ export { withAppearance } from "./views/with-appearance.ts";
 export { groupDigits, nearest } from "@lightcone/base";
 export { clockless } from "./engine/contexts.ts";
 export { isRecord } from "./values/is-record.ts";
-export { refuseUnknownKeys, requireNumber, truth, withDetail } from "./values/mistake.ts";
+export { refuseUnknownKeys, requireNumber, truth } from "./values/mistake.ts";
 export { checkedOptions, checkRules } from "./values/options.ts";
 export {
   orInfinity,

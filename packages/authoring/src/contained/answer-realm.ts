@@ -1,6 +1,7 @@
 /** The code that runs beside an answer, in a realm without Node. `bundle.ts` joins it with the library of the cells. */
+import { messageAbout } from "@lightcone/notebook/code-failure";
 import { exerciseOfTest } from "@lightcone/notebook/exercises";
-import { type CellError, executeChain, type Host, type Library, messageAbout } from "@lightcone/runtime";
+import { type CellError, executeChain, type Host, type Library } from "@lightcone/runtime";
 import { judgmentIn } from "../exercises/judgment.ts";
 import "./newer-methods.ts";
 import { webGlobals } from "./web-globals.ts";

@@ -1,7 +1,7 @@
 import { availableParallelism } from "node:os";
+import { cellFailed } from "@lightcone/notebook/code-failure";
 import {
   type CellError,
-  cellFailed,
   type CellResult,
   type DividedOptions,
   executeDivided,

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import type { CourseReader, Loaded } from "@lightcone/lessons/load";
-import { messageAbout } from "@lightcone/runtime";
+import { messageAbout } from "@lightcone/notebook/code-failure";
 import { libraryFile } from "../course/course-files.ts";
 import { execute, type ExecuteOptions } from "../execute/execute.ts";
 import { LibraryError } from "../execute/run-in-thread.ts";

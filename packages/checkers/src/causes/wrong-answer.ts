@@ -1,5 +1,5 @@
 /** Says who was told what, and which earlier answer contradicts it. */
-import { brief, type Evidence } from "@lightcone/histories";
+import { allowedResultsOf, brief, type Evidence } from "@lightcone/histories";
 import type { HistoryEvent, Value } from "@lightcone/simulation";
 import { type Call, callsOf, isBefore, valueRead, valueWritten } from "../shrink/anomalies/calls.ts";
 import { operationWords } from "../shrink/operation-words.ts";
@@ -9,13 +9,12 @@ import { leadingName, participantName } from "./participant-name.ts";
 type Contradiction = { readonly witness: Call; readonly sentence: string };
 
 /** One sentence about the answer that no order of the operations explains. */
-export function wrongAnswerSentence(
-  history: readonly HistoryEvent[],
-  { blocking, allowed }: Evidence,
-): string {
+export function wrongAnswerSentence(history: readonly HistoryEvent[], evidence: Evidence): string {
+  const { blocking } = evidence;
   const { wrong, found } = wrongCallIn(history, blocking);
   if (found) return found.sentence;
   const { client, operation, result } = blocking;
+  const allowed = allowedResultsOf(evidence);
   const told =
     result === null && allowed === undefined && !(wrong && isRead(wrong))
       ? `was told that ${operationWords(operation)} succeeded`

@@ -1,4 +1,5 @@
 /** The result of `lab check` as text, as JSON and as a page. */
+import { messageAbout } from "@lightcone/notebook/code-failure";
 import type { answerTypeProblems, LabAnswer, StageResult } from "@lightcone/authoring/labs";
 import { printable } from "@lightcone/histories/examine";
 import { judgmentText, type Finding } from "@lightcone/checkers/judge";
@@ -38,8 +39,8 @@ const fileOf = (cell: string, { file }: Report) =>
 /** The error of a run, with a file in place of its cell. An error in no file belongs to the answer. */
 function errorOf({ error }: StageResult, report: Report) {
   if (error === null) return null;
-  const { cell, line, column, hint, during, detail } = error;
-  const message = detail?.code === "code-failed" ? `The code ${detail.deed}` : error.message;
+  const { cell, line, column, hint, during } = error;
+  const message = messageAbout("The code", error);
   const place =
     exerciseOfTest(cell) === null
       ? { file: fileOf(cell, report), line, column }

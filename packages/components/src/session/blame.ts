@@ -14,9 +14,8 @@ export const isExpected = ({ message }: CellError, { expectThrows }: LessonCell)
 export function mistakeIn(state: LessonState, edits: readonly CellSource[], error: CellError): Mistake {
   const own = [error, ...(error.callers ?? [])].find(({ cell }) => edits.some(({ id }) => id === cell));
   if (own !== undefined) return { cell: own.cell, line: own.line, isCertain: !error.isLineGuessed };
-  const removedFrom = error.detail?.code === "undefined-name" ? error.detail.removedFrom : undefined;
   const { id, source } =
-    edits.find((edit) => edit.id === removedFrom) ??
+    edits.find((edit) => edit.id === error.removedFrom) ??
     edits.findLast((edit) => state.references[edit.id] === undefined) ?? // an answer has passed its checks
     edits.at(-1)!;
   return { cell: id, line: firstChangedLine(state, { id, source }), isCertain: false };

@@ -1,5 +1,5 @@
 import { parseCell } from "@lightcone/notebook";
-import type { CellResult, CellSource } from "./result.ts";
+import type { CellError, CellResult, CellSource } from "./result.ts";
 import type { SeenSource } from "./environment.ts";
 import { atHandler } from "./handler-mistake.ts";
 
@@ -22,5 +22,6 @@ function withLostName(result: CellResult, all: readonly SeenSource[]): CellResul
   const owner = all.find(({ source, original = source }) => defines(original) && !defines(source));
   if (owner === undefined) return result;
   const hint = `The lesson defines it in cell “${owner.id}”, but your code there does not. Define it there, or reset that cell.`;
-  return { ...result, error: { ...error, hint, detail: { ...error.detail, removedFrom: owner.id } } };
+  const located: CellError = { ...error, hint, removedFrom: owner.id };
+  return { ...result, error: located };
 }

@@ -1,5 +1,4 @@
 import { type HistoryEvent, historyFromJson, Mistake } from "@lightcone/simulation";
-import { withDetail } from "@lightcone/simulation/parts";
 import { isFields, isList, type Row } from "./record.ts";
 import { areSteps, changeOfSteps } from "./steps.ts";
 import { Unreadable } from "./unreadable.ts";
@@ -30,7 +29,7 @@ function requireSameSteps({ operation, result }: HistoryEvent, place: number): v
   const change = areSteps(planned) && isList(result) ? changeOfSteps(planned, result) : null;
   if (change === null) return;
   const message = `history.events[${place}].result ${change}: record the same steps as in its operation.`;
-  throw withDetail(new Mistake(message), { code: "bad-event", index: place });
+  throw new Mistake(message, { detail: { code: "bad-event", index: place } });
 }
 
 function lineOf(text: string, { detail }: Mistake): number {

@@ -139,3 +139,7 @@ class Prefixes {
     return search;
   }
 }
+
+/** The results that the states of the evidence allow, such as "1 or 2". The field is hidden from recordings and fingerprints. */
+export const allowedResultsOf = (evidence: Evidence & { readonly allowed?: string }): string | undefined =>
+  evidence.allowed;

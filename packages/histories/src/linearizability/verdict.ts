@@ -39,9 +39,4 @@ export type Evidence = {
   readonly states: readonly unknown[];
   /** One sentence that names the operations. */
   readonly why: string;
-  /**
-   * The results that `states` allow, such as "1 or 2". It is not enumerable, so that recordings and the fingerprints of
-   * judgments do not depend on it.
-   */
-  readonly allowed?: string | undefined;
 };

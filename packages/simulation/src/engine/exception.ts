@@ -30,15 +30,6 @@ export type RunException = {
 export const culpritOf = ({ handler, isInService }: Pick<RunException, "handler" | "isInService">): string =>
   isInService ? "the service" : handler;
 
-const illegalFaults = new WeakSet<object>();
-
-/** The error for a fault that turns out to break the model in the middle of a step, whose handler is not to blame. */
-export function illegalFault(message: string): Mistake {
-  const mistake = new Mistake(message);
-  illegalFaults.add(mistake);
-  return mistake;
-}
-
 /**
  * Makes the step that threw the last event of the run. Returns null if the error was thrown between steps, or is about a
  * fault that the model forbids.
@@ -46,7 +37,7 @@ export function illegalFault(message: string): Mistake {
 export function recordException(world: World, error: unknown): RunException | null {
   const { step, metrics, now, options } = world;
   const { entity, event, state } = step;
-  if (entity === null || illegalFaults.has(error as object)) return null;
+  if (entity === null || (error instanceof Mistake && error.detail?.code === "illegal-fault")) return null;
   if (metrics.events === event) {
     metrics.events++;
     world.trace?.events.add(step.happening, entity.place, now, step.record, state);

@@ -4,10 +4,10 @@ import type { SystemModel } from "../model/system-model.ts";
 import { between, microseconds } from "../protocol/delay.ts";
 import type { NodeId } from "../protocol/protocol.ts";
 import { canonicalText } from "../values/canonical.ts";
+import { Mistake } from "../values/mistake.ts";
 import { type Arrival, arrivalUnder } from "./arrival.ts";
 import { corrupted } from "./corruption.ts";
 import { Cuts } from "./cuts.ts";
-import { illegalFault } from "./exception.ts";
 import type { StruckFaults } from "./struck-faults.ts";
 
 /** The arrival time of a message that never arrives. */
@@ -198,9 +198,9 @@ export class Network {
     const at = now + Math.max(1, microseconds(fault.forMs));
     const latest = this.arrival.latest(now);
     if (at <= latest) return at;
-    throw illegalFault(
-      `The model delivers message ${fault.nth} from ${fault.from} to ${fault.to}, sent at ${now / 1000} ms, by ${latest / 1000} ms at the latest: delay it less, or choose a weaker timing.`,
-    );
+    const bound = `The model delivers message ${fault.nth} from ${fault.from} to ${fault.to}, sent at ${now / 1000} ms, by ${latest / 1000} ms at the latest`;
+    const detail = { code: "illegal-fault", reason: `${bound}.` } as const;
+    throw new Mistake(`${bound}: delay it less, or choose a weaker timing.`, { detail });
   }
 
   /**

@@ -4,7 +4,7 @@ import type { SystemModel } from "../model/system-model.ts";
 import { delaysMessages } from "../model/timing.ts";
 import type { NodeId } from "../protocol/protocol.ts";
 import { isRecord } from "../values/is-record.ts";
-import { Mistake, requireNumber, withDetail } from "../values/mistake.ts";
+import { Mistake, requireNumber } from "../values/mistake.ts";
 import { refuse } from "../values/shape.ts";
 import { type Cut, type Fault, isMessageFault, isWorldFault, type Target, type WorldFault } from "./fault.ts";
 
@@ -40,9 +40,9 @@ export function checkFaults(
   checkBound(faults, model, nodes, byzantine);
 }
 
-/** The error for a fault that the model forbids. */
+/** The error for a fault that the model forbids. A scene shows only the reason, because its reader does not write the code. */
 const forbidden = (reason: string, advice: string): Mistake =>
-  withDetail(new Mistake(`${reason} ${advice}`), { code: "illegal-fault", reason });
+  new Mistake(`${reason} ${advice}`, { detail: { code: "illegal-fault", reason } });
 
 export const nameOf = (fault: Fault): string => {
   if (isMessageFault(fault))

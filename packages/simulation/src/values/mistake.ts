@@ -18,6 +18,14 @@ type MistakeDetail =
 export class Mistake extends Error {
   override readonly name = "Mistake";
   declare readonly detail?: MistakeDetail;
+
+  constructor(
+    message?: string,
+    options?: { readonly cause?: unknown; readonly detail?: MistakeDetail | undefined },
+  ) {
+    super(message, options);
+    withDetail(this, options?.detail);
+  }
 }
 
 /** Gives a mistake its detail, and leaves other errors alone. The property is not enumerable, so prints do not show it. */

@@ -1,5 +1,4 @@
 import { Mistake } from "@lightcone/simulation";
-import { withDetail } from "@lightcone/simulation/parts";
 import { deepest } from "./alike.ts";
 
 /** A monitor may remember a node as it was given, with the getters of `watchOthers`. */
@@ -36,10 +35,8 @@ export function refuseHiddenFields(
 ): void {
   const field = hiddenFieldIn(value, earlier);
   if (field !== null)
-    throw withDetail(
-      new Mistake(
-        `${what()}${field}: the search compares only plain data, so it would take different values for one. Use an ordinary field with a string as its key.`,
-      ),
-      detail,
+    throw new Mistake(
+      `${what()}${field}: the search compares only plain data, so it would take different values for one. Use an ordinary field with a string as its key.`,
+      { detail },
     );
 }

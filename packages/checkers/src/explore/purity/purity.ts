@@ -1,5 +1,5 @@
 import { Mistake } from "@lightcone/simulation";
-import { capturePrints, changesItsInput, impure, withDetail } from "@lightcone/simulation/parts";
+import { capturePrints, changesItsInput, impure } from "@lightcone/simulation/parts";
 import { areAlike } from "./alike.ts";
 import { atTime, hasDrawnSince, useCount } from "./outside.ts";
 
@@ -19,7 +19,7 @@ type Call = {
 };
 
 const mistakeIn = ({ where, detail }: Call, problem: string) =>
-  withDetail(new Mistake(`${where()} ${problem}`), detail);
+  new Mistake(`${where()} ${problem}`, { detail });
 
 const callsPerBatch = 1_000;
 
