@@ -27,7 +27,7 @@ const verdicts = {
 export const tableVerdictIn = (text: string): string | undefined =>
   Object.entries(verdicts).find(([, words]) => words.test(text))?.[0];
 
-// Texts that are still written, and that must not change, because fingerprints and recordings contain them.
+// Texts that are still written, and that must not change, because fingerprints, recordings and `expect-throws` contain them.
 
 /** The length of a pause, from the words of its fault. Version 1 of traces has no field for it. */
 export function pauseMsIn(words: string): number | undefined {
@@ -56,3 +56,25 @@ export function readServiceTimer(name: string) {
     line: /line (\d+)/.exec(name)?.[1] ?? null,
   };
 }
+
+/** Rewrites the places that a mistake of a service names, such as "at line 3 of shop". */
+export const replaceSites = (message: string, rewrite: (place: string, cell: string) => string): string =>
+  message.replaceAll(/(?:\b(?:at|in|on) )?line \d+ of ([\w-]+)/g, rewrite);
+
+/** Replaces the handler in `init of "payments" at node A`, `onMessage.Vote throws` and `onTimer.tick at node A`. */
+export const replaceHandler = (text: string, subject: string): string =>
+  text
+    .replace(/(?:the service|a property|[\w$.-]+) of "[^"]*"(?= at node )/, subject)
+    .replace(/\b(?:the service|init|durable|on[A-Z][\w$.-]+)(?= throws | at node )/, subject)
+    .replace(/^(your|the) /, (word) => word[0]!.toUpperCase() + word.slice(1));
+
+/** Splits a message at the cells that it names. Other quoted words do not count: a protocol may be named like a cell. */
+export const splitAtCells = (message: string): { readonly text: string; readonly cell?: string }[] =>
+  message
+    .replace(/^The cells ((?:"[\w-]+"(?:, | and )?)+)/, (_, list: string) =>
+      list.replaceAll(/"[\w-]+"/g, "cell $&"),
+    )
+    .split(/(\bcell [“"][\w-]+[”"]|(?<=\bline \d+ of )[\w-]+)/)
+    .map((text, index) =>
+      index % 2 === 0 ? { text } : { text, cell: text.replaceAll(/^cell |[“”"]/g, "") },
+    );

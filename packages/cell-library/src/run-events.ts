@@ -3,6 +3,7 @@ import {
   emptySummary,
   merge,
   type Meter,
+  Mistake,
   Run,
   runOf,
   simulate,
@@ -69,9 +70,14 @@ export const runEvents = {
 export function outputOf(run: Run, describer: Describer | undefined): object {
   const prints = run.printCount > 0 && { prints: printsOf(run) };
   if (run.exception === null) return { ...prints };
-  const { text, stack, during } = thrownOf(run.exception.error, run);
+  const { error } = run.exception;
+  const { text, stack, during } = thrownOf(error, run);
   const exception = describer && { callers: describer.callersIn(stack), during: eventOf(during!, describer) };
-  return { ...prints, thrown: text, ...(exception && { exception }) };
+  return {
+    ...prints,
+    thrown: error instanceof Mistake ? error.message : text,
+    ...(exception && { exception }),
+  };
 }
 
 /** Replaces the `sweep` of a module with one that still throws, but lets the cell show the results of the other seeds. */

@@ -1,7 +1,7 @@
 import { declarationsOf, type Declaration } from "./declarations.ts";
 import { importsOf, type Import } from "./imports.ts";
 import { namesUsed, type Reference } from "./references.ts";
-import { problemIn, type CellProblem } from "./rules.ts";
+import { problemIn, type CellProblem, type Unit } from "./rules.ts";
 import { children, parseProgram, type Node } from "./syntax.ts";
 import { statementsOf, type Statement } from "./statements.ts";
 import { isStill } from "./still.ts";
@@ -35,16 +35,16 @@ const mostRemembered = 500;
 export function parseCell(source: string): ParsedCell {
   const known = remembered.get(source);
   if (known !== undefined) return known;
-  const parsed = read(source);
+  const parsed = parseCode(source, "cell");
   if (remembered.size >= mostRemembered) remembered.clear();
   remembered.set(source, parsed);
   return parsed;
 }
 
-function read(source: string): ParsedCell {
+export function parseCode(source: string, unit: Unit): ParsedCell {
   try {
     const program = parseProgram(source);
-    const problem = problemIn(program);
+    const problem = problemIn(program, unit);
     if (problem) return { ok: false, problem };
     const { references, assigns, ownValues, valuesByStatement } = namesUsed(program);
     const imports = importsOf(program, ownValues);
@@ -63,7 +63,7 @@ function read(source: string): ParsedCell {
       },
     };
   } catch (error) {
-    return { ok: false, problem: problemOfError(error, source) };
+    return { ok: false, problem: problemOfError(error, source, unit) };
   }
 }
 

@@ -8,17 +8,30 @@ export type CellProblem = Position & {
   readonly hint: string | null;
 };
 
-type Refusal = Omit<CellProblem, keyof Position>;
+/** What the author calls the code. The files of a lab run as cells. */
+export type Unit = "cell" | "file";
 
-const refusal = (message: string, hint: string): Refusal => ({ message, hint });
+type Refusal = Readonly<Record<Unit, Omit<CellProblem, keyof Position>>>;
 
-export const exported = refusal(
-  "A cell has no exports.",
-  "Remove `export`: other cells can already use every name that this cell declares at its top level.",
-);
+const refusal = (message: string, hint: string, inFile = message): Refusal => ({
+  cell: { message, hint },
+  file: { message: inFile, hint },
+});
+
+export const exported: Refusal = {
+  cell: {
+    message: "A cell has no exports.",
+    hint: "Remove `export`: other cells can already use every name that this cell declares at its top level.",
+  },
+  file: {
+    message: "This export names nothing that the file defines.",
+    hint: "Write `export const NAME = ...`.",
+  },
+};
 const awaited = refusal(
   "There is nothing to await in a cell.",
   "A simulation runs in virtual time and returns its result at once: call it without `await`.",
+  "There is nothing to await in a file.",
 );
 const declared = refusal(
   "`declare` defines nothing at run time.",
@@ -35,15 +48,18 @@ const refusedTypes: Readonly<Record<string, Refusal>> = {
   ImportExpression: refusal(
     "Modules are not loaded while a cell runs.",
     'Write `import { name } from "module"` at the top of the cell; a cell cannot load code from an address.',
+    "Modules are not loaded while a file runs.",
   ),
   TSExportAssignment: exported,
   TSImportEqualsDeclaration: refusal(
     "`import ... =` has no meaning in a cell.",
     'Write `import { name } from "module"`.',
+    "`import ... =` has no meaning in a file.",
   ),
   TSModuleDeclaration: refusal(
     "A cell cannot contain a namespace.",
     "Use an object for values, or define types at the top level of a cell.",
+    "A file cannot contain a namespace.",
   ),
   TSNamespaceExportDeclaration: exported,
 };
@@ -62,13 +78,13 @@ function refusalOf(node: Node, isInFunction: boolean): Refusal | null {
 }
 
 /** Finds the first valid TypeScript in a program that a cell cannot contain. */
-export function problemIn(node: Node, isInFunction = false): CellProblem | null {
+export function problemIn(node: Node, unit: Unit, isInFunction = false): CellProblem | null {
   const refused = refusalOf(node, isInFunction);
-  if (refused) return { ...positionOf(node), ...refused };
+  if (refused) return { ...positionOf(node), ...refused[unit] };
   const inside = isInFunction || /Function/.test(node.type);
   for (const property of Object.keys(node))
     for (const one of children(node, property)) {
-      const problem = problemIn(one, inside);
+      const problem = problemIn(one, unit, inside);
       if (problem) return problem;
     }
   return null;

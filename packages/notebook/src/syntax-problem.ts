@@ -1,4 +1,4 @@
-import { exported, type CellProblem } from "./rules.ts";
+import { exported, type CellProblem, type Unit } from "./rules.ts";
 import { parseProgram } from "./syntax.ts";
 import { openBracketIn, openTemplateIn, outdentedBracketIn } from "./unclosed.ts";
 
@@ -24,15 +24,15 @@ const tooDeep: CellProblem = {
 };
 
 /** Converts an error of the parser to a problem, in words for the author of the cell. */
-export function problemOfError(error: unknown, source: string): CellProblem {
+export function problemOfError(error: unknown, source: string, unit: Unit): CellProblem {
   const { loc, pos } = error as { loc?: { line: number; column: number }; pos?: number };
   if (!(error instanceof SyntaxError) || loc === undefined || pos === undefined) return tooDeep;
   if (error.message.startsWith("Not enough stack")) return tooDeep;
   const place = { line: loc.line, column: loc.column + 1 };
-  if (/^Export '/.test(error.message)) return { ...place, ...exported };
+  if (/^Export '/.test(error.message)) return { ...place, ...exported[unit] };
   const template = openTemplateIn(source, pos);
   if (template !== null) return { ...template, message: "Unterminated template.", hint: endTemplate };
-  const words = wordsOf(error, source.slice(pos));
+  const words = wordsOf(error, source.slice(pos), unit);
   const { message } = words;
   if (error.message.startsWith("Unexpected")) {
     if (followsApostrophe(source, pos))
@@ -87,7 +87,7 @@ function missingBracket(source: string, pos: number): (Words & { readonly closin
   };
 }
 
-function wordsOf(error: SyntaxError, rest: string): Words {
+function wordsOf(error: SyntaxError, rest: string, unit: Unit): Words {
   const message = error.message.replace(/ \(\d+:\d+\)$/, "");
   if (message.startsWith("Shorthand property assignments"))
     return { message: "A field of an object needs `:` instead of `=`.", hint: "Write `{ name: value }`." };
@@ -95,7 +95,7 @@ function wordsOf(error: SyntaxError, rest: string): Words {
   const token = /^\s*([\w$]+|\S)/.exec(rest)?.[1];
   return token === undefined
     ? {
-        message: "The cell ends too early.",
+        message: `The ${unit} ends too early.`,
         hint: "Something is missing at the end, for example a value after `=`.",
       }
     : { message: `Unexpected \`${token}\`.`, hint: null };

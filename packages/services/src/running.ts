@@ -25,7 +25,7 @@ export function running(what: string): Process {
 
 /** Refuses a part of the web that is not simulated. */
 export function unsupported(what: string, advice: string): never {
-  const message = `a service cannot use ${what}. ${advice}`;
-  if (current !== null) current.fail(message, null);
-  throw new Mistake(message.replace("a", "A"));
+  const problem = `cannot use ${what}. ${advice}`;
+  if (current !== null) current.fail(`a service ${problem}`, null);
+  throw new Mistake(`A service ${problem}`);
 }

@@ -1,4 +1,5 @@
 /** Leads from an error to the reader's own code. All functions are pure. */
+import { replaceSites } from "@lightcone/base";
 import type { LessonCell } from "@lightcone/lessons";
 import type { CellError, CellSource } from "./result.ts";
 import type { LessonState } from "./lesson-state.ts";
@@ -61,10 +62,7 @@ export function outsideScenery(
   const visible = callers.filter(({ cell }) => !isScenery(cell));
   const cleaned = {
     ...rest,
-    // The mistakes of services name their places in the message.
-    message: error.message.replaceAll(/(?:\b(?:at|in|on) )?line \d+ of ([\w-]+)/g, (place, id: string) =>
-      isScenery(id) ? "in the lesson’s code" : place,
-    ),
+    message: replaceSites(error.message, (place, id) => (isScenery(id) ? "in the lesson’s code" : place)),
     ...(visible.length > 0 && { callers: visible }),
     ...(failedCell !== undefined && !isScenery(failedCell) && { failedCell }),
   };

@@ -1,3 +1,5 @@
+import { splitAtCells } from "@lightcone/base";
+
 type Named = { readonly id: string; readonly title?: string | null | undefined };
 
 /** What a note in the cell `here` calls a cell. Readers never see ids, so a cell without a title is named by its place. */
@@ -14,25 +16,15 @@ export function cellName(cells: readonly Named[], cell: string, here?: string): 
 /** A piece of a message, with the cell that it names, if any. */
 type Part = { readonly text: string; readonly cell?: string };
 
-/** Other quoted words stay as they are: a protocol or a property may be named like a cell. */
-const mention = /(\bcell [“"][\w-]+[”"]|(?<=\bline \d+ of )[\w-]+)/;
-
-/** Turns `The cells "a" and "b"` into `cell "a" and cell "b"`. */
-const withSingleMentions = (message: string) =>
-  message.replace(/^The cells ((?:"[\w-]+"(?:, | and )?)+)/, (_, list: string) =>
-    list.replaceAll(/"[\w-]+"/g, "cell $&"),
-  );
-
 /** Messages come from code that knows only ids. This replaces them with names. */
 export function withCellNames(message: string, cells: readonly Named[], here?: string): Part[] {
   const firstWithName = new Map<string, string>();
-  const pieces = withSingleMentions(message).split(mention);
-  return pieces.map((text, place) => {
-    const cell = text.replaceAll(/^cell |[“”"]/g, "");
-    if (place % 2 === 0 || !cells.some(({ id }) => id === cell)) return { text };
+  const pieces = splitAtCells(message);
+  return pieces.map(({ text, cell }, place) => {
+    if (cell === undefined || !cells.some(({ id }) => id === cell)) return { text };
     const name = cellName(cells, cell, here);
     if (!firstWithName.has(name)) firstWithName.set(name, cell);
-    if (place === 1 && pieces[0] === "") return { text: name[0]!.toUpperCase() + name.slice(1), cell };
+    if (place === 1 && pieces[0]!.text === "") return { text: name[0]!.toUpperCase() + name.slice(1), cell };
     return { text: firstWithName.get(name) === cell ? name : name.replace(/^an? .*/, "another cell"), cell };
   });
 }

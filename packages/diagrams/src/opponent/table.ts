@@ -22,9 +22,10 @@ export function tableFor(run: Run, meter?: Meter): Table {
   const after = (turns: readonly Turn[]) => {
     if (turns.length === 0) return start;
     const changed = forked(run, turns, meter);
+    const { error, text } = changed.exception ?? {};
     return positionOf(start.original, turns, {
       execution: executionOf(changed, limits),
-      thrown: changed.exception?.text,
+      thrown: error instanceof Mistake ? error.message : text,
     });
   };
   return {

@@ -13,6 +13,7 @@ import { defaultLevel, type ExamineOptions, levelNames, type TransactionType } f
 import type { KeyResults } from "./report.ts";
 import { byKey, type Findings, isKeyed, isRecord, noFindings, type Task } from "./task.ts";
 import { weakerResult, weakerTestOf } from "./weaker-checks.ts";
+import { optionWords } from "../transactions/option-words.ts";
 
 const outcomes = { holds: "valid", violated: "invalid", unknown: "unknown" } as const;
 
@@ -86,10 +87,10 @@ export function checkWorkload(model: TransactionType, task: Task): Findings {
 /** The sentences of a verdict name options of `checkTransactions`. A report names those of the command. */
 const reworded = <Part extends { readonly why: string }>(part: Part): Part => ({
   ...part,
-  why: part.why
-    .replace(/the option (total|accounts)\b/, "the option --$1")
-    .replace("limit.steps", "--limit")
-    .replace("set allowsNegativeBalances to false", "add --overdrafts no"),
+  why: Object.values(optionWords).reduce(
+    (why, { program, command }) => why.replace(program, command),
+    part.why,
+  ),
 });
 
 function withFlags(verdict: TransactionVerdict): TransactionVerdict {

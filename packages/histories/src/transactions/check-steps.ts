@@ -13,6 +13,7 @@ import { keyed } from "./reading/keys.ts";
 import { tryEveryWriter } from "./repeated-values.ts";
 import type { TransactionAnomaly, TransactionVerdict } from "./verdict.ts";
 import { Work } from "./work.ts";
+import { optionWords } from "./option-words.ts";
 
 /** Checks a history whose operations are lists of steps on lists, registers and sets. For `strong`, see `Inference`. */
 export function checkSteps(
@@ -57,7 +58,7 @@ export function checkSteps(
   return verdict(anomalies, tried.proved, (level) => {
     if (level === "read-uncommitted" && findings.doubt !== null) return findings.doubt;
     return repeated === null
-      ? `The history does not determine the order of the writes, and the search for an order stopped after ${counted(steps, "step")}. Append to lists instead of overwriting registers, read each key at the end, or raise limit.steps.`
+      ? `The history does not determine the order of the writes, and the search for an order stopped after ${counted(steps, "step")}. Append to lists instead of overwriting registers, read each key at the end, or raise ${optionWords.limit.program}.`
       : `The value ${shown(repeated.value)} of ${keyText(repeated.key)} has more than one source, so the history does not determine which write a read saw. Give every write to a key a value of its own.`;
   });
 }

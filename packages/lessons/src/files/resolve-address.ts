@@ -1,6 +1,6 @@
 /** Finds out where one address of a text leads. */
 import { posix } from "node:path";
-import { addressMistake, decoded, sitePages } from "../text/addresses.ts";
+import { addressMistake, decoded, missingScheme, sitePages } from "../text/addresses.ts";
 import { exportedFiles } from "../bibliography/collection.ts";
 import type { CourseFolder } from "../course/course-folder.ts";
 import {
@@ -133,7 +133,8 @@ function missing({ url, kind, isStrict, isMdxTag }: WrittenAddress, name: string
   if (kind !== "link") return dead(`there is no picture \`${name}\``, hint);
   const inSite = isRelative && !isStrict ? posix.join(page, url) : url;
   const mistake = addressMistake(inSite, new Set());
-  if (isStrict && !/^`.*\.(?!mdx?`)\w+`/.test(mistake!.message)) return { url: null, mistake: mistake! };
+  const isAttachment = /\.(?!mdx?$)\w+$/.test(url) && missingScheme(url) === null;
+  if (isStrict && !isAttachment) return { url: null, mistake: mistake! };
   // Many repositories have a folder `docs`, and a path into it does not mean our manual.
   const isFile = /\.\w+$/.test(name) || (isRelative && inSite.startsWith("/docs/"));
   return mistake === null && !isFile ? { url: inSite } : dead(`there is no file or page \`${name}\``, hint);

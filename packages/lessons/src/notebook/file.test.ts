@@ -187,8 +187,8 @@ test.each([
   ["```ts cell id=constructor\n```", "5:1 this id is reserved or has more than 100 characters"],
   ["```ts cell id=open\n1;", "5:1 this block of code is never closed"],
   ["$$\nx", "5:1 this formula is never closed"],
-  [`${">".repeat(100)} a`, "5:1 this text is nested more than 32 levels deep"],
-  ["*a ".repeat(2000), "5:1 this paragraph has more than 1,000 Markdown marks, such as `*` and `[`"],
+  [`${">".repeat(100)} a`, "5:1 a text is nested more than 32 levels deep"],
+  ["*a ".repeat(2000), "5:1 a paragraph has more than 1,000 Markdown marks, such as `*` and `[`"],
 ])("a problem has its place in the file: %#", (typed, problem) => {
   expect(problemsOf(readBlocks(`\`\`\`ts cell id=first\n1;\n\`\`\`\n\n${typed}`))).toEqual([problem]);
 });

@@ -113,9 +113,6 @@ function contentMistake(blocks: readonly Block[], all: readonly PictureFaults[])
   const ids = new Set(blocks.flatMap((block) => (block.kind === "code" ? [block.id] : [])));
   if (all.some(({ cell }) => !ids.has(cell))) return "it has faults for a cell that it does not contain";
   return (
-    textsExcess(blocks.flatMap((block) => (block.kind === "text" ? [block.source] : [])))?.message.replace(
-      /^th(?:is|e) /,
-      "a ",
-    ) ?? null
+    textsExcess(blocks.flatMap((block) => (block.kind === "text" ? [block.source] : [])))?.message ?? null
   );
 }

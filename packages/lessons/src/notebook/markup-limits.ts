@@ -11,7 +11,7 @@ const containers = /^(?:[ \t]*(?:>|[-*+][ \t]|\d{1,9}[.)][ \t]|\[\^[^\]\s]*\]:))
 const count = (text: string, pattern: RegExp) => text.match(pattern)?.length ?? 0;
 
 export const tooDeep: Words = {
-  message: `this text is nested more than ${limits.depth} levels deep`,
+  message: `a text is nested more than ${limits.depth} levels deep`,
   hint: "Use fewer lists, quotations and elements inside one another.",
 };
 
@@ -33,7 +33,7 @@ export function marksIn(text: string): number {
 export function textExcess(text: string): (Words & { readonly line: number }) | null {
   if (text.length <= limits.characters && isListing(text)) return null;
   if (text.length > limits.textCharacters || count(text, /\n/g) >= limits.textLines) {
-    const message = `this text has more than ${groupDigits(limits.textCharacters)} characters or ${groupDigits(limits.textLines)} lines`;
+    const message = `a text has more than ${groupDigits(limits.textCharacters)} characters or ${groupDigits(limits.textLines)} lines`;
     return { line: 1, message, hint: "Split it into several text blocks." };
   }
   let inParagraph = 0;
@@ -41,7 +41,7 @@ export function textExcess(text: string): (Words & { readonly line: number }) | 
     const isBlank = /^[ \t]*$/.test(line);
     inParagraph = isBlank ? 0 : inParagraph + count(line, marks);
     if (inParagraph > limits.paragraphMarks) {
-      const message = `this paragraph has more than ${groupDigits(limits.paragraphMarks)} Markdown marks, such as \`*\` and \`[\``;
+      const message = `a paragraph has more than ${groupDigits(limits.paragraphMarks)} Markdown marks, such as \`*\` and \`[\``;
       return { line: index + 1, message, hint: "Split it with blank lines, or put it into a code cell." };
     }
     const prefix = isBlank ? "" : containers.exec(line)![0];

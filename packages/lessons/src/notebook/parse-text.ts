@@ -34,8 +34,11 @@ const isOpenFormula = (node: TreeNode, text: string): boolean =>
     text.slice(node.position!.start.offset, node.position!.end.offset),
   );
 
-/** The tree of a text. Inputs are children of its root; another function reads their attributes. */
-export function parseText(text: string, file: string): Read<Tree> {
+/**
+ * The tree of a text. Inputs are children of its root; another function reads their attributes.
+ * @param linesBefore the lines of the file above this text, for messages that mention another line
+ */
+export function parseText(text: string, file: string, linesBefore = 0): Read<Tree> {
   const excess = textExcess(text);
   if (excess !== null) return { ok: false, problems: [{ file, column: 1, ...excess }] };
   const parsed = withinDepth(() => parseTree(text, file, "notebook"));
@@ -43,7 +46,7 @@ export function parseText(text: string, file: string): Read<Tree> {
   const { tree, problem, code } = parsed;
   if (problem !== null) return { ok: false, problems: [forNotebook(problem, code)] };
 
-  const { cells, problems: inFences } = readCells(tree, text, file);
+  const { cells, problems: inFences } = readCells(tree, text, file, linesBefore);
   const problems = [...inFences];
   if (problems.length === 0)
     problems.push(

@@ -115,15 +115,9 @@ function readPiece(piece: Piece, file: string): Read<Placed[]> {
     ...at,
     line: at.line + piece.line - 1,
   });
-  const movedLines = (words: string) =>
-    words.replace(/(?<=\bon line )\d+/, (line) => String(Number(line) + piece.line - 1));
-  if (read.ok) return { ok: true, value: read.value.map(moved) };
-  const problems = read.problems.map((problem) => ({
-    ...moved(problem),
-    message: movedLines(problem.message),
-    hint: movedLines(problem.hint),
-  }));
-  return { ok: false, problems };
+  return read.ok
+    ? { ok: true, value: read.value.map(moved) }
+    : { ok: false, problems: read.problems.map(moved) };
 }
 
 const neverClosed = (marker: string): Words => ({
@@ -147,11 +141,11 @@ function readCell(
   return { ok: true, value: [{ line: 1, block: { kind: "code", ...cell, source } }] };
 }
 
-function readText({ text, isClosed }: Piece, file: string): Read<Placed[]> {
-  const parsed = parseText(text, file);
+function readText({ text, line, isClosed }: Piece, file: string): Read<Placed[]> {
+  const parsed = parseText(text, file, line - 1);
   if (!parsed.ok) return parsed;
   if (!isClosed) return refused(file, neverClosed("```"));
-  const { inputs, problems } = readInputs(parsed.value, [], file); // the page reports names that a cell defines too
+  const { inputs, problems } = readInputs(parsed.value, [], file, line - 1); // the page reports names that a cell defines too
   if (problems.length > 0) return { ok: false, problems };
 
   const placed: Placed[] = [];

@@ -117,11 +117,9 @@ export function addressMistake(url: string, anchors: ReadonlySet<string>): Words
       message: `browsers do not follow \`${url.split(":")[0]}:\` from a page`,
       hint: "Write an address with `https://`.",
     };
-  if (/^[^/\s@]+@[^/\s@]+\.\w+$/.test(url))
-    return { message: "this address has no `mailto:`", hint: `Write \`mailto:${url}\`.` };
   if (url.startsWith("/")) return siteMistake(url);
-  if (/^(?:www\.|[\w-]+(?:\.[\w-]+)*\.(?:com|org|net|edu|io|dev|gov|info|eu|de|uk|fr|ch)(?=\/|$))/i.test(url))
-    return { message: "this address has no `https://`", hint: `Write \`https://${url}\`.` };
+  const incomplete = missingScheme(url);
+  if (incomplete !== null) return incomplete;
   const slug = url
     .replace(/[#?].*$/, "")
     .replace(/(?:\/lesson)?\.mdx?$|\/$/, "")
@@ -133,6 +131,15 @@ export function addressMistake(url: string, anchors: ReadonlySet<string>): Words
     message: `\`${url}\` is not the address of a page`,
     hint: `For a lesson, write \`/lessons/${meant}/\`, with its slug in course.json. For another site, write \`https://...\`.`,
   };
+}
+
+/** The mistake in an address that looks like a path, but means a mailbox or another site. */
+export function missingScheme(url: string): Words | null {
+  if (/^[^/\s@]+@[^/\s@]+\.\w+$/.test(url))
+    return { message: "this address has no `mailto:`", hint: `Write \`mailto:${url}\`.` };
+  if (/^(?:www\.|[\w-]+(?:\.[\w-]+)*\.(?:com|org|net|edu|io|dev|gov|info|eu|de|uk|fr|ch)(?=\/|$))/i.test(url))
+    return { message: "this address has no `https://`", hint: `Write \`https://${url}\`.` };
+  return null;
 }
 
 /**

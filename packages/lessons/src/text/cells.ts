@@ -9,7 +9,7 @@ const kind = "cell";
 const asCell = "Begin the block with ```ts cell id=...";
 
 /** The cells of a lesson, and the mistakes in the fences of all its code blocks. The nodes of cells get their ids. */
-export function readCells(tree: Tree, text: string, file: string): Reading {
+export function readCells(tree: Tree, text: string, file: string, linesBefore = 0): Reading {
   const lines = text.split("\n");
   const cells: LessonCell[] = [];
   const problems: LessonProblem[] = [];
@@ -33,7 +33,7 @@ export function readCells(tree: Tree, text: string, file: string): Reading {
         "this block of code is never closed",
         inner < 0
           ? `Add a line ${fence.marker} after its code.`
-          : `Add a line ${fence.marker} before the block on line ${line + node.value.slice(0, inner).split("\n").length}.`,
+          : `Add a line ${fence.marker} before the block on line ${linesBefore + line + node.value.slice(0, inner).split("\n").length}.`,
       );
       if (inner >= 0) return;
     }
@@ -54,7 +54,11 @@ export function readCells(tree: Tree, text: string, file: string): Reading {
     const first = lineOfId.get(cell.id);
     if (first !== undefined) {
       const hint = "Choose another id: each cell of a lesson needs its own.";
-      report(idColumn, `the id \`${cell.id}\` is already taken by the cell on line ${first}`, hint);
+      report(
+        idColumn,
+        `the id \`${cell.id}\` is already taken by the cell on line ${linesBefore + first}`,
+        hint,
+      );
     } else lineOfId.set(cell.id, line);
     node.data = { ...node.data, hProperties: { id: cell.id } };
     cells.push({

@@ -62,8 +62,13 @@ export function splitFrontMatter(text: string, file: string): Split {
   const isOpen = lines[start]!.trimEnd() === "---";
   const end = isOpen ? lines.findIndex((line, index) => index > start && line.trimEnd() === "---") : -1;
   if (end < 0) {
-    const problem = { file, ...(isOpen ? unclosed(lines, start) : unopened(lines, start)) };
-    return { frontMatter: null, problems: [problem], rest: problem.message === absent ? text : "", body: "" };
+    const found = isOpen ? unclosed(lines, start) : unopened(lines, start);
+    return {
+      frontMatter: null,
+      problems: [{ file, ...found }],
+      rest: found === absent ? text : "",
+      body: "",
+    };
   }
   const yaml = lines.slice(start + 1, end).join("\n");
   const after = lines.slice(end + 1);
@@ -86,7 +91,7 @@ export function splitFrontMatter(text: string, file: string): Split {
     : { frontMatter: null, problems: reading.problems, ...parts };
 }
 
-const absent = "the lesson has no front matter";
+const absent: Placed = { line: 1, column: 1, message: "the lesson has no front matter", hint: form };
 
 type Placed = Omit<LessonProblem, "file">;
 
@@ -133,7 +138,7 @@ function unopened(lines: readonly string[], start: number): Placed {
       message: "there is text before the front matter",
       hint: `Move it below the front matter, which begins on line ${later + 1}.`,
     };
-  return { line: 1, column: 1, message: absent, hint: form };
+  return absent;
 }
 
 /** Whether a line was probably meant as `---`. Some programs turn hyphens into dashes. */

@@ -7,7 +7,7 @@ import { misspelled, suggest } from "../diagnostics/nearest.ts";
 import type { Tree } from "./tree.ts";
 
 /** Reads the inputs of a lesson, and finds mistakes in their elements and names that a cell defines too. */
-export function readInputs(tree: Tree, cells: readonly LessonCell[], file: string): Reading {
+export function readInputs(tree: Tree, cells: readonly LessonCell[], file: string, linesBefore = 0): Reading {
   const inputs: LessonInput[] = [];
   const problems: LessonProblem[] = [];
   const definedBy = definitions(cells);
@@ -39,7 +39,7 @@ export function readInputs(tree: Tree, cells: readonly LessonCell[], file: strin
     if (other !== undefined)
       report(
         places["name"]!,
-        `the name \`${name}\` is already taken by the input on line ${other.position.line}`,
+        `the name \`${name}\` is already taken by the input on line ${linesBefore + other.position.line}`,
         hint,
       );
     else if (definedBy.has(name))

@@ -1,6 +1,6 @@
 import { boundByStatements } from "../bindings.ts";
-import { parseCell, type Cell } from "../parse-cell.ts";
-import { type CellProblem, exported as refusedExport } from "../rules.ts";
+import { parseCell, parseCode, type Cell } from "../parse-cell.ts";
+import type { CellProblem } from "../rules.ts";
 import { problemOfError } from "../syntax-problem.ts";
 import { child, children, nameOf, parseProgram, positionOf, type Node } from "../syntax.ts";
 
@@ -19,7 +19,7 @@ export function readModule(text: string): Module | CellProblem {
   try {
     statements = children(parseProgram(text), "body");
   } catch (error) {
-    return aboutFile(problemOfError(error, text));
+    return problemOfError(error, text, "file");
   }
   const bindings = boundByStatements(statements.map((one) => child(one, "declaration") ?? one));
   const values = new Set(bindings.filter(({ kind }) => kind !== "type").map(({ name }) => name));
@@ -39,8 +39,9 @@ export function readModule(text: string): Module | CellProblem {
   }
   const fields = [...exported].map(([name, local]) => `${JSON.stringify(name)}: ${local}`);
   source += `\n;const _exports = { ${fields.join(", ")} };`;
-  const parsed = parseCell(source);
-  return parsed.ok ? { source, cell: parsed.cell, exports: [...exported.keys()] } : aboutFile(parsed.problem);
+  // Only `parseCell` remembers its results.
+  const parsed = parseCell(source).ok ? parseCell(source) : parseCode(source, "file");
+  return parsed.ok ? { source, cell: parsed.cell, exports: [...exported.keys()] } : parsed.problem;
 }
 
 const reexport = {
@@ -69,14 +70,4 @@ export function replaced(
   return (
     source.slice(0, start) + blank.replace(/^ */, (line) => text.padEnd(line.length)) + source.slice(end)
   );
-}
-
-function aboutFile(problem: CellProblem): CellProblem {
-  if (problem.message === refusedExport.message)
-    return {
-      ...problem,
-      message: "This export names nothing that the file defines.",
-      hint: "Write `export const NAME = ...`.",
-    };
-  return { ...problem, message: problem.message.replace(/\bcell\b(?! is not)/, "file") };
 }

@@ -1,4 +1,5 @@
 /** Tells an exception in terms of the reader's answer. The code around it works with the solution, so it would only distract. */
+import { replaceHandler } from "@lightcone/base";
 import { testId } from "@lightcone/notebook/exercises";
 import { readThrown } from "../../figures/debug/finding-details.ts";
 import type { CellError, CellSource } from "../../session/result.ts";
@@ -41,21 +42,9 @@ function narrowed({ callers: all = [], during }: Thrown, { id, source }: CellSou
   const hasHandlers = during
     ? isOwn(during.handler)
     : ["init", "onMessage", "onTimer", "onRequest"].some(isOwn);
-  const reword = (text: string) =>
-    hasHandlers
-      ? text
-      : text
-          .replace(handlerOfProtocol, `${subject} at node `)
-          .replace(handlerAlone, subject)
-          .replace(/^(your|the) /, (word) => word[0]!.toUpperCase() + word.slice(1));
+  const reword = (text: string) => (hasHandlers ? text : replaceHandler(text, subject));
   return {
     reword,
     thrown: { callers, during: during && !hasHandlers ? { ...during, handler: subject } : during },
   };
 }
-
-/** As in `The message that init of "payments" at node A sent`. */
-const handlerOfProtocol = /(?:the service|a property|[\w$.-]+) of "[^"]*" at node /;
-
-/** As in `At node A, onMessage.Vote throws` and `onTimer.tick at node A throws`. */
-const handlerAlone = /\b(?:the service|init|durable|on[A-Z][\w$.-]+)(?= throws | at node )/;

@@ -52,8 +52,7 @@ export function linkToDeclaration(
 const mostLinks = 4;
 
 /** The ways in which messages write names: `crash(`, `simulate({ nodes })`, `uniform.betweenMs`, or as a word. */
-const mention =
-  /(?<![\w$])([A-Za-z]\w*)(?:\(\{ (\w+)|\.(\w+))?(\(| is not (?:defined|a function)| (?:needs|has no|was given)\b)?/g;
+const mention = /(?<![\w$])([A-Za-z]\w*)(?:\(\{ (\w+)|\.(\w+))?(\(| is not (?:defined|a function))?/g;
 
 /**
  * The functions and options that an error names. A plain word such as "crash" counts only if it is written like code.
@@ -70,6 +69,8 @@ export function linksInError(
     .flatMap((own) => linksIn(reference, own));
   const named = (name: string) => links.find((link) => link.name === name);
   const found = new Set<ReferenceLink>();
+  // A sentence begins with a small letter only if its first word is code.
+  const firstWord = /^(?:\w+: )?([a-z]\w*)/.exec(message)?.[1];
   // Text in quotation marks names the reader's own protocols, nodes and properties.
   for (const [, word = "", option, field, sign] of message
     .slice(0, 2_000)
@@ -77,7 +78,7 @@ export function linksInError(
     .matchAll(mention)) {
     const member = option ?? field;
     const isCompound = /^[a-z]+[A-Z]/.test(word);
-    if (member === undefined && sign === undefined && !isCompound) continue;
+    if (member === undefined && sign === undefined && !isCompound && word !== firstWord) continue;
     const owners = isCompound ? links.filter(({ name }) => name.endsWith(`.${word}`)) : [];
     const isMentioned = ({ name }: ReferenceLink) => message.includes(name.split(".")[0]!);
     const link =

@@ -38,7 +38,7 @@ export function exceptionStep({ execution, layout }: Staging, { thrown }: Change
     subject: event,
     isClosing: true,
     words: () => exceptionWords(execution, event),
-    stress: { text: brief(thrown?.replace(/^Mistake: /, "") ?? "Inspect shows where.", 400), tone: "bad" },
+    stress: { text: brief(thrown ?? "Inspect shows where.", 400), tone: "bad" },
   };
 }
 

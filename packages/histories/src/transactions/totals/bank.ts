@@ -10,6 +10,7 @@ import { findOrder } from "./bank-order.ts";
 import { anomalyOf, type Findings } from "./findings.ts";
 import { type Ledger, ledgerOf, type Statement } from "./ledger.ts";
 import { asRead, type Request } from "./requests.ts";
+import { optionWords } from "../option-words.ts";
 
 /** Checks each read, and then spends at most `steps` on the search for an order of the transfers. */
 export function checkBank(
@@ -34,7 +35,7 @@ export function checkBank(
   if (ledger.statements.length === 0) return open("No read of the balances succeeded. Record some reads.");
   if (ledger.statements.length === 1 && ledger.total === null)
     return open(
-      "A single read cannot be compared with anything. Set the option total, or record more reads.",
+      `A single read cannot be compared with anything. Set ${optionWords.total.program}, or record more reads.`,
     );
 
   const total = ledger.statements[0]!.total / ledger.scale;
@@ -48,7 +49,7 @@ export function checkBank(
       const order = `A serial order of the transfers${inTime ? " that respects real time" : ""}`;
       return { kind: "holds", why: `${agreed} ${order} explains all balances.` };
     }
-    const advice = strict === "unknown" ? "Raise limit.steps, or test" : "Test";
+    const advice = strict === "unknown" ? `Raise ${optionWords.limit.program}, or test` : "Test";
     const why = `${agreed} The search found no order of the transfers that explains all balances. ${advice} with appends to lists, which reveal the order.`;
     return { kind: "unknown", why };
   };
@@ -112,8 +113,7 @@ function negativeBalance(ledger: Ledger, isAllowed: boolean | undefined): Transa
   const value = found.balance! / ledger.scale;
   const why = `${found.name} read ${value} as the balance of account ${shown(found.example.key)}.`;
   if (isAllowed === false) return anomalyOf("negative-balance", { ...found.example, value, why });
-  const note =
-    "The history does not say whether the bank allows that. If it does not, set allowsNegativeBalances to false.";
+  const note = `The history does not say whether the bank allows that. If it does not, ${optionWords.overdrafts.program}.`;
   return anomalyOf("negative-balance", { ...found.example, value, why: `${why} ${note}`, rulesOut: [] });
 }
 
@@ -142,7 +142,7 @@ function wrongAccounts(ledger: Ledger, given: TransactionOptions["accounts"]): T
   return anomalyOf("wrong-accounts", {
     ...example,
     transactions: [asRead(request), asRead(other)],
-    why: `${fact}, unlike ${other.name}. A missing account counts as empty. If the accounts never change, list them in the option accounts.`,
+    why: `${fact}, unlike ${other.name}. A missing account counts as empty. If the accounts never change, list them in ${optionWords.accounts.program}.`,
     rulesOut: [],
   });
 }
