@@ -42,7 +42,7 @@ test.each(cases)("the opponent has only moves that a reader can touch: %s with %
 });
 
 test.each([
-  ["clients have no room", 9, 1, [..."BCDEFGHI"]],
+  ["clients have no room", 14, 1, [..."BCDEFGHIJKLMN"]],
   ["a hundred equal messages are on their way", 2, 100, []],
 ])("a reader can make each of the opponent's moves although %s", (_, nodes, copies, clients) => {
   const init = ({ self, cluster }) => [

@@ -4,7 +4,7 @@ import { courier } from "../../../test/examples/games.ts";
 import { openPlay } from "../../../test/open-play.ts";
 import { sceneOf } from "./scene.ts";
 
-/** A sends again after a minute, far beyond the game's horizon. */
+/** A sends again after a minute, far beyond the end of the run. */
 const patient = courier(1)
   .replace("afterMs: 10 })", 'afterMs: 10 }), setTimer("again", { afterMs: 60_000 })')
   .replace("onTimer: {", 'onTimer: { again: (state) => [state, send("B", { type: "News" })],');
@@ -20,7 +20,7 @@ test("a play holds an attack that no menu offers: a stall of any length at any e
       .execution.events.filter(({ kind }) => kind === "message")
       .map(({ at }) => Math.round(at / 1_000));
   const { execution } = position();
-  expect(arrivals()).toEqual([20, 60_010]);
+  expect(arrivals()).toEqual([20]);
 
   const event = execution.events.findIndex(({ kind }) => kind === "start");
   const stall = {
