@@ -1,9 +1,11 @@
 /** Released programs read these fields too, so their types must not grow. */
-import { expectTypeOf } from "vitest";
 import type { Goal } from "./goal.ts";
 
 type Game = Required<Goal<unknown>>;
 
-expectTypeOf<Game["solution"][number]>().toExtend<string | { readonly set: object }>();
-expectTypeOf<ReturnType<Game["missed"]>>().toEqualTypeOf<string | undefined | false>();
-expectTypeOf<Game["duty"]["play"]>().toEqualTypeOf<readonly string[] | undefined>();
+declare const game: Game;
+declare const caption: ReturnType<Game["missed"]>;
+
+game.solution satisfies readonly (string | { readonly set: object })[];
+game.duty.play satisfies readonly string[] | undefined;
+caption satisfies string | undefined | false;
