@@ -23,6 +23,7 @@ export {
   type SharedStory,
   sharedStory,
 } from "./scene/story/shared-story.ts";
+export { eventWords } from "./scene/story/event-words.ts";
 export type { Step } from "./scene/story/steps.ts";
 export { storyOf } from "./scene/story/story.ts";
 export { sceneStyleSheet } from "./scene/style-sheet.ts";

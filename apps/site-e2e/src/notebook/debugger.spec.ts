@@ -102,7 +102,8 @@ judge({ "ticks stay few": () => overSeeds(store(9), options, { from: 3, count: 5
   await expect(page.locator(".lc-evidence")).toContainText("“few ticks” no longer holds");
   await inspect(page);
   await expect(panel(page)).toContainText("ticks from 8 to 9");
-  await button(page, "Show the original run").click();
+  await button(page, "Show the run before shrinking").click();
+  await expect(page.getByText(/^That is about the shrunk run/)).toBeVisible();
   await expect(button(page, "Show the shrunk run")).toBeVisible();
   await button(page, /^Crash [AB]/).click();
   await expect(page.getByRole("region", { name: "Changes" })).toContainText("“few ticks” is false");
@@ -119,7 +120,7 @@ test("the selection outlasts the workbench, and goes into a saved picture", asyn
   await expect(page.locator(".lc-scene-player")).toBeVisible();
   await button(page, "Open in the workbench").last().click();
   await inspect(page);
-  await page.locator("[data-event][aria-label*=/c1 received “.+” from/]").first().press("Enter");
+  await page.locator('[data-event][aria-label*="c1 received Reply"]').first().press("Enter");
   await expect(page.getByRole("dialog").getByLabel("Follow this request")).toBeVisible();
   await button(page, "Close the workbench").click();
   await button(page, "Open in the workbench").last().click();

@@ -1,5 +1,5 @@
 /** An event in the short phrases of Inspect's rows. `sentence.ts` says all of it at once. */
-import type { Execution } from "@lightcone/simulation";
+import type { Execution, ExecutionEvent } from "@lightcone/simulation";
 import { messageAt, nodeName } from "./message.ts";
 import { changeWords, sentence } from "./sentence.ts";
 import { broken, cause, timersSet } from "./step-words.ts";
@@ -23,11 +23,18 @@ export function describeEvent(execution: Execution, event: number): EventDetails
   const isClient = step.node >= execution.nodes.length - execution.clients;
   const hasChanges = !isClient && step.before !== null && step.kind !== "crash";
   return {
-    action: `${nodeName(execution, step.node)} ${step.envelope === undefined ? cause(execution, step) : "received"}`,
+    action: `${nodeName(execution, step.node)} ${actionOf(execution, step, isClient)}`,
     changes: hasChanges ? changeWords(execution, event, MAX_CHANGES) : [],
     timers: timersSet(execution, event),
     violations: broken(execution, event),
   };
+}
+
+function actionOf(execution: Execution, step: ExecutionEvent, isClient: boolean): string {
+  if (step.envelope !== undefined) return "received";
+  if (!isClient || step.timer === undefined) return cause(execution, step);
+  // The simulator has named these timers, so the names mean nothing to a reader.
+  return step.timer.startsWith("patience ") ? "timed out" : "acted";
 }
 
 /** A message by the label of its arrow, or else with its fields. */

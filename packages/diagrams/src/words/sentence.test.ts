@@ -8,14 +8,14 @@ import { sentence } from "./sentence.ts";
 describe("the sentence of an event", () => {
   it("describes every kind of event, its messages and timers, and the state change", () => {
     expect(everyFate.events.map((_, event) => sentence(everyFate, event))).toEqual([
-      "At 0 ms, node A started, sent Ping(count: 1) to B and C (lost) and set its timer retry for 150 ms. Its first state is { sent: 1, acks: [] }.",
-      "At 0 ms, node B started and set its timer idle for 200 ms. Its first state is { seen: 0 }.",
+      "At 0 ms, node A started, sent Ping(count: 1) to B and C (lost) and set its timer retry to fire at 150 ms. Its first state is { sent: 1, acks: [] }.",
+      "At 0 ms, node B started and set its timer idle to fire at 200 ms. Its first state is { seen: 0 }.",
       "At 0 ms, node C started. Its first state is { seen: 0 }.",
-      "At 53 ms, node B received Ping(count: 1) from A (sent at 0 ms, 53 ms under way), sent Ack(count: 1) to A and set its timer idle for 253 ms. Its state changed: seen from 0 to 1.",
+      "At 53 ms, node B received Ping(count: 1) from A (sent at 0 ms, 53 ms under way), sent Ack(count: 1) to A and set its timer idle to fire at 253 ms. Its state changed: seen from 0 to 1.",
       'At 100 ms, node A received Ack(count: 1) from B (sent at 53 ms, 47 ms under way). Its state changed: acks from [] to ["B"].',
       "At 150 ms, node A saw its timer retry fire (set at 0 ms) and sent Ping(count: 2) to B, C and A. Its state changed: sent from 1 to 2.",
       "At 190 ms, node A received Ping(count: 2) from A (sent at 150 ms, 40 ms under way). Its state did not change.",
-      "At 210 ms, node B received Ping(count: 2) from A (sent at 150 ms, 60 ms under way), sent Ack(count: 2) to A (crashed by then) and set its timer idle for 410 ms. Its state changed: seen from 1 to 2.",
+      "At 210 ms, node B received Ping(count: 2) from A (sent at 150 ms, 60 ms under way), sent Ack(count: 2) to A (crashed by then) and set its timer idle to fire at 410 ms. Its state changed: seen from 1 to 2.",
       "At 240 ms, node C received Ping(count: 2) from A (sent at 150 ms, 90 ms under way) and sent Ack(count: 2) to A (still under way at the end). Its state changed: seen from 0 to 2.",
       "At 290 ms, node A crashed.",
     ]);

@@ -53,11 +53,13 @@ const undelivered: Readonly<Record<Fate, string>> = {
   pending: " (still under way at the end)",
 };
 
-/** The timers that a step set: "set its timer election for 153 ms". */
+/** The timers that a step set: "set its timer election to fire at 153 ms". */
 export function timersSet(execution: Execution, event: number): string[] {
   return (linksOf(execution).timers[event] ?? []).flatMap((index) => {
     const timer = execution.timers[index];
-    return timer === undefined ? [] : [`set its timer ${timerName(timer.name)} for ${duration(timer.dueAt)}`];
+    return timer === undefined
+      ? []
+      : [`set its timer ${timerName(timer.name)} to fire at ${duration(timer.dueAt)}`];
   });
 }
 

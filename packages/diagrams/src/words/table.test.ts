@@ -11,7 +11,7 @@ it("the table has a row for each event, with the content of the picture", () => 
       "0",
       "A",
       "started",
-      "sent Ping(count: 1) to B and C (lost); set its timer retry for 150 ms",
+      "sent Ping(count: 1) to B and C (lost); set its timer retry to fire at 150 ms",
       "sent: 1; acks: []",
     ],
     [

@@ -30,10 +30,13 @@ test("a viewer that throws leaves the page alone, and the next run is drawn", as
 test("Inspect leads to a violation", async ({ onTestFinished }) => {
   const stage = await setStage(theme, "pictures.tsx");
   onTestFinished(() => stage.close());
-  const page = await (await stage.reader({})).newPage();
+  const page = await (await stage.reader({ viewport: { width: 800, height: 500 } })).newPage();
   await page.goto("/?what=violated");
   await inspect(page);
   await page.getByRole("button", { name: "Go to the violation" }).click();
-  expect(await page.locator(".lc-moment-head").textContent()).toContain("“all is well” is false");
+  expect(await page.locator(".lc-moment-head").textContent()).toContain("This violates “all is well”");
+  expect(
+    await page.locator(".lc-stage").evaluate((stage) => stage.getBoundingClientRect().top),
+  ).toBeGreaterThan(-1);
   expect(await page.locator(".lc-scene-caption").textContent()).toContain("Violated: “all is well”");
 });

@@ -102,8 +102,8 @@ test.each(sights)(
     await press(event(3));
     await press(button("Crash B"));
     const found = () => barriers(page);
-    await expect.poll(found).toEqual([]);
     await fork().waitFor();
+    await expect.poll(found).toEqual([]);
 
     await press(button("Find the point of no return"));
     await expect

@@ -13,8 +13,8 @@ type FailureBarProps = PlayProps & {
 };
 
 const versions = {
-  shrunk: { there: "Shrink", back: "Show the original run" },
-  original: { there: "Show the original run", back: "Show the shrunk run" },
+  shrunk: { there: "Shrink", back: "Show the run before shrinking" },
+  original: { there: "Show the run before shrinking", back: "Show the shrunk run" },
 };
 
 /** The failure that a check has found. The frame already has the sentence about the picture's own run. */

@@ -4,6 +4,7 @@ import {
   type Layout,
   type Orientation,
   type Execution,
+  wholeOf,
 } from "@lightcone/diagrams/executions";
 
 /** `width` is that of the layout in pixels. The style sheet scales the drawing to its place. */
@@ -21,6 +22,10 @@ export const formatFor = (width: number): Format =>
 
 /** A drawing whose time axis is longer than this scrolls in its own box (pixels of the drawing). */
 export const longest = { horizontal: 760, vertical: 420 } as const;
+
+/** Whether the drawing is too long for its place. */
+export const isLongDrawing = (layout: Layout, { orientation, width }: Format): boolean =>
+  wholeOf(layout).to > (orientation === "horizontal" ? width + 40 : longest.vertical);
 
 /** The part of a long drawing in its first paint: only what is visible. The surrounding part follows. */
 export const seenAtFirst = { horizontal: 760, vertical: 800 } as const;

@@ -71,7 +71,7 @@ export function MomentPanel({ run, layout, now, message, fork, isAnnounced, onGo
               <p aria-live={isAnnounced ? "polite" : "off"} aria-atomic="true">
                 {action} {received !== null && messageButton(received, "from")}
                 {violations.map((property) => (
-                  <b key={property}> Now “{property}” is false.</b>
+                  <b key={property}> This violates “{property}”.</b>
                 ))}
               </p>
               <HandlerLink handler={handlerOf(execution, event)} />

@@ -27,6 +27,8 @@ type MoreToolsProps = PlayProps & {
   readonly keepsCone: boolean;
   readonly onCone: (keepsCone: boolean) => void;
   readonly onGo: (event: number, envelope?: number) => void;
+  /** Also scrolls to the diagram. */
+  readonly onShow: (event: number) => void;
   readonly open: OpenPart;
 };
 
@@ -66,7 +68,14 @@ export function MoreTools(props: MoreToolsProps) {
         <ChangedRun play={play} player={player} />
       </div>
       <div>
-        <FailureBar play={play} player={player} panel={panel} selected={event} onGo={onGo} open={open} />
+        <FailureBar
+          play={play}
+          player={player}
+          panel={panel}
+          selected={event}
+          onGo={props.onShow}
+          open={open}
+        />
         {player.canChange && execution.violations.length > 0 && <NoReturn search={noReturn} />}
         <OverlayButton play={play} panel={panel} format={format} />
         <Faults execution={execution} onGo={onGo} />

@@ -10,7 +10,7 @@ import {
   type Layout,
 } from "@lightcone/diagrams/executions";
 import { memo, type CSSProperties, type ReactNode, type Ref } from "react";
-import { type Format, longest } from "./measures.ts";
+import { type Format, isLongDrawing } from "./measures.ts";
 import { nodeOf } from "../nodes.tsx";
 
 export type StageProps = {
@@ -49,7 +49,7 @@ export function Stage({
   const { orientation, width, height } = drawing;
   const { from, to } = drawing.window;
   const whole = wholeOf(layout).to;
-  const isLong = whole > (orientation === "horizontal" ? format.width + 40 : longest.vertical);
+  const isLong = isLongDrawing(layout, format);
   const place =
     orientation === "horizontal"
       ? { left: `${(from / whole) * 100}%`, width: `${((to - from) / whole) * 100}%` }

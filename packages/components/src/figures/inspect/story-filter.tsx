@@ -1,14 +1,14 @@
 import { causesOf, type Execution, type Hidden } from "@lightcone/diagrams/executions";
 
-/** A run of at most this many events is clear without a filter. */
-const fewEvents = 24;
+/** The causes are a guess, which may leave out the faulty event. Up to this many events, a reader is better off with all. */
+const fewEvents = 150;
 
 export const nothingHidden: Hidden = { nodes: new Set(), types: new Set() };
 
 /** Hides all but the causes of a failure, the events that sent their messages, and the lanes of those events. */
 export function allButStory(execution: Execution, failing: number): Hidden {
   const { events, envelopes, nodes, clients } = execution;
-  if (events.length <= fewEvents) return nothingHidden;
+  if (failing <= fewEvents) return nothingHidden;
   const story = new Set(
     causesOf(execution, failing).flatMap(({ event }) => [
       event,
@@ -33,7 +33,7 @@ export function StoryNote({
   if (!hidden.allButEvents) return null;
   return (
     <div className="lc-debug-row">
-      <p>Only the events that led to the failure are drawn.</p>
+      <p>Only a few likely causes of the failure are drawn.</p>
       <button
         type="button"
         className="lc-button"

@@ -2,19 +2,19 @@ import {
   duration,
   overviewOf,
   overviewSvg,
-  wholeOf,
   type Execution,
   type Layout,
 } from "@lightcone/diagrams/executions";
 import type { Instant } from "@lightcone/diagrams/scene";
 import { memo, useMemo, type KeyboardEvent, type ReactNode } from "react";
-import { longest } from "./measures.ts";
+import { type Format, isLongDrawing } from "./measures.ts";
 import { nodeOf } from "../nodes.tsx";
 import { IconButton } from "./icon-button.tsx";
 import { momentAtSlider, places, sliderOf, stepped } from "./moment.ts";
 
 type TimeBarProps = {
   readonly layout: Layout;
+  readonly format: Format;
   readonly now: Instant;
   readonly canZoom: { readonly in: boolean; readonly out: boolean };
   readonly onMove: (to: Instant) => void;
@@ -23,8 +23,8 @@ type TimeBarProps = {
 };
 
 /** A slider over the whole run, and the zoom. */
-export function TimeBar({ layout, now, canZoom, onMove, onZoom, children }: TimeBarProps) {
-  const isLong = wholeOf(layout).to > longest[layout.frame.orientation];
+export function TimeBar({ layout, format, now, canZoom, onMove, onZoom, children }: TimeBarProps) {
+  const isLong = isLongDrawing(layout, format);
   const onKeyDown = (event: KeyboardEvent) => {
     const move = sliderKeys[event.key];
     if (move === undefined || event.ctrlKey || event.metaKey || event.altKey) return;

@@ -22,7 +22,12 @@ const nothing = () => {};
 describe("the time bar", () => {
   const bar = (now, execution: Execution = greeting) =>
     markup(
-      <TimeBar layout={layoutFor(execution, formats.page)} now={now} canZoom={{ in: true, out: false }} />,
+      <TimeBar
+        layout={layoutFor(execution, formats.page)}
+        format={formats.page}
+        now={now}
+        canZoom={{ in: true, out: false }}
+      />,
     );
   const first = momentAfter(layout, 0);
 

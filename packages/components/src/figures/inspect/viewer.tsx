@@ -2,7 +2,7 @@
 import { coneOf, draw, legendOf, noDifferences } from "@lightcone/diagrams/executions";
 import { type Instant, labeledRun } from "@lightcone/diagrams/scene";
 import { useContext, useEffect, useEffectEvent, useMemo, useRef, useState } from "react";
-import { createPortal } from "react-dom";
+import { createPortal, flushSync } from "react-dom";
 import { withFormulas } from "../../ui/page/formulas.tsx";
 import type { Cursor } from "../../session/play/cursor.ts";
 import { panelAtCursor, sceneOf } from "../../session/play/scene.ts";
@@ -40,6 +40,11 @@ type InspectionProps = PlayProps & {
 
 export function Inspection({ play, player, cursor, width, details }: InspectionProps) {
   const scene = sceneOf(play);
+  // The diagram is often taller than the scene that it replaces, and would push the pressed button off the screen.
+  useEffect(() => {
+    const button = details?.closest(".lc-scene")?.querySelector("[data-do=inspect]:focus");
+    button?.closest(".lc-scene-player")!.scrollIntoView({ block: "nearest" });
+  }, [details]);
   const active = (cursor.selected ?? scene.story.steps[cursor.step]!).panel;
   return scene.panels.map((_, panel) => (
     <Viewer
@@ -73,7 +78,8 @@ function Viewer({ play, player, panel, now, format, details }: ViewerProps) {
 
   const labeled = useMemo(() => labeledRun(staging), [staging]);
   const viewport = useViewport(labeled, format, () => {
-    if (picture.followed) return { ...nothingHidden, allButRequest: picture.followed.request };
+    if (picture.followed && changes === null)
+      return { ...nothingHidden, allButRequest: picture.followed.request };
     const isEvidence = picture.shrinking === "done" && play.part === null;
     return isEvidence && failing !== null ? allButStory(execution, failing) : null;
   });
@@ -102,6 +108,10 @@ function Viewer({ play, player, panel, now, format, details }: ViewerProps) {
   const goTo = (event: number, envelope: number | null = null) => {
     setOpened({ execution, event, envelope });
     select(momentAfter(layout, event));
+  };
+  const showEvent = (event: number) => {
+    goTo(event);
+    stage.current!.scrollIntoView({ block: "nearest" });
   };
   const noReturn = usePointOfNoReturn({ play, player }, panel, goTo);
 
@@ -152,7 +162,14 @@ function Viewer({ play, player, panel, now, format, details }: ViewerProps) {
       </div>
       {view.hasTools && (
         <>
-          <TimeBar layout={layout} now={now} canZoom={canZoom} onMove={select} onZoom={zoomBy}>
+          <TimeBar
+            layout={layout}
+            format={format}
+            now={now}
+            canZoom={canZoom}
+            onMove={select}
+            onZoom={zoomBy}
+          >
             <Filter execution={execution} hidden={hidden} onHide={hide} />
             <SaveAs execution={execution} event={now.event} />
           </TimeBar>
@@ -178,7 +195,10 @@ function Viewer({ play, player, panel, now, format, details }: ViewerProps) {
               type="button"
               className="lc-button lc-more-tools"
               aria-expanded={view.hasTools}
-              onClick={() => player.dispatch({ type: "toggled", part: "hasTools" })}
+              onClick={({ currentTarget }) => {
+                flushSync(() => player.dispatch({ type: "toggled", part: "hasTools" }));
+                currentTarget.scrollIntoView({ block: "nearest" }); // the time bar has appeared above it
+              }}
             >
               More tools
             </button>
@@ -194,6 +214,7 @@ function Viewer({ play, player, panel, now, format, details }: ViewerProps) {
                 noReturn={noReturn}
                 keepsCone={keepsCone}
                 onCone={setKeepsCone}
+                onShow={showEvent}
                 onGo={goTo}
                 open={open}
               />

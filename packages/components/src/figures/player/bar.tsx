@@ -1,20 +1,11 @@
 import type { Staging } from "@lightcone/diagrams/scene";
 import { type KeyboardEvent, type ReactNode, useContext } from "react";
-import type { StepButton } from "../../session/play/play.ts";
+import type { PlayButton } from "../../session/play/play.ts";
 import { FoldedCodeContext } from "./context.ts";
 import { withFormulas } from "../../ui/page/formulas.tsx";
 
 /** The controls of the player, which `onControl` in `live-scene.tsx` carries out. An author's moves are named by their indexes. */
-export type Control =
-  | StepButton
-  | "go on"
-  | "undo"
-  | "reset"
-  | "hint"
-  | "code"
-  | "view"
-  | "inspect"
-  | `move ${number}`;
+export type Control = PlayButton | "hint" | "code" | "view" | "inspect" | `move ${number}`;
 
 export type BarProps = {
   readonly step: number;

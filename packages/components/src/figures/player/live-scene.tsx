@@ -10,6 +10,7 @@ import type { Picture, Press } from "../../session/play/play.ts";
 import { canUndo } from "../../session/play/presses.ts";
 import { isBusy } from "../../session/play/reduce.ts";
 import {
+  captionOfSelection,
   isAtWin,
   isPlayedByOpponent,
   originalScene,
@@ -32,7 +33,7 @@ import { Bar, type Control } from "./bar.tsx";
 import { FoldedCodeContext } from "./context.ts";
 import { Caption, captionNodes, stopsOf } from "./frame.tsx";
 import { Notes } from "./notes.tsx";
-import { refusalWords, weakeningWords } from "./notice.ts";
+import { otherRunWords, refusalWords, weakeningWords } from "./notice.ts";
 import { mainViewOf, Panels } from "./panel.tsx";
 import { StepReport } from "./step-report.tsx";
 import { useAnimation } from "./use-animation.ts";
@@ -126,6 +127,7 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
   const inspector = view.isInspecting ? inspection.now() : null;
   const [details, setDetails] = useState<HTMLElement | null>(null);
   const weakening = changes && weakeningWords(changes.fork.weakening);
+  const otherRun = otherRunWords(play);
   const marked = cursor.selected ?? {
     panel: step.panel,
     event: view.isInspecting ? step.event : step.subject,
@@ -136,6 +138,7 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
   const isOnPaper = useIsPresenting() || isPrinting;
   return (
     <>
+      {otherRun !== null && <p className="lc-scene-note lc-other-run">{otherRun}</p>}
       <div
         className="lc-scene-player"
         data-stops={stopsOf(story, scene.isGame && changes === null)}
@@ -152,7 +155,9 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
           isOpenEnded={scene.isGame}
           isAnnounced={hasActed && (!isPlaying(cursor) || story.steps.length <= 30)}
         >
-          {play.refusal === null ? captionNodes(step) : refusalWords(play.refusal)}
+          {play.refusal === null
+            ? (captionOfSelection(play) ?? captionNodes(step))
+            : refusalWords(play.refusal)}
         </Caption>
         <div className="lc-sc-picture">
           {inspector ? (

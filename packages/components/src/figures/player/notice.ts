@@ -1,6 +1,6 @@
 /** What a scene says about the reader's last change, in place of a step's caption. */
 import type { Weakening } from "@lightcone/diagrams/executions";
-import type { PlayRefusal } from "../../session/play/play.ts";
+import type { Play, PlayRefusal } from "../../session/play/play.ts";
 
 /** The reason of a refusal, without the simulator's advice on how to change the code. */
 export function refusalWords(refused: PlayRefusal): string {
@@ -19,4 +19,14 @@ export function weakeningWords({ failures, loss, duplication }: Weakening): stri
   ];
   const broken = givenUp.filter(Boolean).join(" and ");
   return broken === "" ? null : `Beyond the model: ${broken}`;
+}
+
+/** Qualifies the sentence of a failed check while the picture shows another run. */
+export function otherRunWords({ picture, part, changes }: Play): string | null {
+  if (picture.failingEvent === undefined) return null;
+  if (changes !== null) return "That is about the run before your change.";
+  if (!part?.of) return null;
+  return picture.shrinking === "done"
+    ? "That is about the shrunk run. This is the run before shrinking."
+    : "That is about the run before shrinking. This is the shrunk run.";
 }

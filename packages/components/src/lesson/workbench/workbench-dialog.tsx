@@ -45,7 +45,10 @@ export function WorkbenchDialog({
   useBackToClose(dialog);
   const isPrinting = useIsPrinting();
   useEffect(() => {
-    if (isPrinting) onClose(); // browsers print only one page of a dialog
+    if (!isPrinting) return;
+    // Browsers print only one page of a dialog, and its `close` event comes too late for that.
+    dialog.current!.close();
+    onClose();
   }, [isPrinting, onClose]);
 
   const choose = (id: string) => {

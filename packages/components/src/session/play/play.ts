@@ -107,9 +107,12 @@ export type PlayRefusal = Refusal & { readonly isOfKeptFaults: boolean };
 /** The buttons that only move the cursor. */
 export type StepButton = "back" | "next" | "play" | "pause" | "replay";
 
+/** The buttons of the bar that change the play. */
+export type PlayButton = StepButton | "go on" | "undo" | "reset";
+
 /** What a reader can do in the player. An author's buttons are named by their indexes. */
 export type Press =
-  | { readonly kind: StepButton | "autoplay" | "go on" | "undo" | "reset" | "transfer" }
+  | { readonly kind: PlayButton | "autoplay" | "transfer" }
   | { readonly kind: "step"; readonly step: number }
   | { readonly kind: "button"; readonly index: number }
   | { readonly kind: "menu"; readonly panel: number; readonly target: Thing; readonly name: string }

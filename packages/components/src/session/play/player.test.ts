@@ -4,7 +4,7 @@ import { courier } from "../../../test/examples/games.ts";
 import { fakeBrowser } from "../../../test/fake-browser.ts";
 import { openPlay, savedFaults } from "../../../test/open-play.ts";
 import { showsTheorem } from "./game.ts";
-import { sceneOf } from "./scene.ts";
+import { captionOfSelection, sceneOf } from "./scene.ts";
 
 const lose = { kind: "button", index: 0 };
 const crash = (panel) => ({ kind: "menu", panel, target: { kind: "node", node: 1 }, name: "Crash B" });
@@ -77,6 +77,13 @@ describe("presses", () => {
     expect(page.requests).toHaveLength(1);
     expect(page.play().refusal).toBeNull();
   });
+});
+
+test("an event that is no step of the story has its own caption", async () => {
+  const page = await openPlay("loss");
+  expect(captionOfSelection(page.play())).toBeNull();
+  page.player.dispatch({ type: "selected", panel: 0, now: { micros: 0, event: 0 } });
+  expect(captionOfSelection(page.play())).toMatch(/^A started/);
 });
 
 describe("a fault from Inspect", () => {

@@ -2,6 +2,7 @@
 import { indexIn, readExecution } from "@lightcone/diagrams/executions";
 import { type Position, positionOf, resumed, startOf } from "@lightcone/diagrams/game";
 import {
+  eventWords,
   type Panel,
   panelAt,
   type SharedStory,
@@ -112,6 +113,17 @@ export function panelAtCursor(
   if (cursor.selected?.panel !== panel) return { now, emphasis };
   const { event } = cursor.selected;
   return { now: { micros: cursor.micros, event }, emphasis: { ...emphasis, subject: event } };
+}
+
+/** The caption of a selected event that is not a step of the story. A verdict stays in view for the rest of the run. */
+export function captionOfSelection(play: Play): string | null {
+  const { selected, step } = play.cursor;
+  if (selected === null) return null;
+  const { steps } = toldStory(play);
+  const { panel, event, subject, stress } = steps[step]!;
+  if (stress && step === steps.length - 1) return null;
+  const isStep = panel === selected.panel && [event, subject].includes(selected.event);
+  return isStep ? null : eventWords(sceneOf(play).panels[selected.panel]!.staging, [selected.event]);
 }
 
 /** The play that the last search has found, if it is the one on the screen. */
