@@ -3,6 +3,7 @@ export { type Instant, spanOf } from "./cluster/clock.ts";
 export { countdownsAt } from "./cluster/countdowns.ts";
 export type { Floor, Size, Target } from "./scene/floor/floor.ts";
 export { floorOf, NARROW, sizeOf } from "./scene/floor/floors.ts";
+export { labeledRun } from "./scene/labels.ts";
 export { hasClock, memberWords, type Moment, momentAt, momentWords } from "./scene/moment.ts";
 export { paperScene } from "./scene/paper.ts";
 export { playedFor, secondsBetween } from "./scene/pace.ts";
@@ -22,6 +23,8 @@ export {
   type SharedStory,
   sharedStory,
 } from "./scene/story/shared-story.ts";
+export { eventWords } from "./scene/story/event-words.ts";
 export type { Step } from "./scene/story/steps.ts";
 export { storyOf } from "./scene/story/story.ts";
 export { sceneStyleSheet } from "./scene/style-sheet.ts";
+export { describeEvent, describeMessage } from "./words/event-details.ts";

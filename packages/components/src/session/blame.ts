@@ -1,4 +1,5 @@
 /** Leads from an error to the reader's own code. All functions are pure. */
+import { replaceSites } from "@lightcone/base";
 import type { LessonCell } from "@lightcone/lessons";
 import type { CellError, CellSource } from "./result.ts";
 import type { LessonState } from "./lesson-state.ts";
@@ -14,9 +15,8 @@ export const isExpected = ({ message }: CellError, { expectThrows }: LessonCell)
 export function mistakeIn(state: LessonState, edits: readonly CellSource[], error: CellError): Mistake {
   const own = [error, ...(error.callers ?? [])].find(({ cell }) => edits.some(({ id }) => id === cell));
   if (own !== undefined) return { cell: own.cell, line: own.line, isCertain: !error.isLineGuessed };
-  const removedFrom = error.detail?.code === "undefined-name" ? error.detail.removedFrom : undefined;
   const { id, source } =
-    edits.find((edit) => edit.id === removedFrom) ??
+    edits.find((edit) => edit.id === error.removedFrom) ??
     edits.findLast((edit) => state.references[edit.id] === undefined) ?? // an answer has passed its checks
     edits.at(-1)!;
   return { cell: id, line: firstChangedLine(state, { id, source }), isCertain: false };
@@ -62,10 +62,7 @@ export function outsideScenery(
   const visible = callers.filter(({ cell }) => !isScenery(cell));
   const cleaned = {
     ...rest,
-    // The mistakes of services name their places in the message.
-    message: error.message.replaceAll(/(?:\b(?:at|in|on) )?line \d+ of ([\w-]+)/g, (place, id: string) =>
-      isScenery(id) ? "in the lesson’s code" : place,
-    ),
+    message: replaceSites(error.message, (place, id) => (isScenery(id) ? "in the lesson’s code" : place)),
     ...(visible.length > 0 && { callers: visible }),
     ...(failedCell !== undefined && !isScenery(failedCell) && { failedCell }),
   };

@@ -1,20 +1,11 @@
 import type { Staging } from "@lightcone/diagrams/scene";
 import { type KeyboardEvent, type ReactNode, useContext } from "react";
-import type { StepButton } from "../../session/play/play.ts";
 import { CellPartsContext } from "../frame.tsx";
+import type { PlayButton } from "../../session/play/play.ts";
 import { withFormulas } from "../../ui/page/formulas.tsx";
 
 /** The controls of the player, which `onControl` in `live-scene.tsx` carries out. An author's moves are named by their indexes. */
-export type Control =
-  | StepButton
-  | "go on"
-  | "undo"
-  | "reset"
-  | "hint"
-  | "code"
-  | "view"
-  | "inspect"
-  | `move ${number}`;
+export type Control = PlayButton | "hint" | "code" | "view" | "inspect" | `move ${number}`;
 
 export type BarProps = {
   readonly step: number;
@@ -22,6 +13,8 @@ export type BarProps = {
   readonly moves: readonly { readonly label: string; readonly reason: string | null }[];
   readonly isGame: boolean;
   readonly view: Staging["view"] | "inspect";
+  /** Whether the view differs from the one that the author chose. */
+  readonly isSwitched?: boolean;
   readonly isPlaying?: boolean;
   /** Whether the scene is meant to play, rather than to be stepped through. */
   readonly runsOn: boolean;
@@ -70,6 +63,7 @@ export function Bar(props: BarProps) {
     moves,
     isGame,
     view,
+    isSwitched = false,
     isPlaying = false,
     runsOn,
     isChanged = false,
@@ -149,6 +143,7 @@ export function Bar(props: BarProps) {
           type="button"
           className="lc-button lc-scene-switch"
           data-do="view"
+          data-only-slides={(otherView === otherViews.states && !isSwitched) || undefined}
           aria-label={otherView.label}
           onClick={onControl && (() => onControl("view"))}
         >

@@ -10,6 +10,7 @@ import type { Picture, Press } from "../../session/play/play.ts";
 import { canUndo } from "../../session/play/presses.ts";
 import { isBusy } from "../../session/play/reduce.ts";
 import {
+  captionOfSelection,
   isAtWin,
   isPlayedByOpponent,
   originalScene,
@@ -31,7 +32,7 @@ import { ShownMoves } from "../opponent/shown-moves.tsx";
 import { Bar, type Control } from "./bar.tsx";
 import { Caption, captionNodes, stopsOf } from "./frame.tsx";
 import { Notes } from "./notes.tsx";
-import { refusalWords, weakeningWords } from "./notice.ts";
+import { otherRunWords, refusalWords, weakeningWords } from "./notice.ts";
 import { mainViewOf, Panels } from "./panel.tsx";
 import { StepReport } from "./step-report.tsx";
 import { useAnimation } from "./use-animation.ts";
@@ -80,9 +81,15 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
   const step = story.steps[cursor.step]!;
   usePlayInView(figure, found, isSeen);
 
+  // A scene comes alive while the reader is elsewhere, and must not interrupt their screen reader.
+  const [hasPressed, setHasPressed] = useState(false);
+  const [firstPicture] = useState(picture);
+  const hasActed = hasPressed || view.isInspecting || found !== undefined || picture !== firstPicture;
+
   const focus = (selector: string) =>
     figure.current!.querySelector<HTMLElement>(selector)?.focus({ preventScroll: true });
   function press(pressed: Press) {
+    if (pressed.kind !== "autoplay") setHasPressed(true);
     if (cursor !== play.cursor) player.dispatch({ type: "animated", of: play.cursor, micros: cursor.micros });
     player.press(pressed);
   }
@@ -118,6 +125,7 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
   const inspector = view.isInspecting ? inspection.now() : null;
   const [details, setDetails] = useState<HTMLElement | null>(null);
   const weakening = changes && weakeningWords(changes.fork.weakening);
+  const otherRun = otherRunWords(play);
   const marked = cursor.selected ?? {
     panel: step.panel,
     event: view.isInspecting ? step.event : step.subject,
@@ -128,6 +136,7 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
   const isOnPaper = useIsPresenting() || isPrinting;
   return (
     <>
+      {otherRun !== null && <p className="lc-scene-note lc-other-run">{otherRun}</p>}
       <div
         className="lc-scene-player"
         data-stops={stopsOf(story, scene.isGame && changes === null)}
@@ -142,9 +151,11 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
         <Caption
           story={found?.kind === "idle" ? story : originalScene(play).story}
           isOpenEnded={scene.isGame}
-          isAnnounced={!isPlaying(cursor) || (cursor.motion !== "autoplay" && story.steps.length <= 30)}
+          isAnnounced={hasActed && (!isPlaying(cursor) || story.steps.length <= 30)}
         >
-          {play.refusal === null ? captionNodes(step) : refusalWords(play.refusal)}
+          {play.refusal === null
+            ? (captionOfSelection(play) ?? captionNodes(step))
+            : refusalWords(play.refusal)}
         </Caption>
         <div className="lc-sc-picture">
           {inspector ? (
@@ -172,6 +183,7 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
           isGame={scene.isGame}
           runsOn={scene.runsOn}
           view={view.isInspecting ? "inspect" : mainViewOf(play, 0)}
+          isSwitched={view.isSwitched}
           isPlaying={isPlaying(cursor)}
           isChanged={changes !== null || isWatching}
           canUndo={canUndo(play) && (scene.isGame || view.isInspecting)}

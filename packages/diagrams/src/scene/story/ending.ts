@@ -38,7 +38,7 @@ export function exceptionStep({ execution, layout }: Staging, { thrown }: Change
     subject: event,
     isClosing: true,
     words: () => exceptionWords(execution, event),
-    stress: { text: brief(thrown?.replace(/^Mistake: /, "") ?? "Inspect shows where.", 400), tone: "bad" },
+    stress: { text: brief(thrown ?? "Inspect shows where.", 400), tone: "bad" },
   };
 }
 
@@ -71,7 +71,7 @@ export function closingStep(staging: Staging, steps: readonly Step[], change: Ch
 }
 
 function withDeadEnd(goal: StoredGoal): StoredGoal {
-  const missed = goal.isDeadEnd === undefined ? deadEndCaption(goal.missed ?? "") : null;
+  const missed = deadEndCaption(goal.missed ?? "");
   return missed === null ? goal : { ...goal, missed, isDeadEnd: true };
 }
 
