@@ -1,7 +1,7 @@
 import { renderToString } from "react-dom/server";
 import { expect, test } from "vitest";
 import { readJudgment } from "../../session/judgment.ts";
-import { StatePaneContext } from "../page/state-pane.tsx";
+import { IsInPaneContext } from "../../ui/page/context.ts";
 import { Checklist } from "./checklist.tsx";
 
 test("checks keep their order in a page, and failures come first in a workbench", () => {
@@ -13,8 +13,7 @@ test("checks keep their order in a page, and failures come first in a workbench"
   const list = (
     <Checklist judgment={readJudgment({ findings })!} result={null} cell="answer" verdict="Not yet." />
   );
-  const pane = { element: null, pictures: [], setPictures() {} };
-  const orders = [list, <StatePaneContext value={pane}>{list}</StatePaneContext>].map((page) =>
+  const orders = [list, <IsInPaneContext value>{list}</IsInPaneContext>].map((page) =>
     renderToString(page)
       .match(/elects|commits|reads/g)!
       .join(" "),

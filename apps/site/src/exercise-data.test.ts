@@ -1,0 +1,32 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { course } from "./content.ts";
+import { exerciseData } from "./exercise-data.ts";
+
+test.each([
+  ["an ungraded exercise has its", "", true],
+  ["a graded exercise has no", "graded", false],
+])("the page of %s explanation", async (_, attribute, isPublished) => {
+  const folder = mkdtempSync(join(tmpdir(), "explained-"));
+  vi.stubEnv("LIGHTCONE_COURSE", folder);
+  onTestFinished(() => {
+    vi.unstubAllEnvs();
+    rmSync(folder, { recursive: true });
+  });
+  const parts = [{ title: "P", summary: "S", lessons: [{ slug: "a", path: "a.mdx" }] }];
+  const files = {
+    "course.json": JSON.stringify({ title: "T", description: "D", parts }),
+    "a.mdx": `---\ntitle: T\nsummary: S\n---\n\n<Exercise id="e" title="E" ${attribute}>\n\nSolve it.\n\n</Exercise>\n`,
+    "exercises/e/start.ts": "1;",
+    "exercises/e/solution.ts": "2;",
+    "exercises/e/test.ts": "3;",
+    "exercises/e/explanation.md": "A secret.",
+  };
+  mkdirSync(join(folder, "exercises/e"), { recursive: true });
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  const lesson = (await course()).parts[0]!.lessons[0]!;
+  const data = await exerciseData(lesson, lesson.exercises[0]!);
+  expect(JSON.stringify(data).includes("A secret.")).toBe(isPublished);
+});
