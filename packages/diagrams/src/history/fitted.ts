@@ -17,5 +17,7 @@ export function fittedHistory({ history, verdict }: ShownHistory, width: number)
   const isEnough = few.conflict !== undefined || (verdict?.kind === "ok" && history.length > SHORT);
   const drawing = isEnough ? few : historyDiagram(history, verdict, whole);
   if (drawing.width <= width) return drawing;
-  return historyDiagram(history, verdict, { ...(isEnough ? excerpt : whole), isNarrow: true });
+  // The arrow of a conflict would cross the labels of many neighbors.
+  const fewer = few.conflict?.arrow && { most: Math.round(width / 100) };
+  return historyDiagram(history, verdict, { ...(isEnough ? excerpt : whole), ...fewer, isNarrow: true });
 }

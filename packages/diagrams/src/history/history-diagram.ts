@@ -72,13 +72,7 @@ export function historyDiagram(
   }));
   const { places } = selection;
   const room = { left, right: width - EDGE.right, gap: isNarrow ? 0 : ROOM.event };
-  // In a narrow diagram, only the wrong answer gets room, so that the arrow does not cross its label.
-  const [wrong] = spansOf(
-    told.filter(({ fate }) => fate === "blocking"),
-    selection,
-  );
-  const narrowSpans = wrong && wrong.length < (room.right - left) / 2 ? [wrong] : [];
-  const axis = axisOf(places, isNarrow ? narrowSpans : spansOf(told, selection), room);
+  const axis = axisOf(places, isNarrow ? [] : spansOf(told, selection), room);
   const labels = isNarrow ? new Map(told.map((one) => [one.operation.index, wholeLabel(axis, one)])) : null;
   const collide = (earlier: Operation, later: Operation) =>
     labels !== null && labels.get(earlier.index)!.to + 4 > labels.get(later.index)!.from;

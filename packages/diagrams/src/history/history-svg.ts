@@ -93,7 +93,7 @@ export function standaloneHistorySvg(
 /** The names of the clients, which stay visible while a page scrolls the diagram. It must have a lane. */
 export function historyHeaderSvg({ lanes }: HistoryDrawing): SvgElement {
   const { x, y } = lanes.at(-1)!.nameAt;
-  const size = { width: x + 6, height: y + 6 };
+  const size = { width: x + 6, height: y + 17 };
   return element("svg", { class: "lc-diagram lc-history lc-clients", ...size, "aria-hidden": "true" }, [
     element("rect", { class: "lc-paper", ...size }),
     ...lanes.map(laneElement),
