@@ -36,7 +36,8 @@ const FEW_CATEGORIES = 6;
 
 /** The start, the highest and the lowest point in their order, and the end. */
 function shapeOf({ categories }: Chart, all: readonly ChartPoint[]): string {
-  const placeOf = ([x]: ChartPoint) => categories?.indexOf(String(x)) ?? Number(x);
+  const places = categories && new Map(categories.map((name, place) => [name, place]));
+  const placeOf = ([x]: ChartPoint) => places?.get(String(x)) ?? Number(x);
   const points = all.filter(([, y]) => y !== null).sort((a, b) => placeOf(a) - placeOf(b));
   if (points.length === 0) return "has no values";
   if (points.length === 1 || (categories !== null && points.length <= FEW_CATEGORIES))

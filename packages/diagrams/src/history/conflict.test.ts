@@ -1,4 +1,4 @@
-import { checkLinearizability, historyOf, register } from "@lightcone/histories";
+import { checkLinearizability, historyOf, keyValue, register } from "@lightcone/histories";
 import { expect, test } from "vitest";
 import { fittedHistory } from "./fitted.ts";
 import { historyFinding } from "./words.ts";
@@ -35,4 +35,28 @@ test("an answer that the check left out is not blamed", () => {
   const { history } = checked(read("unconfirmed", 0, 1), read(9, 2, 3));
   const verdict = checkLinearizability(register, history.slice(2));
   expect(fittedHistory({ history, verdict }, 720).conflict).toBeUndefined();
+});
+
+test("the picture does not blame a write whose answer the check took as unknown", () => {
+  const { history } = checked(write(1, 0, 2), { ...read(1, 1, 4), client: "Cy" }, read(9, 3, 5));
+  const seen = history.filter(({ client, kind }) => client !== "Ann" || kind === "invoke");
+  const verdict = checkLinearizability(register, seen);
+  expect(fittedHistory({ history, verdict }, 720).conflict).toBeUndefined();
+});
+
+test("the last write is not blamed if the object is no plain register", () => {
+  const maximum = {
+    initial: 0,
+    step: (state, { f, value }) =>
+      f === "read" ? { state, result: state } : { state: Math.max(state, value) },
+  };
+  const history = historyOf([write(5, 0, 1), write(9, 2, 3), write(1, 4, 5), read(5, 6, 7)]);
+  expect(historyFinding(history, checkLinearizability(maximum, history)).reason).toMatch(/^Ben asked/);
+});
+
+test("the two forms of a missing value do not conflict", () => {
+  const get = (...call) => ({ ...read(...call), operation: { f: "get" } });
+  const put = { client: "Ann", operation: { f: "put", value: "a" }, from: 0, to: 2 };
+  const history = historyOf([put, get("", 1, 3), get(null, 4, 5)]);
+  expect(historyFinding(history, checkLinearizability(keyValue, history)).reason).toMatch(/^Ben asked/);
 });

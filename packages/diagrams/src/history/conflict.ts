@@ -1,6 +1,7 @@
 import { wrongAnswerSentence, wrongCallIn } from "@lightcone/checkers/wrong-answer";
-import type { Evidence, Operation } from "@lightcone/histories";
-import type { HistoryEvent } from "@lightcone/simulation";
+import { callOf, type Evidence, type Operation, type Placement } from "@lightcone/histories";
+import type { HistoryEvent, Value } from "@lightcone/simulation";
+import { isSame } from "../same.ts";
 import { brief } from "../words/visible.ts";
 
 type Named = Pick<Operation, "client" | "id">;
@@ -31,13 +32,24 @@ export function conflictOf(history: readonly HistoryEvent[], evidence: Evidence)
   if (found) {
     const witness = history[found.witness.begun]!;
     // The checker may have seen a filtered copy, and an answer that it left out proves nothing.
-    const wasChecked = evidence.prefix.linearization.some(
+    const checked = evidence.prefix.linearization.find(
       ({ operation }) => operation.returned !== null && isSameCall(operation, witness),
     );
-    if (wasChecked || found.witness.outcome === "fail")
+    if (checked ? isConfirmed(checked, blocking) : found.witness.outcome === "fail")
       return { witness, sentence: brief(found.sentence, 400) };
   }
   const own = history.filter((event) => isSameCall(event, evidence.blocking)).map(withName);
-  const sentence = wrongAnswerSentence(own, { ...evidence, blocking, allowed: undefined });
+  const sentence = wrongAnswerSentence(own, { ...evidence, blocking }); // a copy has no allowed answers
   return { witness: null, sentence: brief(sentence, 400) };
+}
+
+/**
+ * The search takes anything with reads and writes for a register. That is right only if the checker's state after the
+ * witness is the value that it wrote or read. A store may return its empty text as null, which is no other value.
+ */
+function isConfirmed({ operation: witness, state }: Placement, blocking: Operation): boolean {
+  const { f, value, to } = callOf(witness.operation) ?? { f: "" };
+  if (f === "append" || f === "add") return true;
+  if (state === "" && blocking.result === null) return false;
+  return [value, to, witness.result].some((each) => isSame(each, state as Value));
 }

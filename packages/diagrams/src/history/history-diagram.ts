@@ -62,7 +62,8 @@ export function historyDiagram(
   }: HistoryDiagramOptions = {},
 ): HistoryDrawing {
   const drawn = aligned(history, verdict);
-  const selection = selectionOf(history, drawn, ({ operation }) => partOf(operation) || null, most);
+  const found = verdict?.kind === "illegal" ? conflictOf(history, verdict.evidence) : null;
+  const selection = selectionOf(history, drawn, ({ operation }) => partOf(operation) || null, most, found);
   const names = rowsOf(selection.operations).clients.map((client) => brief(client, 24));
   const left =
     Math.ceil(Math.min(EDGE.name, Math.max(0, ...names.map((name) => textWidth(name, "name"))))) + 24;
@@ -90,8 +91,7 @@ export function historyDiagram(
   const conflict = conflictMark(frame, bars, selection.witness);
   const effects = effectMarks(frame, bars, drawn, conflict === undefined);
   const below = frame.bottom + (effects.some(({ state }) => state !== null) ? 26 : 4);
-  const reason =
-    explains && verdict?.kind === "illegal" ? conflictOf(history, verdict.evidence).sentence : null;
+  const reason = explains && found ? found.sentence : null;
   const refutation = refutationOf(frame, drawn, below, reason);
   const lastLine = below + ((refutation?.lines.length ?? 0) + 1) * LINE;
   return {

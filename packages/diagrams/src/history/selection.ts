@@ -1,6 +1,6 @@
 import { type Operation, operationsOf, type Verdict } from "@lightcone/histories";
 import type { HistoryEvent } from "@lightcone/simulation";
-import { conflictOf, isSameCall } from "./conflict.ts";
+import { type Conflict, isSameCall } from "./conflict.ts";
 import { byInvocation, dirtySource, failedIn } from "./failed.ts";
 
 /** The operations to draw, and the events that they cover. */
@@ -24,6 +24,7 @@ export function selectionOf(
   verdict: Verdict | null,
   partOf: (operation: Operation) => string | null,
   most: number,
+  conflict: Conflict | null,
 ): Selection {
   const all = operationsOf(history);
   const evidence = verdict?.kind === "illegal" ? verdict.evidence : null;
@@ -34,8 +35,7 @@ export function selectionOf(
   const pick = (from: readonly Operation[], count: number) =>
     evidence === null ? from.slice(0, count) : nearest(from, end, count);
   const failed = failedIn(history);
-  const named = evidence && conflictOf(history, evidence).witness;
-  const isWitness = (operation: Operation) => isSameCall(operation, named);
+  const isWitness = (operation: Operation) => isSameCall(operation, conflict && conflict.witness);
   const witness =
     most > 1 ? ([...all, ...failed].find(isWitness) ?? dirtySource(all, failed, verdict)) : undefined;
   const own = all.filter((operation) => operation !== witness && isOwn(operation));

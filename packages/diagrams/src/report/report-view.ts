@@ -53,7 +53,7 @@ export function reportView(
   );
 }
 
-/** The same for a frame. The source, the tables and the wider window are details. */
+/** The same for a frame. The source, the checker's own reason, the tables and the wider window are details. */
 export function reportFigure(
   report: Report,
   { listsChoices = true }: Pick<ReportViewOptions, "listsChoices"> = {},
@@ -61,7 +61,9 @@ export function reportFigure(
   const words = wordsOf(report);
   const evidence = report.kind === "checked" ? evidenceOf(report, words) : [];
   const isDetail = (part: Child) => typeof part === "object" && part?.attributes["class"] === "lc-more";
-  const [reason = "", ...others] = firstOf(withConflict(report, words.details));
+  const reasons = withConflict(report, words.details);
+  const replaced = words.details.filter((text, place) => text !== reasons[place]);
+  const [reason = "", ...others] = firstOf(reasons);
   const stop = /^\p{Ll}/u.test(reason) ? ":" : ".";
   return {
     finding: { tone: tones[words.mark], verdict: reportGist(report).replace(/[.:]?$/, stop), reason },
@@ -73,7 +75,12 @@ export function reportFigure(
       listsChoices && sentences("lc-notes", firstOf(words.choices)),
       sentences("lc-notes lc-aside", firstOf(words.notes)),
     ),
-    details: html("div", "lc-report", html("p", {}, displayed(words.headline)), ...evidence.filter(isDetail)),
+    details: html(
+      "div",
+      "lc-report",
+      ...[words.headline, ...replaced].map((text) => html("p", {}, displayed(text))),
+      ...evidence.filter(isDetail),
+    ),
   };
 }
 

@@ -4,6 +4,7 @@ import { checked, operation, ring } from "../../test/transactions.ts";
 import { historyDiagram } from "../history/history-diagram.ts";
 import { readShownReport } from "../shown/report.ts";
 import { standaloneReportPage } from "./report-page.ts";
+import { reportFigure } from "./report-view.ts";
 
 const writes = (count: number) =>
   Array.from({ length: count }, (_, i) => operation(0, "write", `${i}`)).flat();
@@ -15,6 +16,13 @@ test("the page of a long history shows the operations before the violation, and 
   expect(long!.match(/class="lc-operation lc-fate-blocking/g)).toHaveLength(2); // in both windows
   expect(long).toContain("write(999)");
   expect(long!.length).toBeLessThan(1.1 * short!.length);
+});
+
+test("a figure tells the conflict, and keeps the checker's reason in its details", () => {
+  const report = checked(staleAfter(2));
+  const { finding, details } = reportFigure(report);
+  expect(finding.reason).toContain("read the older value 0");
+  expect(JSON.stringify(details)).toContain(report.linearizability.evidence.why);
 });
 
 test("operations that never return cannot push the violation out of the window", () => {

@@ -53,7 +53,9 @@ export function transactionsFigure(
     picture: html(
       "div",
       "lc-report",
-      first !== undefined && (first.boxes.length > 0 ? boxList(first) : html("p", {}, first.why)),
+      // Only a cycle explains itself, by its arrows.
+      first !== undefined && !(first.isCycle && first.boxes.length > 0) && html("p", {}, first.why),
+      first !== undefined && first.boxes.length > 0 && boxList(first),
       html("div", "lc-levels", ...levels),
     ),
     details: html(

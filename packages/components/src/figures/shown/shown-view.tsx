@@ -38,7 +38,7 @@ export const ShownView = memo(function ShownView({ kind, data, caption }: ShownV
   const live = useLive(views, wasServed);
   const isLive = live !== null && live !== "failed";
   const opening = useOpenRun(kind);
-  const { verdict } = data as { verdict?: { counterexample?: { execution?: object | null } } };
+  const { verdict } = (data ?? {}) as { verdict?: { counterexample?: { execution?: object | null } } };
   const counterexample = kind === "exploration" && verdict?.counterexample?.execution;
   const hasVerdict = Boolean(verdict) || kind === "sweep" || kind === "report";
   const label = detailLabels[kind];

@@ -26,6 +26,7 @@ describe("the frame", () => {
     ["history", history],
     ["sweep", swept],
     ["table", { rows: "malformed" }],
+    ["history", null],
   ])("places each part of the cell once: %s", (kind, data) => {
     const order = ["TITLE", "A sentence", "lc-frame-picture", "INPUTS", "STATUS", "CODE"];
     expect(inCell(kind, data, "A sentence.").match(new RegExp(order.join("|"), "g"))).toEqual(order);
