@@ -4,15 +4,21 @@ import { mentionsOf, valueGivenTo } from "./mentions.ts";
 import { fieldOf, likely, methodOf, nodesIn, parentOf, partOf, type Rule, type Tree } from "./tree.ts";
 import { table } from "./vocabulary.ts";
 
-/** Whether the code begins the collection as `{}`, or gives it a type with arbitrary keys. */
-const isRecord = (collection: Node, tree: Tree): boolean =>
-  mentionsOf(collection, tree).some((mention) => {
-    const value = valueGivenTo(mention);
-    if (value?.type === "ObjectExpression" && children(value, "properties").length === 0) return true;
-    const typed = parentOf(mention)?.type === "TSPropertySignature" ? parentOf(mention) : mention;
-    const type = partOf(typed, "typeAnnotation", "typeAnnotation");
-    return type !== null && hasArbitraryKeys(type);
-  });
+/** Fields are matched by their names, so an array, a `Map` or a `Set` with the same name leaves the kind open. */
+function isRecord(collection: Node, tree: Tree): boolean {
+  const mentions = mentionsOf(collection, tree);
+  const isOtherKind = (mention: Node) => /^(Array|New)Expression$/.test(valueGivenTo(mention)?.type ?? "");
+  return mentions.some(declaresRecord) && !mentions.some(isOtherKind);
+}
+
+/** Whether the collection begins as `{}` here, or gets a type with arbitrary keys. */
+function declaresRecord(mention: Node): boolean {
+  const value = valueGivenTo(mention);
+  if (value?.type === "ObjectExpression" && children(value, "properties").length === 0) return true;
+  const typed = parentOf(mention)?.type === "TSPropertySignature" ? parentOf(mention) : mention;
+  const type = partOf(typed, "typeAnnotation", "typeAnnotation");
+  return type !== null && hasArbitraryKeys(type);
+}
 
 function hasArbitraryKeys(type: Node): boolean {
   const name = nameOf(child(type, "typeName"));

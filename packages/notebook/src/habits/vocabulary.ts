@@ -112,7 +112,7 @@ const undeclaredName: Rule = (node, tree) => {
   return certain(
     isLoop
       ? `Declare the variable of a loop: \`for (const ${name} of list)\`.`
-      : `An assignment does not create a variable. Write \`const ${name} = …\`, or \`let ${name} = …\` if it changes.`,
+      : `There is no variable \`${name}\`. Check its spelling, or create it with \`const ${name} = …\`, or \`let ${name} = …\` if it changes.`,
   );
 };
 
