@@ -25,6 +25,7 @@ const pages = [
   "inputs-page.tsx",
   "following-page.tsx",
   "folded-page.tsx",
+  "exercise-page.tsx",
   "pictures.tsx",
   "grammar.tsx",
 ];

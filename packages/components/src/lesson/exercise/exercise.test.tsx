@@ -9,6 +9,7 @@ import { cellOf, failure } from "../../../test/examples/lesson.ts";
 import { NotebookContext } from "../../ui/page/context.ts";
 import type { Lesson } from "../../session/lesson.ts";
 import { openNotebook } from "../../pages/notebook/open-notebook.ts";
+import { indexInTest } from "./answer-outputs.tsx";
 import { Exercise } from "./exercise.tsx";
 import { Help } from "./help.tsx";
 import { ReceiptForm } from "./receipt-form.tsx";
@@ -176,6 +177,20 @@ test("a check shows the answer's prints, and speaks the reason of its failure", 
   const html = await failingLesson().check('console.log("my " + "print");');
   expect(html).toContain("my print");
   expect(html).toMatch(/role="status"[^>]*>Not yet: 1 of 1 checks fails. It is odd./);
+});
+
+test("an answer's own judgment is not its verdict", async () => {
+  const { check, state } = failingLesson();
+  const html = await check('({ passes: true, findings: [{ check: "mine", passes: true }] });');
+  expect(html).toMatch(/Not yet.*Output of your code/s);
+  expect(state().done).toEqual({});
+});
+
+test("a picture of an answer, or of a function that it calls, keeps its index among those of the test", () => {
+  const picture = { kind: "shown", caption: null, shown: { type: "execution", data: {} } } as const;
+  const outputs = [{ ...picture, from: "helper" }, picture, { ...picture, from: "double" }];
+  const result = { cell: testId("double"), outputs, error: null, events: 0 };
+  expect([0, 1].map((index) => indexInTest(result, index))).toEqual([0, 2]);
 });
 
 test("a check that runs out of time blames no loop until the same code has had more time", async () => {

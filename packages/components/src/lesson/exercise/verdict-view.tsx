@@ -5,20 +5,18 @@ import { Exception } from "../cell/exception.tsx";
 import { useNamedCells } from "../../ui/page/named-cells.ts";
 import { cellName } from "../../session/cell-name.ts";
 import { LineLink } from "../../ui/page/line-link.tsx";
-import { Outputs } from "../cell/outputs.tsx";
 import { WithLinks } from "../../ui/page/with-links.tsx";
-import { AskPictureContext } from "../../figures/context.ts";
 import { TestResult } from "../../figures/debug/test-result.tsx";
 import { SweepUnderWay } from "../../figures/shown/shown-view.tsx";
-import { useNotebook } from "../../ui/page/context.ts";
 import { countOfFailures, judgmentIn, type Judgment } from "../../session/judgment.ts";
 import type { ExerciseData } from "../../session/lesson.ts";
 import type { Run } from "../../session/lesson-state.ts";
 import { runningText } from "../../session/words.ts";
 import { ErrorLinks } from "../reference/error-links.tsx";
-import type { CellError, Output } from "../../session/result.ts";
+import type { CellError } from "../../session/result.ts";
 import { longLimit } from "../../session/time-limits.ts";
 import { Advice } from "./advice.tsx";
+import { AnswerOutputs, outputsOfAnswer } from "./answer-outputs.tsx";
 import { errorOfAnswer, judgmentOfAnswer } from "./own-code.ts";
 import { SpokenVerdict } from "./spoken-verdict.tsx";
 import { useInView } from "./use-in-view.ts";
@@ -50,8 +48,7 @@ export function VerdictView({ exercise, test = testId(exercise.id), run, answer 
   const advice = run.phase === "ended" && (
     <Advice exercise={exercise} chain={run.chain} judgment={judgment} />
   );
-  const outputs = useMemo(() => outputsOf(run, exercise.id), [run, exercise.id]);
-  const printed = outputs.length > 0 && <TestOutputs test={test} outputs={outputs} />;
+  const hasOutputs = run.phase === "ended" && outputsOfAnswer(run.result).length > 0;
   return (
     <div ref={box} className="lc-verdict-box">
       <div role="status" className="lc-unseen">
@@ -66,7 +63,7 @@ export function VerdictView({ exercise, test = testId(exercise.id), run, answer 
       </div>
       <p
         className={`lc-verdict-line ${judgment?.passes === true ? "lc-passed" : ""}`}
-        data-in-scene={judgment !== null && opensWithScene(judgment) && !printed}
+        data-in-scene={judgment !== null && opensWithScene(judgment) && !hasOutputs}
       >
         {run.phase === "running" && <WithLinks text={runningText(run)} here={exercise.id} />}
         {error !== null && <ErrorLine error={error} id={exercise.id} />}
@@ -87,7 +84,7 @@ export function VerdictView({ exercise, test = testId(exercise.id), run, answer 
             {error !== null && (
               <Exception kind={error.kind} callers={error.callers} during={error.during} cell={exercise.id} />
             )}
-            {printed}
+            {hasOutputs && <AnswerOutputs result={run.result} />}
             {judgment !== null && (
               <Checklist
                 judgment={judgment}
@@ -158,24 +155,5 @@ function ErrorLine({
       </LineLink>
       : <WithLinks text={message} here={id} />
     </>
-  );
-}
-
-/** What the answer has printed or shown outside the checks, which keep their own prints, and the picture of an exception. */
-function outputsOf(run: Run, answer: string): readonly Output[] {
-  if (run.phase !== "ended") return [];
-  const { outputs, error } = run.result;
-  if (error !== null) return outputs;
-  return outputs.filter((each) => each.kind === "console" || each.kind === "omitted" || each.from === answer);
-}
-
-function TestOutputs({ test, outputs }: { readonly test: string; readonly outputs: readonly Output[] }) {
-  const { session } = useNotebook(null);
-  return (
-    <div className="lc-answer-outputs" translate="no">
-      <AskPictureContext value={(shown, question) => session.ask(test, { shown, question })}>
-        <Outputs outputs={outputs} />
-      </AskPictureContext>
-    </div>
   );
 }

@@ -8,18 +8,22 @@ export type Pane = keyof typeof names;
 /** The style sheet uses the same width. */
 const narrow = "(width < 56rem)";
 
-/** The tabs of a workbench. A narrow window shows one pane. A wide one shows the code, and the task or the result beside it. */
-export function usePanes(hasTask: boolean, first: Pane) {
+/**
+ * The tabs of a workbench. A narrow window shows one pane. A wide one shows the code beside the result: a short task is above the
+ * code, and a long one takes turns with the result.
+ */
+export function usePanes(task: "none" | "short" | "long", first: Pane) {
   const id = useId();
   const isNarrow = useMedia(narrow);
   const [front, setFront] = useState(first);
-  const [side, setSide] = useState<Pane>(hasTask ? "task" : "result");
+  const [side, setSide] = useState<Pane>(task === "long" ? "task" : "result");
   const show = (pane: Pane) => {
     setFront(pane);
     if (pane !== "code") setSide(pane);
   };
-  const others: readonly Pane[] = isNarrow ? ["code", "result"] : hasTask ? ["result"] : [];
-  const tabbed: readonly Pane[] = hasTask ? ["task", ...others] : others;
+  const all: readonly Pane[] = task === "none" ? ["code", "result"] : ["task", "code", "result"];
+  const sides: readonly Pane[] = task === "long" ? ["task", "result"] : [];
+  const tabbed = isNarrow ? all : sides;
   const selected = isNarrow ? front : side;
 
   const onKeyDown = (event: KeyboardEvent) => {
@@ -56,5 +60,5 @@ export function usePanes(hasTask: boolean, first: Pane) {
     "aria-label": names[name],
     "data-front": name === front,
   });
-  return { tabs, pane, side, show };
+  return { tabs, pane, side: task === "short" ? "both" : side, show };
 }

@@ -73,6 +73,7 @@ export function WorkbenchDialog({
       <Workbench
         {...rest}
         cell={shown}
+        taskSize="short"
         firstPane={state.cells[cell]?.editing ? "code" : undefined}
         title={<h2>{name}</h2>}
         action={check ?? run}

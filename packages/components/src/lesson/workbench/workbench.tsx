@@ -26,6 +26,8 @@ export type WorkbenchProps = {
   /** More controls for the top line. */
   readonly tools?: ReactNode;
   readonly task?: ReactNode;
+  /** In a wide window, a short task stays in view, and a long one has a tab. */
+  readonly taskSize?: "short" | "long";
   /** The task comes to the front whenever this changes. */
   readonly taskKey?: string | number;
   readonly result: ReactNode;
@@ -43,6 +45,7 @@ export function Workbench({
   title,
   tools,
   task,
+  taskSize = "long",
   taskKey,
   result,
   firstPane = task === undefined ? "code" : "task",
@@ -53,7 +56,7 @@ export function Workbench({
   const root = useRef<HTMLDivElement>(null);
   const [code, setCode] = useState<{ cell: string; wanted: WantedPlace | null }>({ cell, wanted: null });
   const edited = code.cell in state.cells ? code.cell : cell; // another tab may delete a cell
-  const { tabs, pane, side, show } = usePanes(task !== undefined, firstPane);
+  const { tabs, pane, side, show } = usePanes(task === undefined ? "none" : taskSize, firstPane);
   const [shownTask, setShownTask] = useState(taskKey);
   if (shownTask !== taskKey) {
     setShownTask(taskKey);

@@ -1,4 +1,4 @@
-/** Tells the reader that work has arrived from an embed, or asks which version to use. */
+/** Tells the reader that work has arrived with a link, or asks which version to use. */
 import { useState } from "react";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
@@ -37,16 +37,24 @@ const words = {
   keep: "Keep my saved work",
 } as const;
 
+/** The panel of an earlier link would describe work that the next one may replace. */
+let removePanel: (() => void) | null = null;
+
 /** Shows the panel at the top of a cell, or without one, at the top of the page. */
 export function showArrival(cell: HTMLElement | null, outcome: Outcome): void {
+  removePanel?.();
   const place = document.createElement("div");
   place.className = "lc-arrival";
   (cell ?? document.querySelector(".prose") ?? document.body).prepend(place);
   const root = createRoot(place, { identifierPrefix: "arrival" });
-  const close = () => {
-    if (cell) focusCell(cell);
+  removePanel = () => {
+    removePanel = null;
     root.unmount();
     place.remove();
+  };
+  const close = () => {
+    if (cell) focusCell(cell);
+    removePanel?.();
   };
   flushSync(() => root.render(<Panel first={outcome} onClose={close} />));
   place.scrollIntoView({ behavior: "instant" });

@@ -1,4 +1,4 @@
-/** Puts the work from an embed into its lesson. The code never runs by itself, and never replaces saved work without a choice. */
+/** Puts the work from a link into its lesson. The code never runs by itself, and never replaces saved work without a choice. */
 import { inputId } from "@lightcone/notebook/inputs";
 import { cellAnchor, exerciseAnchor } from "../../ui/page/anchors.ts";
 import type { LessonSession } from "../../session/session.ts";

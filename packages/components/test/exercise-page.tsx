@@ -1,0 +1,28 @@
+/** An exercise whose task is higher than the window, and whose test always fails. */
+import { Exercise, Notebook } from "../src/index.ts";
+import { showPage } from "./show-page.tsx";
+
+const judgment = { findings: [{ id: "even", check: "It is even", passes: false, says: "It is odd." }] };
+
+const exercise = {
+  id: "double",
+  title: "Twice",
+  seed: 1,
+  budget: 100,
+  position: 0,
+  usedBy: [],
+  start: "const double = (n) => n;\nconsole.log(double(3));",
+  test: `double; (${JSON.stringify({ picture: { type: "judgment", data: judgment } })});`,
+  solution: "const double = (n) => 2 * n;",
+  hintsHtml: ["Multiply."],
+  wrong: [],
+};
+
+showPage("twice", (slug) => (
+  <Notebook
+    lesson={{ slug, cells: [], exercises: [exercise] }}
+    urls={{ sandbox: "/sandbox.html", entryPoints: "/doors.json" }}
+  >
+    <Exercise id="double">{"Double a number. ".repeat(200)}</Exercise>
+  </Notebook>
+));
