@@ -3,6 +3,7 @@ import { flushSync } from "react-dom";
 import { endOfRun } from "../../session/end-of-run.ts";
 import { changedCode, drawnOutput } from "../../session/shown-output.ts";
 import { cellAnchor } from "../../ui/page/anchors.ts";
+import { useCells } from "../../ui/page/context.ts";
 import { scrollIntoView } from "../../ui/page/scroll.ts";
 import type { CellSession } from "../../session/session.ts";
 import { goToCell } from "../../ui/shortcuts/shortcuts.tsx";
@@ -12,16 +13,15 @@ import type { CellActions } from "./cell-keys.ts";
 const phone = "(pointer: coarse), (width < 40rem)";
 
 /** The actions that the cells of lessons and notebooks share. `root` is the element of the cell. */
-export function runActions(
-  session: CellSession,
+export function useRunActions(
   id: string,
   root: RefObject<HTMLElement | null>,
 ): Omit<CellActions, "expand" | "reset" | "compare"> {
-  const { run, editing } = session.store.get().cells[id]!;
+  const { session, state } = useCells(id);
+  const { run, editing } = state.cells[id]!;
   // Run must not become Stop under the pointer when a figure begins to follow an edit. Its note can cancel that update.
   const canStop =
-    run.phase === "running" &&
-    (!run.isAutomatic || changedCode(drawnOutput(session.store.get(), id), id).length === 0);
+    run.phase === "running" && (!run.isAutomatic || changedCode(drawnOutput(state, id), id).length === 0);
   return {
     run() {
       session.run(id, (effect) => showEffect(effect, root.current));

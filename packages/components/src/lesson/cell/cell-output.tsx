@@ -50,9 +50,9 @@ export function CellOutput({ id, recorded, title, inputs, code }: CellOutputProp
   );
   useEffect(() => addGames(session.plays, id, outputs), [session, id, outputs]);
   const hasPictures = outputs.some(({ kind }) => kind === "shown");
-  const Hints = useLoaded(isOwnRun, async () => (await import("./language-help.tsx")).ChainHints);
-  const hints = typeof Hints === "function" && isOwnRun && shownOutput(state, id).from === "run" && (
-    <Hints cell={id} chain={run.chain} edits={run.edits} result={run.result} />
+  const help = useLoaded(isOwnRun, () => import("./language-help.tsx"));
+  const hints = help !== null && help !== "failed" && isOwnRun && shownOutput(state, id).from === "run" && (
+    <help.ChainHints cell={id} chain={run.chain} edits={run.edits} result={run.result} />
   );
   const status =
     origin !== null ? (

@@ -9,7 +9,7 @@ import type { CellResult } from "../../session/result.ts";
 import { isEdited } from "../../session/saved-work/cell-work.ts";
 import { isLinked, isSetup } from "../../session/setup-cells.ts";
 import { words } from "../../ui/words.ts";
-import { runActions } from "./cell-actions.ts";
+import { useRunActions } from "./cell-actions.ts";
 import { useWorkbenchDialog } from "./workbench-opener.tsx";
 import { onCellKey, onCellKeyCapture } from "./cell-keys.ts";
 import { CellOutput } from "./cell-output.tsx";
@@ -56,7 +56,7 @@ export function Cell({ id, recorded, imports, isFolded, children }: CellProps) {
   const tools = useCellTools(id, section);
   const { name, versions, focus } = tools;
   const attack = useAttack(id);
-  const running = runActions(session, id, section);
+  const running = useRunActions(id, section);
   const isRepairing = attack?.isSecondRound && cell.editing && isEdited(cell);
   const actions = {
     ...running,

@@ -11,9 +11,9 @@ import { WithLinks } from "../../ui/page/with-links.tsx";
 export function Failure({ error, cell }: { readonly error: CellError; readonly cell: string }) {
   // A recorded error has no links, because a page loads nothing before the reader acts.
   const isOwn = useNotebook(cell).state.cells[cell]?.run.phase === "ended";
-  const Links = useLoaded(isOwn, async () => (await import("../reference/error-links.tsx")).ErrorLinks);
+  const links = useLoaded(isOwn, () => import("../reference/error-links.tsx"));
   const hasDetails = (error.callers ?? error.during) !== undefined;
-  const Exception = useLoaded(isOwn && hasDetails, async () => (await import("./exception.tsx")).Exception);
+  const details = useLoaded(isOwn && hasDetails, () => import("./exception.tsx"));
   const blocking = blockingCell(error, cell);
   return (
     <div className={`lc-failure ${error.kind === "stopped" ? "lc-failure-stopped" : ""}`}>
@@ -34,10 +34,10 @@ export function Failure({ error, cell }: { readonly error: CellError; readonly c
           <WithLinks text={error.hint} here={cell} />
         </p>
       )}
-      {typeof Exception === "function" && blocking === null && (
-        <Exception kind={error.kind} callers={error.callers} during={error.during} cell={cell} />
+      {details !== null && details !== "failed" && blocking === null && (
+        <details.Exception kind={error.kind} callers={error.callers} during={error.during} cell={cell} />
       )}
-      {typeof Links === "function" && <Links error={error} />}
+      {links !== null && links !== "failed" && <links.ErrorLinks error={error} />}
     </div>
   );
 }

@@ -8,7 +8,7 @@ import { useLesson } from "../../ui/page/context.ts";
 import { useTextLanguage } from "../../ui/page/language.tsx";
 import { Stuck } from "../../ui/stuck/stuck.tsx";
 import { words as loadingWords } from "../../ui/words.ts";
-import { closeEditor, runActions } from "../cell/cell-actions.ts";
+import { closeEditor, useRunActions } from "../cell/cell-actions.ts";
 import { onCellKeyCapture } from "../cell/cell-keys.ts";
 import type { FoldedImports } from "../cell/listing.tsx";
 import { useBeside } from "../cell/use-beside.ts";
@@ -43,7 +43,7 @@ export function Exercise({ id, imports, children }: ExerciseProps) {
   const isChangedSince = (passedAnswer(state, id) ?? answer) !== answer;
 
   const actions = {
-    ...runActions(session, id, frame),
+    ...useRunActions(id, frame),
     run() {
       setChecked(true);
       session.check(id);

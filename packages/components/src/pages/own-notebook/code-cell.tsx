@@ -1,6 +1,6 @@
 import type { CodeBlock } from "@lightcone/lessons/notebook";
 import { useRef, useState } from "react";
-import { runActions } from "../../lesson/cell/cell-actions.ts";
+import { useRunActions } from "../../lesson/cell/cell-actions.ts";
 import { onCellKey, onCellKeyCapture, type CellActions } from "../../lesson/cell/cell-keys.ts";
 import { CellOutput } from "../../lesson/cell/cell-output.tsx";
 import { Code } from "../../lesson/cell/code.tsx";
@@ -41,7 +41,7 @@ export function CodeCell({ entry, block, menu, append }: CodeCellProps) {
   const isBeside = useBeside(section, cell.editing);
   const isRunning = cell.run.phase === "running";
   const actions: CellActions = {
-    ...runActions(session, id, section),
+    ...useRunActions(id, section),
     ...(append && shareCell && { next: append }), // an embed cannot add or delete cells
     expand: shareCell === null ? null : workbench.open,
     reset: null,
