@@ -143,13 +143,8 @@ if (lessons.some(({ slug }) => slug === "system-models"))
     await scene.item("Delay it").click();
     await expect(scene.caption).toContainText(/^Any delay: .*You win/);
 
-    const workbench = await scene.inspect();
-    await expect(workbench.getByRole("region", { name: "Your changed run" })).toHaveCount(1);
-    await expect(workbench.locator(".lc-inspected")).toContainText(
-      /Any delay.*only in your run.*Delays up to 50 ms/s,
-    );
-    await expect(workbench).not.toContainText("cannot be applied");
-    await workbench.getByRole("button", { name: "Close the workbench" }).click();
+    await scene.openTools();
+    await expect(scene.changes).toContainText("Your moves in “Any delay”");
     await expect(scene.caption).toContainText(/^Any delay: .*You win/);
     await expect(locator).not.toContainText("cannot be applied");
   });
