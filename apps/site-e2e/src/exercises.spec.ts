@@ -203,11 +203,11 @@ test("a prediction by keyboard shows the output and is saved, and a quiz can be 
   const quiz = question(page, "safety");
   const button = (name: string) => quiz.getByRole("button", { name });
   await quiz.getByRole("checkbox", { name: "Some node leads in the end." }).check();
-  await button("Check my answer").click();
+  await button("Check").click();
   await expect(quiz.locator(".lc-quiz-verdict")).toContainText("Incorrect.");
   await button("Answer again").click();
   await quiz.getByRole("checkbox", { name: "At most one node leads." }).check();
-  await button("Check my answer").click();
+  await button("Check").click();
   await expect(quiz.locator(".lc-quiz-verdict")).toContainText("Correct.");
 });
 
@@ -226,6 +226,6 @@ test("buttons put options in order, and the focus moves with the option", async 
       await expect(asked.locator("li", { hasText: text }).locator("button:focus")).toHaveCount(1);
     }
   }
-  await asked.getByRole("button", { name: "Check my answer" }).click();
+  await asked.getByRole("button", { name: "Check" }).click();
   await expect(asked.locator(".lc-quiz-verdict")).toContainText("Correct.");
 });

@@ -63,7 +63,7 @@ test("a prediction is judged at once, and is saved", async ({ course, page }) =>
   const arrive = await openSlowly(course);
   const question = page.locator("#question-who-errs");
   await question.getByRole("radio").nth(2).check();
-  await question.getByRole("button", { name: "Submit my prediction" }).click();
+  await question.getByRole("button", { name: "Check" }).click();
   await course.cell("three-networks").button("Show the explanation").click();
   const verdict = course.cell("three-networks").locator.locator(".lc-quiz-verdict");
   await expect(verdict).toContainText("Correct.");

@@ -75,7 +75,7 @@ test("a returning reader continues at the last change, and nothing on the page m
   // Scrolling saves a place too, which must come before the answer.
   await page.locator("#question-strength").scrollIntoViewIfNeeded();
   await expect.poll(() => savedSections(page)).toEqual(["an-election"]);
-  await page.locator("#question-strength").getByRole("button", { name: "Check my answer" }).click();
+  await page.locator("#question-strength").getByRole("button", { name: "Check" }).click();
   await expect.poll(async () => (await savedAnswers(page)).length).toBe(1);
   // On a busy machine, the rest of the page and its fonts can arrive after the first paint. The scripts wait for both.
   let release = () => {};

@@ -9,7 +9,7 @@ test("a mistake in a lesson returns in the review, which survives a reload and w
 }) => {
   const button = (name: string) => page.getByRole("button", { name, exact: true });
   await course.open("lessons/first-run/");
-  await page.locator("#question-cluster").getByRole("button", { name: "Check my answer" }).click();
+  await page.locator("#question-cluster").getByRole("button", { name: "Check" }).click();
   await expect.poll(() => savedAnswers(page)).toHaveLength(1);
 
   await course.open("review/");
@@ -18,7 +18,7 @@ test("a mistake in a lesson returns in the review, which survives a reload and w
   await expectState(page, "stored");
   await goOffline(course, host);
   await page.getByRole("slider").fill("3");
-  await button("Check my answer").dblclick();
+  await button("Check").dblclick();
   await page.reload();
   await expect(page.getByText("Correct.", { exact: true })).toBeVisible();
   await expect(mistake).toContainText("1 of 2 right");
@@ -30,10 +30,10 @@ test("a mistake in a lesson returns in the review, which survives a reload and w
   await button("Start").click();
   await expect(page.getByText(/^Question 1 of/)).toBeFocused();
   const drill = page.locator(".lc-drill");
-  await expect(drill.or(button("Check my answer"))).toBeVisible();
+  await expect(button("Check")).toBeVisible();
   while (!(await drill.isVisible())) {
     await button("Skip").click();
-    await expect(drill.or(button("Check my answer"))).toBeVisible();
+    await expect(button("Check")).toBeVisible();
   }
   await drill.getByText("Show the answer").click();
   await expect(page.locator(".lc-review-side li:has([href*='#drill-'])")).toContainText("0 of 1 right");

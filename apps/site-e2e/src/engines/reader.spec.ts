@@ -154,7 +154,7 @@ test.describe("a reader", () => {
   test("makes a prediction, which uncovers the output and is saved", async ({ tab }) => {
     await tab.count("#cell-three-networks .lc-cover").toBe(1);
     await tab.click(["#question-who-errs label", "In the asynchronous and"]);
-    await tab.click(["#question-who-errs button", "Submit my prediction"]);
+    await tab.click(["#question-who-errs button", "Check"]);
     await tab.click(["#cell-three-networks button", "Show the explanation"]);
     await tab.text("#cell-three-networks .lc-quiz-verdict").toContain("Correct.");
     await tab.count("#cell-three-networks .lc-cover").toBe(0);

@@ -44,7 +44,7 @@ export function OriginNote({ id, origin }: { readonly id: string; readonly origi
     if (origin.canShowLesson)
       return note(text, "Show the lesson’s version", () => session.showLesson(id, true));
     if (!origin.cells.includes(id)) return note(text);
-    return note(text, "Go back to the lesson’s code", () =>
+    return note(text, "Reset to the lesson’s code", () =>
       session.savedWork.choose(id, { source: original, original }),
     );
   }

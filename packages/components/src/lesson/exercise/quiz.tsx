@@ -58,7 +58,7 @@ export function Quiz({ id }: { readonly id: string }) {
               announcePrediction(id);
             }}
           >
-            {isPrediction ? words.predictNow : words.answer}
+            {words.check}
           </button>
         ) : (
           <button
@@ -78,7 +78,7 @@ export function Quiz({ id }: { readonly id: string }) {
       </div>
       <noscript>
         <details>
-          <summary>Answer</summary>
+          <summary>Show the answer</summary>
           <Explanation question={question} given={null} />
         </details>
       </noscript>

@@ -17,8 +17,6 @@ export const words = {
   cellsUseEarlier: "The cells below use your code that passed, until your new code passes too.",
   quiz: "Question",
   predict: "Prediction",
-  answer: "Check my answer",
-  predictNow: "Submit my prediction",
   again: "Answer again",
   right: "Correct.",
   wrong: "Incorrect.",

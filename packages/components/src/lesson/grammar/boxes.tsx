@@ -50,7 +50,7 @@ export function Question({ ask, children }: WithChildren & { readonly ask: React
       </p>
       <p>{ask}</p>
       <details>
-        <summary lang="en">Answer</summary>
+        <summary lang="en">Show the answer</summary>
         <div>{children}</div>
       </details>
     </section>

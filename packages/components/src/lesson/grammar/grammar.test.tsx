@@ -127,7 +127,7 @@ test("published figures are shown next to ours", () => {
 
 test("an answer is folded and works without scripts", () => {
   const question = html(<Question ask="Which?">The second.</Question>);
-  expect(question).toMatch(/Which\?.*<details><summary lang="en">Answer<\/summary>.*The second\./s);
+  expect(question).toMatch(/Which\?.*<details><summary lang="en">Show the answer<\/summary>.*The second\./s);
 });
 
 test("an experiment starts with its question and folds the result", () => {

@@ -121,7 +121,7 @@ function Question({
             disabled={typeof given !== "number" && given.length === 0}
             onClick={() => onResult({ isRight: isRight(question, given), answer: given })}
           >
-            {words.answer}
+            {words.check}
           </button>
         )}
         {children}
