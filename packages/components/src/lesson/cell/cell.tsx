@@ -6,7 +6,7 @@ import { cellAnchor } from "../../ui/page/anchors.ts";
 import { AuthoringContext } from "../../ui/page/authoring.ts";
 import { useLesson } from "../../ui/page/context.ts";
 import type { CellResult } from "../../session/result.ts";
-import { isEdited } from "../../session/saved-work/cell-work.ts";
+import { isEdited, rivals } from "../../session/saved-work/cell-work.ts";
 import { isLinked, isSetup } from "../../session/setup-cells.ts";
 import { words } from "../../ui/words.ts";
 import { useRunActions } from "./cell-actions.ts";
@@ -69,12 +69,16 @@ export function Cell({ id, recorded, imports, isFolded, children }: CellProps) {
 
   const hasFold = isFolded ?? written?.isFolded ?? false;
   const isSetupCell = hasFold && isSetup(session.lesson, id);
-  const isInUse = cell.editing || isEdited(cell);
+  const reasonsToOpen = [cell.editing, isEdited(cell), rivals(cell).length > 0];
   // An open editor may have borrowed a figure, which must not disappear with the fold.
   const closeEditor = () => session.store.dispatch({ type: "closed", cell: id });
-  const { isOpen, setOpen, details } = useFold(isInUse, isSetupCell ? cellAnchor(id) : null, closeEditor);
+  const { isOpen, setOpen, details } = useFold(
+    reasonsToOpen,
+    isSetupCell ? cellAnchor(id) : null,
+    closeEditor,
+  );
   const fold = isOpen ? "open" : "closed";
-  const isOutOfText = isSetupCell && !isInUse && isLinked(session.lesson, id);
+  const isOutOfText = isSetupCell && !reasonsToOpen.includes(true) && isLinked(session.lesson, id);
   const game = useGames(session).find((one) => one.repairCell === id && one.cell !== id);
   const figure =
     isSilent && cell.editing ? (game?.cell ?? nearestFigure(state, session.lesson, id)) : undefined;

@@ -59,3 +59,14 @@ test.each(["used", "unused"])("the address of the setup cell %s opens its code",
   await lesson.page.goto(`/?what=address#cell-${id}`);
   await expect.poll(() => lesson.cell(id).button("Edit").isVisible()).toBe(true);
 });
+
+test("the key for Edit opens the closed fold of an edited cell", async () => {
+  await showNew(lesson.page);
+  const figure = lesson.cell("figure");
+  await figure.button("Code").click();
+  await figure.write("1;");
+  await figure.button("Code").click();
+  await figure.root.locator(".lc-editor").waitFor({ state: "detached" });
+  await figure.button("Code").press("e");
+  await expect.poll(() => figure.root.locator("textarea:focus").count()).toBe(1);
+});

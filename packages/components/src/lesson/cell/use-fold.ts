@@ -1,16 +1,17 @@
 import { type SyntheticEvent, useEffect, useRef, useState } from "react";
 
 /**
- * A fold with code. It opens by itself once it is needed, or when the address names `anchor`, and stays open until the reader
- * closes it.
+ * A fold with code. It opens by itself whenever one of `reasons` becomes true, or when the address names `anchor`, and stays
+ * open until the reader closes it.
  */
-export function useFold(isNeeded: boolean, anchor: string | null, onClose: () => void) {
+export function useFold(reasons: readonly boolean[], anchor: string | null, onClose: () => void) {
   const ref = useRef<HTMLDetailsElement>(null);
-  const [isOpen, setOpen] = useState(isNeeded);
-  const [wasNeeded, setWasNeeded] = useState(isNeeded);
-  if (isNeeded !== wasNeeded) {
-    setWasNeeded(isNeeded);
-    if (isNeeded) setOpen(true);
+  const [isOpen, setOpen] = useState(reasons.includes(true));
+  const [previous, setPrevious] = useState(reasons);
+  const changed = reasons.filter((reason, place) => reason !== previous[place]);
+  if (changed.length > 0) {
+    setPrevious(reasons);
+    if (changed.includes(true)) setOpen(true);
   }
   // The reader or the browser may have opened it before the scripts arrived.
   useEffect(() => {
