@@ -29,7 +29,7 @@ type CodeCellProps = BlockProps<CodeBlock> & {
 
 /** A code cell of a notebook. It has the parts of a lesson's cell, but no code of a lesson to go back to. */
 export function CodeCell({ entry, block, menu, append }: CodeCellProps) {
-  const { session, project, sources, state } = useCells(block.id);
+  const { project, sources, state } = useCells(block.id);
   const { draft, shareCell } = useOwnNotebook();
   const { id, source, title } = block;
   const name = title ?? id;
