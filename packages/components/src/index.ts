@@ -3,7 +3,7 @@ export type { ExerciseData, Lesson, QuestionData, Urls } from "./session/lesson.
 export { Cell, type CellProps } from "./lesson/cell/cell.tsx";
 export { CutEdits } from "./lesson/saved-work/cut-edits.tsx";
 export { Exercise, type ExerciseProps } from "./lesson/exercise/exercise.tsx";
-export { DrillOnDemand as Drill } from "./lesson/drill/drill-on-demand.tsx";
+export { Drill } from "./lesson/drill/drill.tsx";
 export type { DrillData } from "./lesson/drill/use-drill.ts";
 export { readDrillResult } from "@lightcone/diagrams/drill";
 export { LessonProgress, SectionProgress, useSolved } from "./lesson/exercise/progress.tsx";
