@@ -164,5 +164,5 @@ test("Stop ends a long search, and the page can check again", async ({ course, p
   await button(page, "Stop").click();
   await expect(verdict(page)).toContainText("stopped");
   await button(page, "A write that timed out").click();
-  await expect(verdict(page)).toContainText("✓ Linearizable");
+  await expect(verdict(page)).toHaveText(/^Linearizable/);
 });
