@@ -122,7 +122,7 @@ function differences(
         failure?.says ??
         (origin.rerun
           ? "Nothing fails in your run."
-          : "Your run violates no property of the protocol. Nothing else was checked."),
+          : "No check was repeated for your run, so it may still be wrong. It violates no property that the protocol declares."),
     }),
     common: inOriginal(common),
     gone: onlyInA.map(inOriginal),

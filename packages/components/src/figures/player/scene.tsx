@@ -16,6 +16,7 @@ import { useWidth } from "./use-width.ts";
 /** What a check has found. `event` is a number in the whole run. */
 type SceneFailure = {
   readonly event: number;
+  readonly isEventGuessed?: boolean;
   readonly says: ReactNode;
   /** The sentence as plain text. The scene draws the fields that it names. */
   readonly headline?: string;
@@ -46,10 +47,10 @@ export const Scene = memo(function Scene({
   tools,
 }: SceneProps) {
   const origin = useContext(OriginContext);
-  const { event: failingEvent, headline } = failure ?? {};
+  const { event: failingEvent, isEventGuessed, headline } = failure ?? {};
   const picture = useMemo(
-    (): Picture => ({ data, caption, failingEvent, headline, shrinking, followed, origin }),
-    [data, caption, failingEvent, headline, shrinking, followed, origin],
+    (): Picture => ({ data, caption, failingEvent, isEventGuessed, headline, shrinking, followed, origin }),
+    [data, caption, failingEvent, isEventGuessed, headline, shrinking, followed, origin],
   );
   const figure = useRef<HTMLElement>(null);
   const [first] = useState(data);

@@ -66,7 +66,7 @@ export function historyParts(shown: ShownHistory, isLive: boolean): Parts {
 }
 
 const requestOf = ({ operation: { client, id } }: OperationBar): RunRequest => ({
-  title: `Operation ${id} in the run`,
+  title: "The run behind this history",
   at: { client, request: id },
 });
 

@@ -17,7 +17,7 @@ type ChecklistProps = {
   /** The cell with the reader's code. */
   readonly cell: string;
   /** The words before the sentence of a failure's scene. */
-  readonly verdict: string;
+  readonly verdict: string | null;
   /** Help with the first failure. */
   readonly advice?: ReactNode;
 };

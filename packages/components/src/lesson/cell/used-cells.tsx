@@ -14,7 +14,7 @@ export function UsedCells({ id }: { readonly id: string }) {
   if (used.length === 0) return null;
   return (
     <p className="lc-used-cells">
-      Uses:{" "}
+      Folded code that it uses:{" "}
       {used.map((cell, place) => (
         <Fragment key={cell.id}>
           {place > 0 && " · "}

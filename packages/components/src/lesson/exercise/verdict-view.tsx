@@ -90,7 +90,7 @@ export function VerdictView({ exercise, test = testId(exercise.id), run, answer 
                 judgment={judgment}
                 result={run}
                 cell={exercise.id}
-                verdict="Not yet."
+                verdict={hasOutputs ? null : "Not yet."}
                 advice={advice}
               />
             )}

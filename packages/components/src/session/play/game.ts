@@ -12,7 +12,7 @@ import { drawnOutput, editsSeenBy, shownOutput } from "../shown-output.ts";
 import { sharedGoal } from "./games.ts";
 import type { Play } from "./play.ts";
 import type { PlayAddress } from "./plays.ts";
-import { isAtWin, isPlayedByOpponent, originalScene } from "./scene.ts";
+import { isAtWin, isPlayedByOpponent, originalScene, sceneOf } from "./scene.ts";
 
 export type Game = ReturnType<typeof gameIn>;
 
@@ -96,7 +96,8 @@ export const hasEarnedWin = (play: Play, game: Game): boolean =>
 export function markOf(play: Play, { isWon, isRepaired, wasRepaired }: Game) {
   if (isPlayedByOpponent(play) && play.result?.purpose === "attack") return null;
   if (wasRepaired && !isAtWin(play)) return isRepaired ? "Repaired" : "Repaired earlier";
-  return isWon ? "Won" : null;
+  if (!isWon) return null;
+  return play.changes === null || sceneOf(play).story.isWon ? "Won" : "Won earlier";
 }
 
 /** Whether an attack has judged the idea of the code on the screen. An exception or a typo says nothing about the theorem. */

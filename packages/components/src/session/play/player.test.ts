@@ -98,6 +98,17 @@ describe("a fault from Inspect", () => {
     expect(page.play().changes.without).toEqual(["nodes stay up"]);
   });
 
+  test("leaves the selection in place when it is undone", async () => {
+    const page = await openPlay("twins");
+    page.player.dispatch({ type: "selected", panel: 0, now: { micros: 0, event: 0 } });
+    await press(
+      page,
+      { kind: "fault", panel: 0, edit: onMessage.lose(executionOf(page), 0) },
+      { kind: "undo" },
+    );
+    expect(page.play()).toMatchObject({ changes: null, cursor: { selected: { panel: 0, event: 0 } } });
+  });
+
   test("wins no game that forbids it", async () => {
     const page = await openPlay("loss");
     await press(
@@ -167,6 +178,16 @@ describe("the opponent", () => {
     await page.settle();
     expect(page.mark()).toBe("Won");
   });
+});
+
+test("a play that has not won yet does not claim an earlier win", async () => {
+  const page = await openPlay("loss");
+  await press(page, lose);
+  page.session.edit("courier", courier(2));
+  page.session.run("loss");
+  await page.settle();
+  await press(page, lose);
+  expect(page.mark()).toBe("Won earlier");
 });
 
 describe("the mark of a repair", () => {

@@ -112,7 +112,7 @@ function accept(play: Play, request: MoveRequest, changes: Changes | null): Play
   const next = { ...play, changes, request: null, refusal: null };
   // A later visit would take the opponent's moves for the reader's, and could not find a shrunk run.
   const isKept = request.playedBy === "reader" && !play.part?.of;
-  return { ...next, kept: isKept ? faultsOf(next) : play.kept, cursor: cursorAfter(request, sceneOf(next)) };
+  return { ...next, kept: isKept ? faultsOf(next) : play.kept, cursor: cursorAfter(request, next) };
 }
 
 function faultsOf(play: Play): Play["kept"] {
@@ -122,12 +122,17 @@ function faultsOf(play: Play): Play["kept"] {
   return { panel, turns, edits, without, of, fingerprint: fork.execution.fingerprint };
 }
 
-function cursorAfter({ kind, panel, now }: MoveRequest, scene: Scene): Cursor {
+function cursorAfter({ kind, panel, now }: MoveRequest, play: Play): Cursor {
+  const scene = sceneOf(play);
   const { story } = scene;
   if (kind === "show") return playingFrom(story, 0);
   if (kind === "move") return playingFrom(story, Math.floor(now.micros) + 1, "aftermath");
   if (kind === "fault") return cursorNear(scene, panel, now);
-  return atStep(story, kind === "undo" ? cursorNear(scene, panel, now).step : story.decisive);
+  if (kind !== "undo") return atStep(story, story.decisive);
+  const { selected, micros } = play.cursor;
+  return selected === null || scene.isGame
+    ? atStep(story, cursorNear(scene, panel, now).step)
+    : cursorNear(scene, selected.panel, { micros, event: selected.event });
 }
 
 /** Selects an instant of another run: the same event if it is still there, and otherwise the last one by that time. */
