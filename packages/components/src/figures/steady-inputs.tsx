@@ -9,7 +9,8 @@ export function SteadyInputs({ children }: { readonly children: ReactNode }) {
     <div
       ref={row}
       className="lc-frame-inputs"
-      onPointerEnter={() => setPointedAt(true)}
+      // Scrolling also brings the row under a resting pointer, and must not be undone.
+      onPointerMove={() => setPointedAt(true)}
       onPointerDown={() => setPointedAt(true)}
       onPointerLeave={() => setPointedAt(false)}
     >

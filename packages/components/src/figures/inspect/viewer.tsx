@@ -43,7 +43,8 @@ export function Inspection({ play, player, cursor, width, details }: InspectionP
   // The diagram is often taller than the scene that it replaces, and would push the pressed button off the screen.
   useEffect(() => {
     const button = details?.closest(".lc-scene")?.querySelector("[data-do=inspect]:focus");
-    button?.closest(".lc-scene-player")!.scrollIntoView({ block: "nearest" });
+    button?.closest(".lc-scene")!.querySelector(".lc-scene-caption")!.scrollIntoView({ block: "nearest" });
+    button?.scrollIntoView({ block: "nearest" });
   }, [details]);
   const active = (cursor.selected ?? scene.story.steps[cursor.step]!).panel;
   return scene.panels.map((_, panel) => (
