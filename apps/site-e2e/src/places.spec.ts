@@ -19,7 +19,7 @@ test("a link to a place leads there once the text above it has its final height"
   page,
 }) => {
   await course.arrive("lessons/system-models/");
-  await expect(page.locator(".lc-listing > pre").first()).toBeVisible();
+  await expect(page.locator(".lc-listing > pre:not(.lc-imports)").first()).toBeVisible();
   await page.evaluate(() => scrollBy(0, 1));
   await expect(page.locator("[data-layout], [data-skipped], .lc-listing > pre[style]")).toHaveCount(0);
   await page.evaluate(() => (location.hash = "#an-election"));

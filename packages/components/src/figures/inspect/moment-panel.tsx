@@ -5,6 +5,7 @@ import {
   handlerOf,
   type Layout,
   lettersAt,
+  sentence,
 } from "@lightcone/diagrams/executions";
 import { describeEvent, type Instant } from "@lightcone/diagrams/scene";
 import { type ReactNode, useContext, useLayoutEffect, useMemo, useRef } from "react";
@@ -68,7 +69,7 @@ export function MomentPanel({ run, layout, now, message, fork, isAnnounced, onGo
         <Row name={`At ${duration(execution.events[event]!.at)}`}>
           <div className="lc-moment-head">
             <div>
-              <p aria-live={isAnnounced ? "polite" : "off"} aria-atomic="true">
+              <p>
                 {action} {received !== null && messageButton(received, "from")}
                 {violations.map((property) => (
                   <b key={property}> This violates “{property}”.</b>
@@ -113,6 +114,9 @@ export function MomentPanel({ run, layout, now, message, fork, isAnnounced, onGo
           <World layout={layout} event={event} />
         </Row>
       </dl>
+      <p className="lc-unseen" aria-live="polite">
+        {isAnnounced && sentence(execution, event)}
+      </p>
       <Stopped execution={execution} />
       <MissingAssumptions execution={execution} />
     </section>

@@ -76,7 +76,8 @@ export function Stage({
 const scrolls = {
   tabIndex: 0,
   role: "group",
-  "aria-label": "Execution diagram. Plus and minus zoom, 0 shows the whole run.",
+  "aria-label":
+    "Execution diagram. Arrow keys move between events and nodes, and Enter selects. Plus and minus zoom, 0 shows the whole run.",
 };
 
 type PictureProps = Required<Pick<StageProps, "drawing" | "cone" | "differences" | "isPassing">>;

@@ -151,7 +151,11 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
         <Caption
           story={found?.kind === "idle" ? story : originalScene(play).story}
           isOpenEnded={scene.isGame}
-          isAnnounced={hasActed && (!isPlaying(cursor) || story.steps.length <= 30)}
+          isAnnounced={
+            hasActed &&
+            (cursor.selected === null || play.refusal !== null) &&
+            (!isPlaying(cursor) || story.steps.length <= 30)
+          }
         >
           {play.refusal === null
             ? (captionOfSelection(play) ?? captionNodes(step))

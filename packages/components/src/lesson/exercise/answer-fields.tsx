@@ -99,7 +99,7 @@ function NumberLine({ question, given, isOpen, labelledBy, onChange }: LabelledP
         aria-valuetext={text}
         onChange={(event) => onChange(Number(event.target.value))}
       />
-      <output>{text}</output>
+      <output aria-live="off">{text}</output>
     </p>
   );
 }

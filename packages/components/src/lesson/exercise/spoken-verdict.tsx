@@ -3,7 +3,6 @@ import type { EndedRun } from "../../session/lesson-state.ts";
 import { firstFailureOf } from "../cell/checklist.tsx";
 import { type AdviceProps, useLanguageHints } from "./advice.tsx";
 import { feedbackFor } from "./feedback.tsx";
-import { Html } from "./html.tsx";
 
 type Props = Omit<AdviceProps, "chain"> & { readonly run: EndedRun; readonly headline: string };
 
@@ -23,14 +22,15 @@ export function SpokenVerdict({ exercise: { id, wrong }, run, judgment, headline
     headline,
     failure?.account?.headline ?? failure?.says ?? (failure && `The check “${failure.check}” fails.`),
     hint && `Line ${hint.line}: ${hint.message}`,
+    feedback?.isLater === false && textOf(feedback.html),
   ];
-  return (
-    <>
-      {sentences.filter(Boolean).join(" ").replaceAll("`", "")}{" "}
-      {feedback?.isLater === false && <Html html={withoutLinks(feedback.html)} />}
-    </>
-  );
+  // A screen reader would repeat each further node.
+  return sentences.filter(Boolean).join(" ").replaceAll("`", "");
 }
 
-/** The keyboard must not stop in invisible text. */
-const withoutLinks = (html: string) => html.replaceAll(/<\/?a\b[^>]*>/g, "");
+function textOf(html: string): string {
+  const { body } = new DOMParser().parseFromString(html, "text/html");
+  // A formula is in the markup three times.
+  for (const copy of body.querySelectorAll("annotation, [aria-hidden=true]")) copy.remove();
+  return body.textContent;
+}
