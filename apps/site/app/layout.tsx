@@ -5,7 +5,6 @@ import { preload } from "react-dom";
 import { address } from "../src/address.ts";
 import { assetAddress } from "../src/assets.ts";
 import { course } from "../src/content.ts";
-import { layoutScript } from "../src/layout-in-steps.ts";
 import { mediaType } from "../src/media-type.ts";
 import { origin, previewImages } from "../src/origin.ts";
 import { themeScript } from "../src/theme-script.ts";
@@ -90,10 +89,6 @@ export default async function Layout({ children }: { children: ReactNode }) {
         {/* The site builder adds these to the policy of the page. */}
         {allowedHosts && <meta name="allowed-hosts" content={allowedHosts.join(" ")} />}
         {style !== "" && <style dangerouslySetInnerHTML={{ __html: style }} />}
-        {/* In development, React would warn about the attributes that this script sets. */}
-        {process.env.NODE_ENV === "production" && (
-          <script dangerouslySetInnerHTML={{ __html: layoutScript }} />
-        )}
       </head>
       <body lang="en" dir="ltr">
         {children}

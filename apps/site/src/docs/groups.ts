@@ -10,7 +10,11 @@ type GuideGroup = {
 /** The sections of the manual, in reading order. A test compares them with the folder `docs` and with the README. */
 export const guideGroups: readonly GuideGroup[] = [
   { id: "start", title: "Start", slugs: ["overview", "installation", "write-a-protocol"] },
-  { id: "learn", title: "Learn", slugs: ["typescript", "notebook", "debugging", "labs", "saved-work"] },
+  {
+    id: "learn",
+    title: "Learn",
+    slugs: ["typescript", "notebook", "debugging", "labs", "saved-work", "accessibility"],
+  },
   {
     id: "test-a-protocol",
     formerId: "test-your-system",

@@ -14,7 +14,7 @@ export function useWidth(
   isPrinting: boolean,
 ): number | null {
   const [width, setWidth] = useState<number | null>(null);
-  // A scene that was never near the screen has no width yet, but paper needs the live one.
+  // A hidden scene has no width yet, but paper needs the live one.
   if (isPrinting && width === null) setWidth(onSlide);
   useLayoutEffect(() => {
     const element = place.current!;

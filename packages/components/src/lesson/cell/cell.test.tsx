@@ -52,7 +52,7 @@ describe("the served page", () => {
     const plain = listingIn(cell(true));
     expect(plain).toContain('<pre class="lc-imports"');
     expect(plain).toContain("<code>import { a } from &quot;a&quot;;\n\n</code>");
-    expect(plain).toContain('style="--lines:2"><code>if (a &lt; 1)\n  a();</code>');
+    expect(plain).toContain("<code>if (a &lt; 1)\n  a();</code>");
 
     const colored = listingIn(cell(false));
     expect(colored).toContain('<span class="line" style="--indent:2">');

@@ -1,4 +1,4 @@
-import { memo, type ClipboardEvent, type CSSProperties } from "react";
+import { memo, type ClipboardEvent } from "react";
 import { linesOf } from "../../session/syntax/lines.ts";
 import { Lines } from "./code-lines.tsx";
 
@@ -12,10 +12,7 @@ export type ListingProps = {
   readonly isPlain: boolean;
 };
 
-/**
- * The author's code, whose imports the style sheet hides. Long lines wrap, so nobody has to scroll. The variable `--lines` tells a browser the
- * size of code that it has not yet laid out.
- */
+/** The author's code, whose imports the style sheet hides. Long lines wrap, so nobody has to scroll. */
 export const Listing = memo(function Listing({ source, imports, isPlain }: ListingProps) {
   const texts = source.split("\n");
   const lines = isPlain ? null : linesOf(source);
@@ -35,7 +32,6 @@ export const Listing = memo(function Listing({ source, imports, isPlain }: Listi
       )}
       <pre
         tabIndex={-1}
-        style={{ "--lines": texts.length - folded } as CSSProperties}
         suppressHydrationWarning // the page removes the style once the code has its real size
       >
         <code>{part(folded)}</code>

@@ -76,6 +76,6 @@ function copyOf(note: Element): Element {
   for (const aside of copy.querySelectorAll(".lc-sidenote, [popover]")) aside.remove();
   for (const link of copy.querySelectorAll("a")) link.removeAttribute("href");
   for (const element of [copy, ...copy.querySelectorAll(":not(svg, svg *)")])
-    for (const name of ["id", "data-slide", "data-skipped"]) element.removeAttribute(name);
+    for (const name of ["id", "data-slide"]) element.removeAttribute(name);
   return copy;
 }
