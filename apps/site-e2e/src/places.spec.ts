@@ -25,7 +25,7 @@ test("a lesson lays out all its blocks, because a screen reader gets stuck in sk
   page,
 }) => {
   await course.arrive("lessons/system-models/");
-  await expect(page.locator(".lc-exercise").first()).toBeAttached();
+  await expect(page.locator("#cell-elected")).toBeAttached();
   const skipped = await page
     .locator("main *")
     .evaluateAll((all) =>

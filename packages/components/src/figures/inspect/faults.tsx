@@ -70,5 +70,7 @@ function labeled(
   const message = envelopes[envelope ?? -1]?.message ?? -1;
   const label = appearance?.labels?.[message];
   const type = String((Object(messages[message]) as { type?: unknown }).type);
-  return !label || label.startsWith(type) ? words : `“${label.slice(0, 40)}”${words.slice(type.length)}`;
+  if (!label || label.startsWith(type)) return words;
+  const rest = words.startsWith(`${type} `) ? words.slice(type.length) : `: ${words}`;
+  return `“${label.slice(0, 40)}”${rest}`;
 }

@@ -30,10 +30,7 @@ export const Listing = memo(function Listing({ source, imports, isPlain }: Listi
           </code>
         </pre>
       )}
-      <pre
-        tabIndex={-1}
-        suppressHydrationWarning // the page removes the style once the code has its real size
-      >
+      <pre tabIndex={-1}>
         <code>{part(folded)}</code>
       </pre>
     </div>

@@ -107,7 +107,16 @@ test("a solved exercise says so if its test has changed since", async () => {
   earlier.close();
 });
 
-test("feedback is found by a recording of the first release", () => {
+test("feedback is found by a recording of the first release", ({ onTestFinished }) => {
+  // Node has no parser for the spoken copy of the feedback.
+  const body = { textContent: "", querySelectorAll: () => [] };
+  vi.stubGlobal(
+    "DOMParser",
+    class {
+      parseFromString = () => ({ body });
+    },
+  );
+  onTestFinished(() => void vi.unstubAllGlobals());
   const findings = [
     { check: "it is even", passes: false, reason: null },
     { check: "it is a number", passes: true, reason: null },
