@@ -35,7 +35,6 @@ export function FailureScene({ finding, verdict, advice, tools }: FailureScenePr
   const prints = readPrints(finding.prints);
   const lines = linesOf(prints, execution);
   const history = account?.checked ?? (shows?.type === "history" ? shows.data : null);
-  const isEventGuessed = shows?.event === undefined && history === null;
   const sentence = (
     <>
       {verdict !== null && <b className="lc-missed">{verdict} </b>}
@@ -60,7 +59,7 @@ export function FailureScene({ finding, verdict, advice, tools }: FailureScenePr
           <PrintedLinesContext value={lines}>
             <Scene
               execution={execution}
-              failure={{ event, isEventGuessed, says: sentence, headline, advice: help }}
+              failure={{ event, says: sentence, headline, advice: help }}
               shrinking="done"
               tools={tools}
             />

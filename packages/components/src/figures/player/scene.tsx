@@ -16,7 +16,6 @@ import { useWidth } from "./use-width.ts";
 /** What a check has found. `event` is a number in the whole run. */
 type SceneFailure = {
   readonly event: number;
-  readonly isEventGuessed?: boolean;
   readonly says: ReactNode;
   /** The sentence as plain text. The scene draws the fields that it names. */
   readonly headline?: string;
@@ -47,10 +46,10 @@ export const Scene = memo(function Scene({
   tools,
 }: SceneProps) {
   const origin = useContext(OriginContext);
-  const { event: failingEvent, isEventGuessed, headline } = failure ?? {};
+  const { event: failingEvent, headline } = failure ?? {};
   const picture = useMemo(
-    (): Picture => ({ data, caption, failingEvent, isEventGuessed, headline, shrinking, followed, origin }),
-    [data, caption, failingEvent, isEventGuessed, headline, shrinking, followed, origin],
+    (): Picture => ({ data, caption, failingEvent, headline, shrinking, followed, origin }),
+    [data, caption, failingEvent, headline, shrinking, followed, origin],
   );
   const figure = useRef<HTMLElement>(null);
   const [first] = useState(data);

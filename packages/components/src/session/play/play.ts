@@ -44,8 +44,6 @@ export type Picture = {
   /** The event at which a check fails, by its number in the whole run, and the check's sentence. */
   readonly failingEvent?: number | undefined;
   readonly headline?: string | undefined;
-  /** The check has named no event, so `failingEvent` is only where the story ends. */
-  readonly isEventGuessed?: boolean | undefined;
   /** A check has already shrunk its run, and the sandbox cannot shrink a failure that only the page knows of. */
   readonly shrinking?: "done" | "impossible" | undefined;
   /** With the id of a request, the picture opens in Inspect at this event, and draws only the path of that request. */

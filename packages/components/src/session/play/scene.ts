@@ -42,8 +42,7 @@ export const executionIn = memoized((data: object) => readExecution(data));
 
 const MAX_RUNS = 4;
 
-function readScene(picture: Picture, part?: Part): Scene | null {
-  const { data, caption, failingEvent, isEventGuessed, headline = "" } = picture;
+function readScene({ data, caption, failingEvent, headline = "" }: Picture, part?: Part): Scene | null {
   const runs = Array.isArray(data) ? data.slice(0, MAX_RUNS) : [{ name: "", execution: data }];
   const event = failingEvent === undefined || part === undefined ? failingEvent : part.failure?.event;
   const panels: Panel[] = [];
@@ -57,10 +56,6 @@ function readScene(picture: Picture, part?: Part): Scene | null {
     panels.push({ name: String(run.name), staging, story });
   }
   if (panels.length === 0) return null;
-  const { execution, servers } = panels[0]!.staging;
-  // A mark on a client would call its answer wrong.
-  if (isEventGuessed && failing !== null && !servers.includes(execution.events[failing]!.node))
-    failing = null;
   const appearances = panels.map(({ staging }) => staging.execution.appearance ?? {});
   return {
     panels,
