@@ -46,6 +46,9 @@ test("a reader fails, sees feedback and a hint, passes, and the command accepts 
   await page.keyboard.press("ControlOrMeta+Enter");
   await expect(exercise.verdict).toHaveText("Not yet: 2 of 4 checks fail.");
   await expect(exercise.locator.locator(".lc-feedback")).toContainText("40 ms are enough for the Ping alone");
+  await expect(exercise.locator.locator(".lc-verdict-box > [role=status]")).toHaveText(
+    /^Not yet.*40 ms are enough/s,
+  );
   await expect(exercise.locator.locator(".lc-evidence svg:visible").first()).toBeInViewport();
 
   await exercise.button("Stuck?").click();

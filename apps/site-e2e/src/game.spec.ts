@@ -67,5 +67,7 @@ test("an edit's exception appears with its line and prints, and the model still 
   await skipToEnd(game);
   await expect(game.caption).toContainText("The code failed at B. TypeError");
   await expect(game.locator.getByRole("list", { name: "Call stack" })).toContainText(/line 16.*value\.size/);
-  await expect(game.locator.getByRole("group", { name: "Printed in this run" })).toContainText("B asked");
+  await expect(game.locator.getByRole("group", { name: "Printed in the changed run" })).toContainText(
+    "B asked",
+  );
 });

@@ -157,3 +157,16 @@ if (lessons.some(({ slug }) => slug === "system-models"))
     await cell.run(/^failed/);
     await expect(cell.failure.first()).toContainText("Set waitMs to a number above 0.");
   });
+
+if (lessons.some(({ slug }) => slug === "cap"))
+  test("a watched run follows the wrong answer of a new history", async ({ course }) => {
+    await course.open("lessons/cap/");
+    const cell = course.cell("game");
+    const verdict = cell.locator.locator(".lc-requested-run .lc-scene-verdict");
+    await cell.button("Watch this run").click();
+    await expect(verdict).toContainText("the older value 1");
+    await cell.locator.getByRole("slider").fill("250");
+    await expect(verdict).toContainText("the older value 3");
+    await cell.button("Code").click();
+    await expect(cell.locator.locator(".lc-program")).toBeInViewport();
+  });

@@ -73,7 +73,7 @@ export function FailureScene({ finding, verdict, advice, tools }: FailureScenePr
       )}
       {lines.length > 0 && (
         <RunPrints
-          title={lines[0]!.event === undefined ? "Printed during this check" : "Printed in this run"}
+          title={lines[0]!.event === undefined ? "Printed during this check" : "Printed in the failing run"}
           lines={lines}
           omitted={prints.omitted}
         />

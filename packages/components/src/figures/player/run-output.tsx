@@ -20,7 +20,11 @@ export function RunOutput({ fork: { execution, exception, prints } }: { readonly
         <Exception callers={exception.callers} during={exception.during} cell={cell} isBrief />
       )}
       {prints !== undefined && (
-        <RunPrints title="Printed in this run" lines={linesOf(prints, execution)} omitted={prints.omitted} />
+        <RunPrints
+          title="Printed in the changed run"
+          lines={linesOf(prints, execution)}
+          omitted={prints.omitted}
+        />
       )}
     </div>
   );

@@ -8,7 +8,7 @@ import {
   type ShownHistory,
 } from "@lightcone/diagrams";
 import { fittedHistory, historyFinding } from "@lightcone/diagrams/figures";
-import type { MouseEvent, ReactNode } from "react";
+import { type MouseEvent, type ReactNode, useMemo } from "react";
 import type { RunRequest } from "../debug/requested-run.tsx";
 import { nodeOf } from "../nodes.tsx";
 import { PagedTable } from "../paged-table.tsx";
@@ -24,7 +24,6 @@ export function historyParts(shown: ShownHistory, isLive: boolean): Parts {
   const { columns, rows } = historyTable(history, verdict, describeCall);
   const bars = hasRun === true ? historyDiagram(history, verdict).bars : [];
   const blocking = bars.find(({ fate }) => fate === "blocking");
-  const watched = blocking ? requestOf(blocking) : { title: "The run of this history" };
   return {
     verdict: finding && <Verdict {...finding} />,
     picture: (
@@ -65,8 +64,11 @@ export function historyParts(shown: ShownHistory, isLive: boolean): Parts {
   };
 }
 
+/** The run at its wrong answer, if it has one. A new result may have another. */
+const watched: RunRequest = { title: "The run behind this history" };
+
 const requestOf = ({ operation: { client, id } }: OperationBar): RunRequest => ({
-  title: "The run behind this history",
+  ...watched,
   at: { client, request: id },
 });
 
@@ -128,8 +130,20 @@ type RunProps = Pick<ShownHistory, "history"> & {
 };
 
 function Run({ history, blocking, reason }: RunProps) {
-  const request = useOpening()?.request;
+  const opened = useOpening()?.request;
+  const { client, id } = blocking?.operation ?? {};
+  const request = useMemo(
+    () =>
+      opened === watched && client !== undefined ? { ...watched, at: { client, request: id! } } : opened,
+    [opened, client, id],
+  );
   return (
-    <OpenedRun result={history} says={blocking && isRequested(blocking, request) ? reason : undefined} />
+    request && (
+      <OpenedRun
+        request={request}
+        result={history}
+        says={blocking && isRequested(blocking, request) ? reason : undefined}
+      />
+    )
   );
 }

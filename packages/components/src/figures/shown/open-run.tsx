@@ -22,7 +22,9 @@ export function OpenButton({
 }
 
 /** The run that the reader has opened. */
-export function OpenedRun(props: Pick<ComponentProps<typeof RequestedRun>, "result" | "says">) {
+export function OpenedRun(
+  props: Pick<ComponentProps<typeof RequestedRun>, "result" | "says"> & { readonly request?: RunRequest },
+) {
   const opening = useOpening();
   return (
     opening?.request && (

@@ -72,7 +72,7 @@ export function Cell({ id, recorded, imports, isFolded, children }: CellProps) {
   const reasonsToOpen = [cell.editing, isEdited(cell), rivals(cell).length > 0];
   // An open editor may have borrowed a figure, which must not disappear with the fold.
   const closeEditor = () => session.store.dispatch({ type: "closed", cell: id });
-  const { isOpen, setOpen, details } = useFold(
+  const { isOpen, toggle, details } = useFold(
     reasonsToOpen,
     isSetupCell ? cellAnchor(id) : null,
     closeEditor,
@@ -113,13 +113,7 @@ export function Cell({ id, recorded, imports, isFolded, children }: CellProps) {
     </span>
   );
   const codeButton = hasFold && !isSilent && workbench.Dialog === null && (
-    <button
-      type="button"
-      className="lc-button"
-      data-do="code"
-      aria-expanded={isOpen}
-      onClick={() => setOpen(!isOpen)}
-    >
+    <button type="button" className="lc-button" data-do="code" aria-expanded={isOpen} onClick={toggle}>
       {words.code}
     </button>
   );

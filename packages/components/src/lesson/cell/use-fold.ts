@@ -1,4 +1,5 @@
 import { type SyntheticEvent, useEffect, useRef, useState } from "react";
+import { scrollIntoView } from "../../ui/page/scroll.ts";
 
 /**
  * A fold with code. It opens by itself whenever one of `reasons` becomes true, or when the address names `anchor`, and stays
@@ -32,5 +33,11 @@ export function useFold(reasons: readonly boolean[], anchor: string | null, onCl
     setOpen(currentTarget.open);
     if (!currentTarget.open) onClose();
   };
-  return { isOpen, setOpen, details: { ref, open: isOpen, onToggle, suppressHydrationWarning: true } };
+  const toggle = () => {
+    setOpen(!isOpen);
+    ref.current!.open = !isOpen;
+    // A table or an opened run can lie between the button and the code.
+    if (!isOpen && ref.current!.getBoundingClientRect().top > innerHeight) scrollIntoView(ref.current);
+  };
+  return { isOpen, toggle, details: { ref, open: isOpen, onToggle, suppressHydrationWarning: true } };
 }
