@@ -4,7 +4,8 @@ export const mostInspected = 16;
 const sentenceOf = (state: string): string =>
   Array.from(
     { length: mostInspected },
-    (_, i) => `.lc-inspected:has(.lc-operation:nth-child(${i + 1}):${state}) .lc-told > :nth-child(${i + 1})`,
+    (_, i) =>
+      `.lc-inspected:has(.lc-operation:nth-child(${i + 1}):${state}) .lc-told > p:nth-child(${i + 1})`,
   ).join(",\n");
 
 /**
