@@ -21,7 +21,14 @@ export function askOpponent(
   if (opponent === undefined) throw new Mistake("The code of the opponent is not loaded. Reload the page.");
   const runs = value instanceof Run ? [value as Run] : comparedRuns(value)?.map(([, run]) => run);
   if (runs === undefined) throw new Mistake("This picture cannot run again. Show the result of simulate.");
+  const played = runs.length > 1 ? runs.map(withOnlyPauses) : runs;
   const type = kindOf(question);
-  const data = (opponent[answerers[type]!] as Answer)(runs, question, meter);
+  const data = (opponent[answerers[type]!] as Answer)(played, question, meter);
   return data && { type, data };
+}
+
+/** The page shows no buttons for runs side by side, except that a pause is in its node's menu. The opponent has the same moves. */
+function withOnlyPauses(run: Run): Run {
+  const moves = Object.entries(run.protocol.picture?.moves ?? {});
+  return run.drawn({ moves: Object.fromEntries(moves.filter(([, move]) => "pause" in move)) });
 }

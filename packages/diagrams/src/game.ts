@@ -1,7 +1,7 @@
 /** The rules by which a reader changes a scene: the possible moves, when they take effect, and the outcome. The page, the opponent and `check` share them. */
 export type { StoredGoal } from "@lightcone/simulation/parts";
 export type { Thing } from "./game/menus.ts";
-export { buttonsAt, menuAt, menuButtonsAt, type Offer, waitingIn } from "./game/offers.ts";
+export { buttonsAt, menuAt, pausesAt, type Offer, waitingIn } from "./game/offers.ts";
 export {
   editsOf,
   goalOf,

@@ -193,8 +193,10 @@ test("a quick check replays the solution, and searches nothing", async () =>
     expect.stringContaining("the solution does not win"),
   ]));
 
-test("a solution can press the buttons of runs side by side, because their menus list them", async () =>
-  expect(await warningsAfter({ "show(game)": "show({ runs: { a: game, b: game } })" }, true)).toEqual([]));
+test("a solution cannot press buttons in runs side by side, because the page shows none", async () =>
+  expect(await warningsAfter({ "show(game)": "show({ runs: { a: game, b: game } })" }, true)).toContainEqual(
+    expect.stringMatching(/does not win\n.*“Tell” is impossible/),
+  ));
 
 test("in our own course, findings are errors, and every game needs a solution", async () => {
   const { folder, open } = courseAfter({ [solution]: "", "## The proof": "## Why" });

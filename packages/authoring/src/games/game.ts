@@ -17,7 +17,7 @@ export type GamePicture = {
   readonly goals: readonly (StoredGoal | undefined)[];
   /** The first of them, or the first with a solution. */
   readonly goal: StoredGoal | undefined;
-  /** The buttons of all runs, each name once. */
+  /** Runs side by side have no buttons. */
   readonly moves: readonly StoredMove[];
 };
 
@@ -37,8 +37,7 @@ export const gamesIn = (outputs: CellResult["outputs"]): GamePicture[] =>
       const appearances = drawnRuns([output]).map((run) => (run as Execution).appearance);
       const goals = appearances.map((appearance) => appearance?.goal);
       const goal = goals.find((one) => one?.solution) ?? goals.find(Boolean);
-      const buttons = appearances.flatMap((appearance) => appearance?.moves ?? []);
-      const moves = [...new Map(buttons.map((move) => [move.name, move])).values()];
+      const moves = appearances.length === 1 ? (appearances[0]?.moves ?? []) : [];
       return goal === undefined && moves.length === 0 ? [] : { shown, goals, goal, moves };
     });
 

@@ -38,17 +38,13 @@ export function menuAt(position: Position, now: Instant, ...things: readonly Thi
     .map((item) => offerOf(position, now, { ...item, attempt: likeButton(item.attempt, buttons) }));
 }
 
-/** Runs side by side have no buttons, so the menu of a node offers those that concern it or no single server. */
-export function menuButtonsAt(position: Position, now: Instant, thing: Thing): Offer[] {
+/** The author's buttons that pause a node. Runs side by side have no buttons, so the node's menu offers these. */
+export function pausesAt(position: Position, now: Instant, thing: Thing): Offer[] {
   if (thing.kind !== "node") return [];
-  const { nodes } = position.execution;
-  const listed = menuAt(position, now, thing).map(({ name }) => name);
-  const concernsNode = ({ edit }: ForkEdit) => {
-    const target = edit.kind === "request" ? edit.line.at : "node" in edit ? edit.node : undefined;
-    return target === undefined || target === nodes[thing.node];
-  };
+  const node = position.execution.nodes[thing.node];
   return buttonsAt(position, now).filter(
-    ({ name, edits }) => edits.some(concernsNode) && !listed.includes(name),
+    ({ edits }) =>
+      edits.length === 1 && edits.every(({ edit }) => edit.kind === "pause" && edit.node === node),
   );
 }
 

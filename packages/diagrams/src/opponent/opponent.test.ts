@@ -1,7 +1,7 @@
 import { effects, partiallySynchronous, simulate, steady } from "@lightcone/simulation";
 import { expect, test } from "vitest";
 import { game, model, play } from "../../test/scenes.ts";
-import { menuButtonsAt } from "../game.ts";
+import { pausesAt } from "../game.ts";
 import { attack, follow, survey, tableFor } from "../opponent.ts";
 
 const { reply, send } = effects();
@@ -81,20 +81,13 @@ test("a move that pushes an earlier delay beyond the model's bound is refused, a
   expect(attack(run).kind).toBe("survived");
 });
 
-test("side by side, each button is in the menu of its node, or else of every node", () => {
+test("a button that pauses a node belongs to the menu of that node alone", () => {
   const { start } = tableFor(
-    game.drawn({
-      moves: {
-        freeze: { pause: "B", forMs: 50 },
-        kill: { crash: "B" },
-        "Crash A": { crash: "A" },
-        cut: { cut: ["A", "B"] },
-      },
-    }),
+    game.drawn({ moves: { freeze: { pause: "B", forMs: 50 }, kill: { crash: "B" } } }),
   );
   const namesAt = (node) =>
-    menuButtonsAt(start, start.story.steps[0], { kind: "node", node }).map(({ name }) => name);
-  expect([namesAt(0), namesAt(1)]).toEqual([["cut"], ["freeze", "kill", "cut"]]);
+    pausesAt(start, start.story.steps[0], { kind: "node", node }).map(({ name }) => name);
+  expect([namesAt(0), namesAt(1)]).toEqual([[], ["freeze"]]);
 });
 
 test("a script with an unknown move is told the possible ones", () =>

@@ -4,7 +4,7 @@ import {
   firstOpenStep,
   menuAt,
   type Offer,
-  menuButtonsAt,
+  pausesAt,
   type Thing,
   waitingIn,
 } from "@lightcone/diagrams/game";
@@ -57,5 +57,5 @@ export function menuOf(play: Play, panel: number, target: Thing): Offer[] {
   if (target.kind === "message" && target.envelope >= position.execution.envelopes.length) return [];
   const now = instantOfMenu(play, panel, target);
   const items = menuAt(position, now, target);
-  return positions.length === 1 ? items : [...items, ...menuButtonsAt(position, now, target)];
+  return positions.length === 1 ? items : [...items, ...pausesAt(position, now, target)];
 }
