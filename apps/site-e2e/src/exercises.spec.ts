@@ -67,6 +67,7 @@ test("a reader fails, sees feedback and a hint, passes, and the command accepts 
   await expect(exercise.verdict).toHaveText("Correct: all checks pass.");
   await expect(exercise.solved).toHaveText("✓ Solved");
   await expect(exercise.locator.getByRole("group", { name: "Console" })).toHaveText("42");
+  await exercise.button("Hide the solution").click(); // it has the same explanation
   await expect(exercise.locator.locator(".lc-result").getByText("half of the round trip")).toBeVisible();
   await expect(inContents).toContainText("1 of 1 exercise solved");
 
