@@ -124,7 +124,7 @@ test.describe("with the light editor", () => {
     });
 
   test("Shift+Enter in the last cell of a notebook begins another", async ({ course, page }) => {
-    await course.arrive("notebook/");
+    await course.open("notebook/");
     await addCode(page, "1 + 1;");
     await page.keyboard.press("Shift+Enter");
     await expect(course.cell("code-2").locator.getByRole("textbox")).toBeFocused();

@@ -93,9 +93,6 @@ export const saveData = () => Object.defineProperty(navigator, "connection", { v
 /** A browser behaves like this on plain HTTP. Playwright's own option would write a warning to the console. */
 export const withoutServiceWorkers = () => void Reflect.deleteProperty(Navigator.prototype, "serviceWorker");
 
-/** Runs in the page. Tests jump to any element and measure it at once, so every block needs its real height, as after a link. */
-export const layOutAll = () => void dispatchEvent(new Event("hashchange"));
-
 /** The actions of a reader on the page of a lesson. */
 export class Course {
   readonly messages: string[] = [];
@@ -112,13 +109,7 @@ export class Course {
   }
 
   /** Opens a page of the site; by default, the lesson on system models. */
-  async open(path = lesson): Promise<void> {
-    await this.arrive(path);
-    await this.page.evaluate(layOutAll);
-  }
-
-  /** Opens a page, and leaves its far blocks skipped. */
-  async arrive(path = lesson, waitUntil: "load" | "domcontentloaded" = "load"): Promise<void> {
+  async open(path = lesson, waitUntil: "load" | "domcontentloaded" = "load"): Promise<void> {
     await this.page.goto(new URL(path, this.url).href, { waitUntil });
   }
 

@@ -62,7 +62,7 @@ for (const isLight of [true, false])
       await course.open("labs/set/");
       await expectCode("main", "defineProtocol");
 
-      await course.arrive("notebook/");
+      await course.open("notebook/");
       await page.getByRole("button", { name: "Add code" }).click();
       await course.cell("code-1").write("6 * 7;");
       await expectCode("main", "6 * 7;");

@@ -24,7 +24,7 @@ test("moves count at any speed, also before the page has its scripts, and only t
   let arrive = () => {};
   const arrived = new Promise<void>((resolve) => (arrive = resolve));
   await page.route("**/_next/**/*.js", (route) => arrived.then(() => route.continue()));
-  await course.arrive("lessons/scenes/", "domcontentloaded");
+  await course.open("lessons/scenes/", "domcontentloaded");
   const game = course.cell("game").scene;
   await game.locator.scrollIntoViewIfNeeded();
   await pressAtOnce(game, "Cut", "Ann writes", "Bob reads");

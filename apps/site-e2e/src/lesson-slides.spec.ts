@@ -9,7 +9,7 @@ for (const { slug } of lessons)
     course,
     page,
   }) => {
-    await course.arrive(`lessons/${slug}/#slide=title`);
+    await course.open(`lessons/${slug}/#slide=title`);
     for await (const { id, overflowPx, typePx, text, isBare } of eachSlide(page)) {
       expect.soft(overflowPx, id).toBeLessThanOrEqual(1);
       expect.soft(typePx, `${id}: ${text}`).toBeGreaterThanOrEqual(17);

@@ -9,12 +9,12 @@ const topOf = (page: Page, id: string) =>
 test.use({ viewport: { width: 390, height: 844 }, reducedMotion: "no-preference" });
 
 test("an address with a place opens the lesson there", async ({ course, page }) => {
-  await course.arrive("lessons/system-models/#an-election");
+  await course.open("lessons/system-models/#an-election");
   await expect.poll(() => topOf(page, "an-election")).toBe(24);
 });
 
 test("a link to a place leads there", async ({ course, page }) => {
-  await course.arrive("lessons/system-models/");
+  await course.open("lessons/system-models/");
   const link = page.locator(".course-contents a[href='#an-election']");
   await link.dispatchEvent("click");
   await expect.poll(() => topOf(page, "an-election")).toBe(24);
@@ -24,7 +24,7 @@ test("a lesson lays out all its blocks, because a screen reader gets stuck in sk
   course,
   page,
 }) => {
-  await course.arrive("lessons/system-models/");
+  await course.open("lessons/system-models/");
   await expect(page.locator("#cell-elected")).toBeAttached();
   const skipped = await page
     .locator("main *")

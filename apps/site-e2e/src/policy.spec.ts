@@ -5,7 +5,7 @@ test("a page's policy lets the browser prepare the next lesson, and forbids eval
   course,
   page,
 }) => {
-  await course.arrive("lessons/first-run/");
+  await course.open("lessons/first-run/");
   const rules = await page.locator("script[type=speculationrules]").textContent();
   const [{ where }] = JSON.parse(rules!).prerender;
   await expect(page.locator(where.selector_matches)).toHaveAttribute("href", "/lessons/system-models/");

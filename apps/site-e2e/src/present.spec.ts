@@ -7,7 +7,7 @@ import { eachSlide, projector } from "./slides.ts";
 test.use({ viewport: projector });
 
 async function present(course: Course, slide: string, lesson = "system-models") {
-  await course.arrive(`lessons/${lesson}/#slide=${slide}`);
+  await course.open(`lessons/${lesson}/#slide=${slide}`);
   await expect(course.page.locator(".lc-slide-bar")).toBeVisible();
 }
 
@@ -21,7 +21,7 @@ test("the slides load on demand, and Escape returns to their place in the lesson
   const texts: Promise<string>[] = [];
   page.on("response", (response) => /\.(js|css)$/.test(response.url()) && texts.push(response.text()));
   const hasSlides = async () => (await Promise.all(texts)).some((text) => text.includes("data-screen"));
-  await course.arrive();
+  await course.open();
   const button = page.getByRole("button", { name: "Present" });
   await expect(button).toBeEnabled();
   expect(await hasSlides()).toBe(false);
@@ -74,7 +74,7 @@ test("a link that is followed while the page starts keeps its address", async ({
       listen(...args);
     };
   });
-  await course.arrive();
+  await course.open();
   await expect(page.locator(".lc-slide-bar")).toBeVisible();
   await expectSlide(page, "question-who-errs");
   await page.keyboard.press("Home");

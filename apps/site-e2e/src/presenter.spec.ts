@@ -74,7 +74,7 @@ test("the presenter's window drives the slides, and only it shows the next answe
   course,
   page,
 }) => {
-  await course.arrive("lessons/system-models/#slide=question-who-errs");
+  await course.open("lessons/system-models/#slide=question-who-errs");
   const presenter = await openNotes(page);
   await expect(presenter.locator("#question-who-errs .lc-room-answer")).toBeInViewport();
   await expect(page.locator("#question-who-errs > :visible")).toHaveClass(["lc-room-question"]);
@@ -92,7 +92,7 @@ test("the two windows find each other after reloads, and two lessons stay apart"
   page,
   context,
 }) => {
-  await course.arrive("lessons/system-models/#slide=title");
+  await course.open("lessons/system-models/#slide=title");
   const presenter = await openNotes(page);
   expect(await barriersInBothPalettes(presenter)).toEqual([]);
   const other = await context.newPage();
@@ -111,7 +111,7 @@ test("the two windows find each other after reloads, and two lessons stay apart"
 
   await page.keyboard.press("Escape");
   await expect(notice(presenter)).toContainText("press Present there");
-  await course.arrive("lessons/scenes/#slide=title");
+  await course.open("lessons/scenes/#slide=title");
   await expect(presenter).toHaveURL(/lessons\/scenes\//);
   await expect(position(presenter)).toContainText("slide 1 /");
   await presenter.close();
@@ -124,7 +124,7 @@ test("the two windows find each other after reloads, and two lessons stay apart"
 
 test("a blocked window has a remedy", async ({ course, page }) => {
   await page.addInitScript(() => void (window.open = () => null));
-  await course.arrive("lessons/system-models/#slide=title");
+  await course.open("lessons/system-models/#slide=title");
   await page.getByRole("button", { name: "Notes" }).click();
   await expect(page.locator(".lc-slide-bar [role=alert]")).toContainText("Allow pop-ups");
 });

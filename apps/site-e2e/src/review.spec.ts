@@ -62,7 +62,7 @@ for (const [name, hash, sign] of [
 ] as const)
   test(`${name} is not saved as the reader's place`, async ({ course, page }) => {
     await page.setViewportSize({ width: 1280, height: 400 });
-    await course.arrive(`lessons/system-models/#${hash}`);
+    await course.open(`lessons/system-models/#${hash}`);
     await expect(page.locator(sign)).toBeAttached();
     // A press in the text would save the place at once, before the answer. This one does not scroll.
     const check = page.locator("#question-strength .lc-check");

@@ -59,7 +59,7 @@ test("a scene speaks only after the reader has used it", async ({ course }) => {
 });
 
 test("on a slide, the space-time view of a scene shows only the past", async ({ course }) => {
-  await course.arrive("lessons/scenes/#slide=cell-relay");
+  await course.open("lessons/scenes/#slide=cell-relay");
   const { scene } = course.cell("relay");
   await scene.button("Show the space-time diagram").click();
   const messages = scene.player.locator("svg text", { hasText: "News" });

@@ -1,6 +1,5 @@
 import type { Driver, Point } from "@lightcone/config/engines";
 import { expect } from "@playwright/test";
-import { layOutAll } from "../course.ts";
 
 /** The first visible element that matches a CSS selector and, if there is a text, whose own text begins with it. */
 export type Target = string | readonly [selector: string, text: string];
@@ -31,7 +30,6 @@ export class Tab {
 
   private async settle(): Promise<void> {
     await this.setTimeLimit("long");
-    await this.driver.evaluate(layOutAll);
     await this.count(".lc-run:enabled").toBeGreaterThan(0);
   }
 

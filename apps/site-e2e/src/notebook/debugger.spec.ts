@@ -46,7 +46,7 @@ async function fix(page: Page, source: string) {
   await runLast(page);
 }
 
-test.beforeEach(({ course }) => course.arrive("notebook/"));
+test.beforeEach(({ course }) => course.open("notebook/"));
 
 test("a sweep leads to a failing run, which shrinks and stays open after a fix @quick", async ({ page }) => {
   const source = `import { sweep } from "lightcone/simulation";\nsweep(store(9), options, { from: 3, count: 5 });`;

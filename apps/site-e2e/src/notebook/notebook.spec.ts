@@ -8,7 +8,7 @@ test("a reader adds, moves, deletes and restores cells, and finds the notebook a
   course,
   page,
 }) => {
-  await course.arrive("notebook/");
+  await course.open("notebook/");
   await page.getByRole("textbox", { name: "Name of the notebook" }).fill("Sums");
   await addCode(page, "amount + 1;");
   await choose(button(page, "Add input"), "Slider");
@@ -48,7 +48,7 @@ test("a stranger's text stays text in a link and in a file, and a cut link gets 
   page,
   canary,
 }) => {
-  await course.arrive("notebook/");
+  await course.open("notebook/");
   const texts = [
     `<img src="${canary.url}/tag" onerror="alert(1)" />`,
     "[x](javascript:alert(1))",
@@ -104,7 +104,7 @@ test("every export of a template can be imported again, under a base path", asyn
   page,
   basePathSite,
 }) => {
-  await course.arrive(`${basePathSite.url}notebook/#my/template/protocol`);
+  await course.open(`${basePathSite.url}notebook/#my/template/protocol`);
   const cell = course.cell("run");
   await cell.run();
   const fingerprint = await cell.locator.locator(".lc-fingerprint code").textContent();

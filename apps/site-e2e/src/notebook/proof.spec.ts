@@ -15,7 +15,7 @@ for (const width of [390, 1280])
     browser,
   }, { outputDir }) => {
     await page.setViewportSize({ width, height: 844 });
-    await course.arrive("notebook/");
+    await course.open("notebook/");
     for (const source of [ring.protocol, ring.run]) {
       await press(button(page, "Add code"));
       await expect(page.locator(".lc-light-input").last()).toBeFocused();

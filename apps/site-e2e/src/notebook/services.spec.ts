@@ -18,7 +18,7 @@ const site = defineServices({
 simulate(site, { nodes: ["front", "users"], model: systemModel({ timing: synchronous({ deltaMs: 20 }) }) });`;
 
 test("a service is a scene that takes a fault, and an event leads to its await", async ({ course }) => {
-  await course.arrive("notebook/");
+  await course.open("notebook/");
   await addCode(course.page, get);
   await addCode(course.page, page);
   await button(course.page, "Run").last().click();

@@ -32,7 +32,7 @@ test.describe("with the light editor", () => {
       page,
     }) => {
       await course.open("lessons/scenes/");
-      await course.arrive("notebook/#my/template/protocol");
+      await course.open("notebook/#my/template/protocol");
       await button(page, "Open in the workbench").last().click();
       const workbench = page.getByRole("dialog", { name: "Workbench" });
       expect(page.url()).toContain("#my/template/");
@@ -58,7 +58,7 @@ test.describe("at 1280 × 800", () => {
     course,
     page,
   }) => {
-    await course.arrive("notebook/");
+    await course.open("notebook/");
     await importRing(page);
     await opener(page).click();
     const workbench = page.getByRole("dialog", { name: "Workbench" });
@@ -106,7 +106,7 @@ test.describe("at 1280 × 800", () => {
     course,
     page,
   }) => {
-    await course.arrive("notebook/");
+    await course.open("notebook/");
     await importRing(page, longSweep);
     const ring = page.locator("#cell-ring");
     const run = page.locator("#cell-run");
@@ -134,7 +134,7 @@ test.describe("on a phone", () => {
     course,
     page,
   }) => {
-    await course.arrive("notebook/");
+    await course.open("notebook/");
     await importRing(page, longRun.replace("simulate, ", ""));
     await opener(page).tap();
     const workbench = page.getByRole("dialog", { name: "Workbench" });
