@@ -1,6 +1,7 @@
 /** Everything that the site publishes of stored repairs. Each round has a file of its own, which "Stuck?" loads. */
 import type { RepairHelp } from "@lightcone/components";
-import type { LessonIR, LessonRepair } from "@lightcone/lessons";
+import type { LessonIR } from "@lightcone/lessons";
+import type { LessonRepair } from "@lightcone/lessons/repair";
 import { type Asset, assetOf } from "@lightcone/lessons/load";
 import { assetAddress } from "./assets.ts";
 import type { ReadCourse } from "./content.ts";

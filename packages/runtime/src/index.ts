@@ -6,7 +6,6 @@ export { type Reached, reachWork } from "./division/reach-work.ts";
 export type { Answer, Divide, Member, Part, Pending, Round, Work } from "./division/work.ts";
 export { executeChain, type Host } from "./execute-chain.ts";
 export { inspect } from "./inspect/inspect.ts";
-export { precompile } from "./prepare.ts";
 export { prelude, type Prelude } from "./realm/prelude.ts";
 export type { Realm } from "./realm/realm.ts";
 export { transpile, type Transpiled, type TranspileResult } from "./transpile.ts";

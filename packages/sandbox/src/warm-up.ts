@@ -1,4 +1,5 @@
-import { type CellSource, precompile, type RunRequest } from "@lightcone/runtime";
+import type { CellSource, RunRequest } from "@lightcone/runtime";
+import { precompile } from "@lightcone/runtime/prepare";
 
 const plainChain = [
   { id: "first", source: "const first: { count: number } = { count: 1 };" },

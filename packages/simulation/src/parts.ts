@@ -50,7 +50,7 @@ export { readView } from "./views/read-view.ts";
 export type { Allowed } from "./views/allowed.ts";
 export type { StoredGoal } from "./views/goal.ts";
 export { guestPatienceMs } from "./clients/guests.ts";
-export { type StoredAction, type StoredMove, storedMoves } from "./views/moves.ts";
+export type { StoredAction, StoredMove } from "./views/moves.ts";
 export { withAppearance } from "./views/with-appearance.ts";
 export { groupDigits, nearest } from "@lightcone/base";
 export { clockless } from "./engine/contexts.ts";

@@ -1,7 +1,8 @@
 /** Replays the stored repairs of a lesson. Right ones must earn the mark, and the opponent must refute wrong ones. */
 import { dirname } from "node:path";
 import type { StoredGoal } from "@lightcone/diagrams/game";
-import { type ExerciseSource, type LessonIR, type LessonRepair, piecesOf } from "@lightcone/lessons";
+import { type ExerciseSource, type LessonIR, piecesOf } from "@lightcone/lessons";
+import type { LessonRepair } from "@lightcone/lessons/repair";
 import { notebook } from "@lightcone/notebook";
 import { editOfRules } from "@lightcone/notebook/game-rules";
 import type { CellResult } from "@lightcone/runtime";

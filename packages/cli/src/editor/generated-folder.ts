@@ -10,7 +10,7 @@ import { isIncluded, textsOf, type CourseLesson } from "@lightcone/lessons";
 import { elementTypes, jsonSchemas } from "@lightcone/lessons/editor";
 import type { CourseReader } from "@lightcone/lessons/load";
 import { declareWebNames } from "@lightcone/notebook";
-import { impliedImports } from "@lightcone/notebook/exercises";
+import { impliedImports } from "@lightcone/notebook/implied-imports";
 import type { CourseContext } from "../context.ts";
 import { listFile } from "../courses/course-list.ts";
 import { compilerSettings } from "./compiler-settings.ts";

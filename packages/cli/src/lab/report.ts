@@ -4,7 +4,8 @@ import type { answerTypeProblems, LabAnswer, StageResult } from "@lightcone/auth
 import { printable } from "@lightcone/histories/examine";
 import { judgmentText, type Finding } from "@lightcone/checkers/judge";
 import type { Lab, LabStage } from "@lightcone/lessons";
-import { exerciseOfTest, impliedImports, isOfLabAnswer, labAnswer } from "@lightcone/notebook/exercises";
+import { exerciseOfTest, isOfLabAnswer, labAnswer } from "@lightcone/notebook/exercises";
+import { impliedImports } from "@lightcone/notebook/implied-imports";
 import { languageHints } from "@lightcone/notebook/habits";
 import { checkCommand, taskCommand } from "./context.ts";
 import { labJson } from "../commands/lab.ts";

@@ -1,6 +1,7 @@
 /** Reads what the opponent of a second round may do, and what a repair must achieve. */
 import { type Goal, Mistake, type Run } from "@lightcone/simulation";
-import { type StoredMove, storedMoves } from "@lightcone/simulation/parts";
+import type { StoredMove } from "@lightcone/simulation/parts";
+import { storedMove } from "@lightcone/simulation/stored-move";
 
 export type Duty = NonNullable<NonNullable<Goal<unknown>["repair"]>["duties"]>[number];
 
@@ -20,9 +21,7 @@ export function roundRulesOf({ protocol: { picture } }: Run): RoundRules | null 
   const goal = picture?.goal;
   if (typeof goal !== "object" || goal.repair?.attacks === undefined) return null;
   const { attacks, moves, duties = [] } = goal.repair;
-  const known = Object.entries({ ...picture?.moves, ...moves }).flatMap(([name, move]) =>
-    storedMoves({ [name]: move }),
-  );
+  const known = Object.entries({ ...picture?.moves, ...moves }).map(([name, move]) => storedMove(name, move));
   function moveCalled(wanted: string): StoredMove {
     const move = known.find(({ name }) => name === wanted);
     if (move !== undefined) return move;

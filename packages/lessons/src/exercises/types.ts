@@ -53,16 +53,6 @@ export type LessonExercise = {
   readonly position: Position;
 };
 
-/** The stored answers to the second round of a game. Each is the whole text of the repaired cell. */
-export type LessonRepair = Pick<LessonExercise, "explanation" | "right" | "wrong" | "hints"> & {
-  /** The id of the cell that shows the game. */
-  readonly game: string;
-  /** One of the folder's files, for messages about the whole folder. */
-  readonly file: string;
-  /** Missing if a theorem forbids a repair. */
-  readonly solution?: ExerciseSource;
-};
-
 /** An option of a question. `label` and `why` are Markdown. */
 export type QuestionOption = {
   readonly label: string;

@@ -2,7 +2,8 @@
 import type { Translation } from "@lightcone/base";
 import type { DrillTerms } from "@lightcone/notebook/exercises";
 import type { LessonComponents } from "../components/types.ts";
-import type { LessonExercise, LessonQuestion, LessonRepair } from "../exercises/types.ts";
+import type { LessonRepair } from "../exercises/repair.ts";
+import type { LessonExercise, LessonQuestion } from "../exercises/types.ts";
 import type { Reuse } from "../included/reuse.ts";
 import type { Linked, WrittenAddress } from "../files/types.ts";
 import type { Tree } from "./tree.ts";

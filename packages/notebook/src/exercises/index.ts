@@ -17,7 +17,6 @@ export {
 export {
   checkingOrder,
   failingSeeds,
-  impliedImports,
   isOfLabAnswer,
   labAnswer,
   labOfSlug,

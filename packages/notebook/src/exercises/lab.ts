@@ -38,13 +38,6 @@ export const labOfSlug = (slug: string): string | null => /^labs\/(.+)$/.exec(sl
 export const suppliedFiles = ({ files }: LabTests): (readonly [path: string, text: string])[] =>
   Object.entries(files).filter(([path]) => path.startsWith("supplied/"));
 
-/**
- * The imports that count as part of every answer when its types are checked and its hints are chosen. If a lab allows
- * `lightcone/services`, answers are async code with `fetch` and timers, whether or not they import it. Otherwise there are none.
- */
-export const impliedImports = ({ imports }: LabTests): string[] =>
-  imports.some((module) => /^@?lightcone\/services\b/.test(module)) ? ['import "lightcone/services";'] : [];
-
 /** The stages that an answer must pass to pass this one. Its own checks come first, because they are the most likely to fail. */
 export const checkingOrder = <Stage>(stages: readonly Stage[], stage: Stage): Stage[] => [
   stage,

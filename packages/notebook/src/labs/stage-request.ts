@@ -1,14 +1,9 @@
 import { forbiddenImport, isOfTypes } from "../allowed-imports.ts";
 import { testId } from "../exercises/environment.ts";
-import {
-  impliedImports,
-  labAnswer,
-  suppliedFiles,
-  type LabTests,
-  type SeedChoice,
-} from "../exercises/lab.ts";
+import { labAnswer, suppliedFiles, type LabTests, type SeedChoice } from "../exercises/lab.ts";
 import type { CellText } from "../private-names.ts";
 import type { CellProblem } from "../rules.ts";
+import { impliedImports } from "./implied-imports.ts";
 import {
   cellOf,
   exportsName,

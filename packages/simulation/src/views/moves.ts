@@ -13,6 +13,7 @@ import {
   type Shape,
   text,
 } from "../values/shape.ts";
+import { type Form, formOf, storedMove } from "./stored-move.ts";
 
 /**
  * One action of a reader. A node is given by its name, by the first word of its role, such as "leader", or as "crashed".
@@ -49,7 +50,7 @@ const pair = check(
 );
 
 /** The forms of a move, by the field that identifies each. */
-const forms: Readonly<Record<string, Shape<unknown>>> = {
+const forms: Readonly<Record<Form, Shape<unknown>>> = {
   client: record({ client: text, at: text, operation: anything() }),
   crash: record({ crash: text }),
   restart: record({ restart: text }),
@@ -61,11 +62,9 @@ const forms: Readonly<Record<string, Shape<unknown>>> = {
   delay: record({ delay: text, forMs }),
 };
 
-const formOf = (move: object) => Object.keys(forms).find((field) => field in move);
-
 const checkAction: Shape<Move> = (value, where) => {
   const form = isRecord(value) ? formOf(value) : undefined;
-  if (form !== undefined) return forms[form]!(value, where) as Move;
+  if (form !== undefined) return forms[form](value, where) as Move;
   return refuse(
     value,
     where,
@@ -89,30 +88,11 @@ export const readStoredMove = record<StoredMove>({
   ),
 });
 
-const MOST = { moves: 8, operations: 12 };
+const MOST_MOVES = 8;
 
 export function storedMoves(moves: Readonly<Record<string, Move | readonly Move[]>>): StoredMove[] {
   const named = Object.entries(moves);
-  if (named.length > MOST.moves)
-    throw new Mistake(`A scene has room for ${MOST.moves} moves, but this one has ${named.length}.`);
-  return named.map(([name, move]) => ({ name, actions: [move].flat().map(stored) }));
-}
-
-function stored(move: Move): StoredAction {
-  if ("client" in move) {
-    const { client, at, operation } = move;
-    const operations =
-      typeof operation === "function"
-        ? Array.from({ length: MOST.operations }, (_, use) => operation(use + 1))
-        : [operation];
-    return {
-      kind: "request",
-      targets: [at],
-      client,
-      operations: JSON.parse(JSON.stringify(operations)) as Value[],
-    };
-  }
-  const kind = formOf(move) as StoredAction["kind"];
-  const targets = [(move as Readonly<Record<string, string | readonly string[]>>)[kind]!].flat();
-  return { kind, targets, ...("forMs" in move && { forMs: move.forMs }) };
+  if (named.length > MOST_MOVES)
+    throw new Mistake(`A scene has room for ${MOST_MOVES} moves, but this one has ${named.length}.`);
+  return named.map(([name, move]) => storedMove(name, move));
 }

@@ -1,6 +1,7 @@
 "use client";
 import { labMessages } from "@lightcone/base";
-import { hashOf, impliedImports, labAnswer, suppliedFiles } from "@lightcone/notebook/exercises";
+import { hashOf, labAnswer, suppliedFiles } from "@lightcone/notebook/exercises";
+import { impliedImports } from "@lightcone/notebook/implied-imports";
 import { useContext, useLayoutEffect, useState, useSyncExternalStore } from "react";
 import { useTextLanguage, useMessages, useTranslation } from "../../ui/page/language.tsx";
 import { AuthoringContext, useAuthoringTools } from "../../ui/page/authoring.ts";
