@@ -6,10 +6,10 @@ import { join } from "node:path";
 const project = join(import.meta.dirname, "..");
 const lightcone = join(project, "../../packages/cli/bin/lightcone.mjs");
 
-/** A site has only the pages of `/docs/` that its tests open. The guides among them must be inputs of the target `sites`. */
+/** A site has only the pages of `/docs/` that its tests open. */
 const sites = [
   { folder: "root", base: "", docs: "write-a-protocol,debugging,scenes,simulation,protocols/hash-ring" },
-  { folder: "course", base: "/course", docs: "debugging,scenes" },
+  { folder: "course", base: "/course", docs: "debugging,scenes,gallery" },
 ];
 
 for (const { folder, base, docs } of sites) {

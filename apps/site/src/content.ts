@@ -1,5 +1,5 @@
 /** The course for the pages of the site, and the outputs that were recorded for its lessons. */
-import { posix } from "node:path";
+import { join, posix } from "node:path";
 import type { CellResult } from "@lightcone/components";
 import type { Course, Definition, LessonIR, LessonReading, RecordedClaim, Work } from "@lightcone/lessons";
 import { successorsIn } from "@lightcone/lessons";
@@ -8,6 +8,7 @@ import {
   openCourse,
   readRecording,
   recordingsFolder,
+  type References,
   type WholeCourse,
 } from "@lightcone/lessons/load";
 import { cache } from "react";
@@ -38,6 +39,8 @@ export type ReferenceData = {
   readonly works: ReadonlyMap<string, Work>;
   readonly definitions: ReadonlyMap<string, Definition>;
   readonly claims: ReadonlyMap<string, RecordedClaim>;
+  /** They belong to another course, so this site has no pages for them. */
+  readonly isBorrowed?: true;
 };
 
 /** Next loads this module once for pages and once for other routes, so they share the course through a global. */
@@ -70,7 +73,7 @@ const parsed =
   process.env.NODE_ENV === "development" ? memory<LessonReading>() : (shared.lightconeParsed ??= memory());
 
 /** Only the author's own server shows drafts and private notes. */
-const isPreview = () => process.env.NODE_ENV === "development" || "LIGHTCONE_PREVIEW" in process.env;
+export const isPreview = () => process.env.NODE_ENV === "development" || "LIGHTCONE_PREVIEW" in process.env;
 
 /**
  * The site is compiled without a course, and shows the folder that LIGHTCONE_COURSE names. The scripts that start the server
@@ -108,12 +111,29 @@ async function read(): Promise<ReadCourse> {
     successors: new Map(
       [...successorsIn(course)].map(([former, slugs]) => [former, slugs.map((slug) => textOf({ slug }))]),
     ),
-    data: {
-      works: byId(references.works),
-      definitions: byId(references.definitions),
-      claims: byId(references.claims),
-    },
+    data: dataOf(references),
   };
+}
+
+const dataOf = ({ works, definitions, claims }: References): ReferenceData => ({
+  works: byId(works),
+  definitions: byId(definitions),
+  claims: byId(claims),
+});
+
+/** A path from the folder in which the server runs. */
+export const fromSite = (path: string) => join(/* turbopackIgnore: true */ process.cwd(), path);
+
+export const guidesFolder = () => process.env["LIGHTCONE_GUIDES"] ?? fromSite("../../docs");
+
+export const builtInReferences = () =>
+  openCourse(process.env["LIGHTCONE_BUILT_IN"] ?? fromSite("../../content")).references();
+
+/** The works, terms and claims of the built-in course, for the guides in the site of another. */
+export async function builtInData(): Promise<ReferenceData> {
+  const references = await builtInReferences();
+  if (!references.ok) throw new Error(report(references.problems));
+  return { ...dataOf(references.value), isBorrowed: true };
 }
 
 const byId = <Entry extends { readonly id: string }>(entries: readonly Entry[]) =>
@@ -153,12 +173,17 @@ export const recordedVerdicts = (lesson: LessonIR, exercise: string): Promise<Re
  */
 export async function recording<Value>(lesson: LessonIR, name: string): Promise<Value | null> {
   const path = `${recordingsFolder(lesson)}/${name}`;
-  const given = shared.lightconeRecordings;
-  const text = given ? (given[posix.normalize(path)] ?? null) : await open().text(inCourse(path));
+  const text = await recordedText(lesson, path);
   if (text === null) return null;
   const reading = readRecording(text, { file: path, slug: lesson.slug });
   if (!reading.ok) throw new Error(report(reading.problems));
   return reading.value as Value;
+}
+
+async function recordedText({ isGuide }: LessonIR, path: string): Promise<string | null> {
+  if (isGuide) return openCourse(guidesFolder()).text(posix.relative("docs", path));
+  const given = shared.lightconeRecordings;
+  return given ? (given[posix.normalize(path)] ?? null) : open().text(inCourse(path));
 }
 
 /** The content of a file in the course; null if there is none. */

@@ -9,17 +9,20 @@ import type { ReferenceData } from "./content.ts";
 type Bound = { readonly id: string; readonly children?: ReactNode };
 
 /** The elements that refer to something by its id, with the data for that id. The loader has checked all ids. */
-export const boundTo = ({ works, definitions, claims }: ReferenceData, translation?: Translation) => ({
+export const boundTo = (
+  { works, definitions, claims, isBorrowed }: ReferenceData,
+  translation?: Translation,
+) => ({
   Cite: ({ id, ...rest }: Bound & Omit<grammar.CiteProps, "work">) => (
     <grammar.Cite work={works.get(id)!} {...rest} translation={translation} />
   ),
   Term: ({ id, children }: Bound) => (
-    <grammar.Term definition={definitions.get(id)!} glossary={address("/glossary/")}>
+    <grammar.Term definition={definitions.get(id)!} glossary={isBorrowed ? null : address("/glossary/")}>
       {children}
     </grammar.Term>
   ),
   Claim: ({ id, children }: Bound) => (
-    <grammar.Claim claim={claims.get(id)!} claims={address("/claims/")}>
+    <grammar.Claim claim={claims.get(id)!} claims={isBorrowed ? "" : address("/claims/")}>
       {children}
     </grammar.Claim>
   ),

@@ -24,7 +24,7 @@ import { textId } from "./text-id.ts";
 import { LessonLanguage } from "./lesson-language.tsx";
 
 /**
- * The text of a lesson, with the code and the recorded output of its cells. The MDX is compiled and evaluated here, on the server, so
+ * The text of a lesson or a guide, with the code and the recorded output of its cells. The MDX is compiled and evaluated here, on the server, so
  * the browser gets only elements. With `Lead`, it is the text of the home page: its code is folded, and it has no objectives.
  */
 export async function LessonText({
@@ -44,6 +44,7 @@ export async function LessonText({
   Lead?: (props: { children?: ReactNode }) => ReactNode;
 }) {
   const isOpening = Lead !== undefined;
+  const hasSlides = !isOpening && !lesson.isGuide;
   const answers = lesson.exercises.map(({ id, start }) => ({ id, source: start.text }));
   const listed = [...lesson.cells, ...answers];
   const [sandbox, entryPoints, results, exercises, packages] = await Promise.all([
@@ -101,7 +102,7 @@ export async function LessonText({
         tellsOfWork={!isOpening && hasWork(lesson)}
       >
         {own.style}
-        {!isOpening && <grammar.Slides />}
+        {hasSlides && <grammar.Slides />}
         <div
           className={isOpening ? "opening" : "prose"}
           id={textId}
@@ -109,7 +110,7 @@ export async function LessonText({
           {...inLanguage(lesson.language)}
         >
           {/* This copy of the objectives is a slide. The page shows them in its head. */}
-          {!isOpening && <LessonObjectives lesson={lesson} />}
+          {hasSlides && <LessonObjectives lesson={lesson} />}
           <Text
             components={
               {
@@ -129,6 +130,7 @@ export async function LessonText({
             data={data}
             translation={lesson.translation}
           />
+          {lesson.isGuide && <grammar.CutEdits />}
           <Attribution reuse={lesson.reuse} />
         </div>
       </grammar.Notebook>

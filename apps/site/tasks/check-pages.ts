@@ -1,5 +1,6 @@
-/** Checks that the pages of the course can be rendered, and that the reference lacks no example. */
+/** Checks that the pages of the course can be rendered, that the links of the manual work, and that the reference lacks no example. */
 import { partsOf, startRenderer } from "@lightcone/site-builder";
+import { deadLinks } from "../src/docs/dead-links.ts";
 import "./check-examples.ts";
 
 /** These pages and files are numerous, and repeat what the page of a lesson or the glossary shows. */
@@ -28,8 +29,19 @@ try {
     pages.filter((address) => kind.test(address)).filter((_, place) => place % step !== 0),
   );
   const skipped = new Set([...repeated, ...outsideSample]);
-  for (const address of all) if (!skipped.has(address)) await renderer.render(address);
-  console.log(`Rendered ${all.length - skipped.size} pages and files.`);
+  const rendered = new Map<string, string>();
+  async function contentAt(address: string): Promise<string | null> {
+    if (all.includes(address) && !rendered.has(address))
+      rendered.set(address, String((await renderer.render(address)).body));
+    return rendered.get(address) ?? null;
+  }
+  for (const file of files) if (!skipped.has(file)) await contentAt(file);
+  for (const page of pages.filter((address) => !skipped.has(address)))
+    for (const link of await deadLinks(page, contentAt)) {
+      console.error(`${page} links to ${link}, which the site does not have.`);
+      process.exitCode = 1;
+    }
+  console.log(`Rendered ${rendered.size} pages and files.`);
 } finally {
   await renderer.close();
 }

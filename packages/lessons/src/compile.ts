@@ -17,7 +17,6 @@ export { labHtml, paragraphsOf } from "./labs/lab-text.ts";
 export { orderOfCells } from "./exercises/lesson-code.ts";
 export { markdownHtml } from "./exercises/markdown-html.ts";
 export { keyPointsHtml, leadHtml, taskHtml } from "./text/extracts.ts";
-export { type Guide, type GuideBlock, readGuide } from "./text/guide.ts";
 export { foldedImports } from "./text/folded-imports.ts";
 export { highlight } from "./text/highlight.ts";
 

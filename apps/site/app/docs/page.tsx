@@ -1,9 +1,11 @@
+import { wholeManualId } from "@lightcone/lessons/manual";
 import { address } from "../../src/address.ts";
 import { summaryOf, titleOf } from "../../src/docs/entry-point.ts";
 import type { EntryPoint } from "@lightcone/site-builder/reference";
-import { guideGroups } from "../../src/docs/groups.ts";
-import { docs, docsPath, firstGuide } from "../../src/docs/sources.ts";
+import { inGroups, waysIn } from "../../src/docs/groups.ts";
+import { docs, docsPath } from "../../src/docs/sources.ts";
 import { Frame } from "../../src/frame.tsx";
+import { inRepository } from "../../src/this-repository.ts";
 import "../../styles/docs.css";
 
 export const metadata = {
@@ -12,29 +14,36 @@ export const metadata = {
     "Guides, and a reference of the modules that cells import, with examples that run in the page.",
 };
 
-/** The first guide, all guides by audience, and the entry points. */
+/** The ways in, all guides by audience, and the entry points. */
 export default async function Docs() {
-  const { guides, entryPoints } = await docs();
-  const first = guides.find(({ slug }) => slug === firstGuide);
+  const { guides, entryPoints, isWhole } = await docs();
   const isProtocol = ({ slug }: EntryPoint) => slug.startsWith("protocols/");
-  const rowOf = (own: EntryPoint) => ({ slug: own.slug, title: titleOf(own), summary: own.comment });
+  const rowOf = (own: EntryPoint) => ({
+    slug: own.slug,
+    title: titleOf(own),
+    summary: summaryOf(own.comment),
+  });
   const protocols = entryPoints.filter(isProtocol).map(rowOf);
-  const named = (slug: string) => guides.filter((guide) => guide.slug === slug && guide !== first);
-  const groups = guideGroups
-    .map((group) => ({ ...group, rows: group.slugs.flatMap(named) }))
-    .filter(({ rows }) => rows.length > 0);
   return (
     <Frame path="/docs/" title="Docs">
       <div className="plain wide docs">
         <h1>Docs</h1>
-        {first && (
-          <section className="docs-first">
-            <h2>
-              <a href={address(docsPath(first.slug))}>{first.title}</a>
-            </h2>
-            <p>{summaryOf(first.summary)} You can run and edit every example.</p>
-          </section>
-        )}
+        <div className="docs-ways">
+          {waysIn.map(({ reader, slug }) => {
+            const lesson = guides.find((guide) => guide.slug === slug)?.lesson;
+            return (
+              lesson && (
+                <section key={slug}>
+                  <p className="reader">{reader}</p>
+                  <h2>
+                    <a href={address(docsPath(slug))}>{lesson.title}</a>
+                  </h2>
+                  <p>{lesson.summary}</p>
+                </section>
+              )
+            );
+          })}
+        </div>
         <p>
           The <a href="#api">API reference</a> describes the modules that cells import
           {protocols.length > 0 && (
@@ -47,10 +56,12 @@ export default async function Docs() {
           operations.
         </p>
         <div id="guides">
-          {groups.map(({ id, formerId, title, rows }) => (
+          {inGroups(guides).map(({ id, formerId, title, guides: own }) => (
             <section key={id} id={formerId}>
               <h2 id={id}>{title}</h2>
-              <Pages rows={rows} />
+              <Pages
+                rows={own.map(({ slug, lesson }) => ({ slug, title: lesson.title, summary: lesson.summary }))}
+              />
             </section>
           ))}
         </div>
@@ -62,8 +73,33 @@ export default async function Docs() {
             <Pages rows={protocols} />
           </>
         )}
+        {!isWhole && <WholeManual />}
       </div>
     </Frame>
+  );
+}
+
+/** Links to the pages that this site leaves out lead here. */
+function WholeManual() {
+  const online = inRepository("docs/overview.md");
+  return (
+    <section id={wholeManualId} className="docs-rest">
+      <h2>Pages that are not on this site</h2>
+      <p>
+        This site has only the part of Lightcone’s manual that its course needs. The other pages are about
+        teaching, writing lessons, testing real systems, and more protocols.
+      </p>
+      <p>
+        The whole manual comes with Lightcone. In a course of your own, run{" "}
+        <code>npx --no lightcone dev</code> and choose <b>Docs</b>, or read the files in{" "}
+        <code>node_modules/lightcone/docs</code>.
+      </p>
+      {online !== null && (
+        <p>
+          <a href={online}>Read the whole manual online</a>.
+        </p>
+      )}
+    </section>
   );
 }
 
@@ -75,7 +111,7 @@ function Pages({ rows }: { rows: readonly { slug: string; title: string; summary
           <dt>
             <a href={address(docsPath(slug))}>{title}</a>
           </dt>{" "}
-          <dd>{summaryOf(summary)}</dd>
+          <dd>{summary}</dd>
         </div>
       ))}
     </dl>

@@ -1,10 +1,15 @@
 /** The page of an entry point. Its items are HTML texts, because thousands of elements would slow down every export. */
 import type { Heading } from "@lightcone/lessons";
-import { type GuideBlock, markdownHtml } from "@lightcone/lessons/compile";
+import { markdownHtml } from "@lightcone/lessons/compile";
 import { address } from "../address.ts";
 import { cellsOf } from "./examples.ts";
 import type { EntryPoint, Item, Member } from "@lightcone/site-builder/reference";
 import { inRepository } from "../this-repository.ts";
+
+export type Block =
+  /** `html` is the content of the element. It is not sanitized, so the text must be trusted. */
+  | { readonly kind: "element"; readonly tag: string; readonly id?: string; readonly html: string }
+  | { readonly kind: "cell"; readonly id: string; readonly source: string };
 
 const sections = { function: "Functions", class: "Classes", constant: "Constants", type: "Types" } as const;
 
@@ -19,14 +24,14 @@ export const summaryOf = (comment: string): string =>
 export function pageOf(
   own: EntryPoint,
   all: readonly EntryPoint[],
-): { headings: Heading[]; blocks: GuideBlock[] } {
+): { headings: Heading[]; blocks: Block[] } {
   const known = [...all.filter(({ slug }) => slug === "simulation"), own].flatMap(({ slug, items }) =>
     items.map(({ name }) => [name, `${slug}/#${name}`] as const),
   );
   const places = new Map(known);
   const headings: Heading[] = [];
-  const blocks: GuideBlock[] = [{ kind: "element", tag: "div", html: commentHtml(own.comment, places, []) }];
-  const listed: GuideBlock[] = [];
+  const blocks: Block[] = [{ kind: "element", tag: "div", html: commentHtml(own.comment, places, []) }];
+  const listed: Block[] = [];
   for (const [kind, text] of Object.entries(sections)) {
     const items = own.items
       .filter((item) => item.kind === kind)

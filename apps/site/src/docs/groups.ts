@@ -1,3 +1,5 @@
+import type { Guide } from "@lightcone/lessons/manual";
+
 type GuideGroup = {
   /** Its anchor in `/docs/`. */
   readonly id: string;
@@ -84,3 +86,19 @@ export const guideGroups: readonly GuideGroup[] = [
   },
   { id: "contribute", title: "Contribute", slugs: ["architecture", "code-style"] },
 ];
+
+/** The first guide for each kind of reader. */
+export const waysIn = [
+  { reader: "For students", slug: "tour" },
+  { reader: "For instructors", slug: "your-own-course" },
+  { reader: "For contributors", slug: "architecture" },
+] as const;
+
+/** The groups that have any of these guides. */
+export const inGroups = (all: readonly Guide[]) =>
+  guideGroups
+    .map((group) => ({
+      ...group,
+      guides: group.slugs.flatMap((slug) => all.filter((guide) => guide.slug === slug)),
+    }))
+    .filter(({ guides }) => guides.length > 0);

@@ -1,6 +1,6 @@
 /** The old addresses of guides that were merged or split, and the edits that readers saved there. */
-import type { Lesson } from "@lightcone/components";
-import { removedGuides, successorsOfGuide } from "@lightcone/lessons/moved-guides";
+import { guideAnchors, notebookSlug } from "@lightcone/lessons/manual";
+import { movedGuides, removedGuides, successorsOfGuide } from "@lightcone/lessons/moved-guides";
 import { address } from "../address.ts";
 import type { Move, Target } from "../moved-page.tsx";
 import { type Docs, docsPath } from "./sources.ts";
@@ -12,7 +12,7 @@ export function movedGuide(guides: Guides, slug: string): Move | null {
   const [first] = successorsOfGuide(slug);
   const guide = guides.find((each) => each.slug === first);
   if (guide === undefined || first === slug) return null;
-  return { path: docsPath(first), title: guide.title, targets: guideTargets(guides, slug) };
+  return { path: docsPath(first), title: guide.lesson.title, targets: guideTargets(guides, slug) };
 }
 
 export const movedGuidePages = (guides: Guides) =>
@@ -28,25 +28,21 @@ export function guideTargets(guides: Guides, slug: string): readonly Target[] {
 }
 
 /** A section may have become a whole page, so its slug and its title count as anchors. They open the top of the page. */
-const anchorsOf = ({ slug, title, headings, blocks }: Guides[number]) => [
-  slug,
-  title.toLowerCase().replaceAll(" ", "-"),
-  ...headings.map(({ id }) => id),
-  ...blocks.flatMap((block) => (block.kind === "cell" ? [`cell-${block.id}`] : [])),
-];
-
-/** The edits of a page's examples are saved under this name, and under the id of their section. */
-export const notebookSlug = (slug: string) => `docs-${slug.replaceAll("/", "-")}`;
+const anchorsOf = (guide: Guides[number]) => [guide.slug, ...guideAnchors(guide)];
 
 /** The ids of the examples before the first heading. Every guide has them, for different code. */
 const openingCells = ["start", "start-2", "start-3"];
 
-/** The removed guides whose saved edits belong to this one. */
-export const formerGuides = (slug: string): Lesson["formerLessons"] =>
-  removedGuides
-    .filter((former) => successorsOfGuide(former).includes(slug))
-    .map((former) => ({
-      slug: notebookSlug(former),
-      shared: { edits: [], answers: [] },
-      unrelated: openingCells,
-    }));
+/** The guides under whose names edits of this one's examples may be saved. A guide that still exists keeps those of its own cells. */
+export const formerGuides = (guides: Guides, slug: string) =>
+  [...movedGuides.keys()]
+    .filter((former) => former !== slug && successorsOfGuide(former).includes(slug))
+    .map((former) => {
+      const kept = guides.find((guide) => guide.slug === former)?.lesson.cells;
+      return {
+        slug: notebookSlug(former),
+        shared: { edits: [], answers: [] },
+        unrelated: [...openingCells, ...(kept ?? []).map(({ id }) => id)],
+        remains: kept !== undefined,
+      };
+    });

@@ -1,4 +1,5 @@
 import type { ReferenceNames } from "@lightcone/components/reference";
+import { type Guide, openingOf } from "@lightcone/lessons/manual";
 import { topicOf } from "../search/words.ts";
 import { summaryOf, titleOf } from "./entry-point.ts";
 import type { Docs } from "./sources.ts";
@@ -21,11 +22,11 @@ export const namesOf = ({ entryPoints, guides }: Docs): ReferenceNames => ({
       ]),
     };
   }),
-  guides: guides.map(({ slug, title, summary, headings, blocks }) => ({
-    slug,
-    title,
-    says: short(summary),
-    headings: headings.map(({ id, text }) => [id, text, keywordsOf(blocks, id)] as const),
+  guides: guides.map((guide) => ({
+    slug: guide.slug,
+    title: guide.lesson.title,
+    says: short(guide.lesson.summary),
+    headings: guide.lesson.headings.map(({ id, text }) => [id, text, keywordsOf(guide, id)] as const),
   })),
 });
 
@@ -37,10 +38,5 @@ function short(comment: string): string {
 /** The first words of a section say what it is about. All of them would make the file several times as large. */
 const mostKeywords = 16;
 
-function keywordsOf(blocks: Docs["guides"][number]["blocks"], heading: string): string {
-  const elements = blocks.filter((block) => block.kind === "element");
-  const first = elements[elements.findIndex(({ id }) => id === heading) + 1]?.html ?? "";
-  return topicOf(first.replace(/<[^>]*>|&[#\w]+;/g, " "))
-    .slice(0, mostKeywords)
-    .join(" ");
-}
+const keywordsOf = (guide: Guide, heading: string): string =>
+  topicOf(openingOf(guide, heading)).slice(0, mostKeywords).join(" ");

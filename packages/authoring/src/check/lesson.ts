@@ -84,7 +84,7 @@ export async function checkLesson(context: CheckContext, entry: CourseLesson): P
     ...(await judgedDrift(reader, lesson, judged)),
   ];
   // Other courses must still pass after an upgrade, which outdates all their checksums.
-  if (isOwnCourse(reader) && !problems.some(isError))
+  if (isOwnCourse(reader) && !lesson.isGuide && !problems.some(isError))
     problems.push(...(await checksumProblems(reader, lesson)));
   return problems.some(isError)
     ? { ok: false, problems, ...endings }
@@ -126,6 +126,7 @@ export async function recordWithLibrary(
   if (!run.ok) return run;
   await write(run);
   await writeJudged(course, run.lesson, run.judged);
-  await writeChecksum({ course, libraryHash }, run.lesson);
+  // A build never runs a guide, so it needs no checksum.
+  if (!run.lesson.isGuide) await writeChecksum({ course, libraryHash }, run.lesson);
   return run;
 }

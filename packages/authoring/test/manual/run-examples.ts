@@ -1,6 +1,7 @@
 /** Runs examples of the manual, each as a module of its own. */
 import { format } from "node:util";
 import * as checkers from "@lightcone/checkers";
+import * as drill from "@lightcone/checkers/drill";
 import * as examine from "@lightcone/checkers/examine";
 import * as impossibility from "@lightcone/checkers/impossibility";
 import * as judge from "@lightcone/checkers/judge";
@@ -30,6 +31,7 @@ const modules: Readonly<Record<string, object>> = {
   lightcone: root,
   "@lightcone/authoring": authoring,
   "@lightcone/checkers": checkers,
+  "@lightcone/checkers/drill": drill,
   "@lightcone/checkers/examine": examine,
   "@lightcone/checkers/impossibility": impossibility,
   "@lightcone/checkers/judge": judge,

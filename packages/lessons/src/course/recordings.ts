@@ -59,10 +59,13 @@ export function readRecording(
       };
 }
 
-/** The folder with the recorded outputs of a lesson, as messages name it. Notes may share their folder, so each has its own place. */
-export const recordingsFolder = ({
+/** The folder with the recorded outputs of a lesson, as messages name it. Notes and guides share their folders, so each has its own place. */
+export function recordingsFolder({
   file,
   slug,
   format,
-}: Pick<LessonIR, "file" | "slug" | "format">): string =>
-  file.replace(/[^/]+$/, format === "markdown" ? `recorded/notes/${slug}` : "recorded");
+  isGuide,
+}: Pick<LessonIR, "file" | "slug" | "format" | "isGuide">): string {
+  if (isGuide) return file.replace(/([^/]+)\.md$/, "recorded/$1");
+  return file.replace(/[^/]+$/, format === "markdown" ? `recorded/notes/${slug}` : "recorded");
+}

@@ -1,14 +1,12 @@
 import { expect, test } from "vitest";
-import { compileLesson, markdownHtml, readGuide } from "../compile.ts";
+import { compileLesson, markdownHtml } from "../compile.ts";
 import { parseLesson } from "./parse-lesson.ts";
 
 const table = "| | Raft |\n| --- | --- |\n| leader | yes |\n";
 const head = /<td><\/td>\s*<th>Raft<\/th>/;
 
-test("an empty cell in the head of a table is not a header in hints, labs and guides", () => {
+test("an empty cell in the head of a table is not a header in hints and labs", () => {
   expect(markdownHtml(table)).toMatch(head);
-  const { blocks } = readGuide(table, { addressOf: (link) => link, canImport: () => false });
-  expect(blocks[0].html).toMatch(head);
 });
 
 test.each(["lesson.mdx", "note.md"])("nor is it one in %s", { tags: "deep" }, async (file) => {

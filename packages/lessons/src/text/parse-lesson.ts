@@ -77,11 +77,15 @@ export function parseLesson(text: string, source: LessonSource): LessonReading {
   );
   // Omitted text may be the cause of an error, such as a link to one of its headings.
   if (!reading.ok) return { ok: false, problems: [...reading.problems, ...published.value.warnings] };
-  const texts = textsByFile(source.sharedParts).set(source.file, normal);
-  const cited = withCitations(reading.lesson, source.citedKeys, texts);
-  const lesson = withTranslation(withLabels(cited), source.translation);
+  const lesson = finished(reading.lesson, normal, source);
   const warnings = inFileOrder([...published.value.warnings, ...(lesson.warnings ?? [])]);
   return { ok: true, lesson: warnings.length > 0 ? { ...lesson, warnings } : lesson };
+}
+
+function finished(lesson: LessonIR, text: string, source: LessonSource): LessonIR {
+  const texts = textsByFile(source.sharedParts).set(source.file, text);
+  const cited = withCitations(lesson, source.citedKeys, texts);
+  return withTranslation(withLabels(cited), source.translation);
 }
 
 function withTranslation(lesson: LessonIR, translation: Translation | undefined): LessonIR {
@@ -117,12 +121,31 @@ function parseEitherFormat(normal: string, source: LessonSource): LessonReading 
   return parseNote(withoutMdxComments(normal, prose.padStart(normal.length)), source, warnings);
 }
 
-function parseMdx(normal: string, source: LessonSource): LessonReading {
+/** @internal A text with its front matter and its syntax tree. */
+type ParsedText = ReturnType<typeof splitFrontMatter> &
+  ReturnType<typeof parseTree> & {
+    readonly text: string;
+    /** The text from which the fences of cells are read, if it is not `rest`. It has the same number of lines. */
+    readonly fences?: string;
+  };
+
+function parseMdx(text: string, source: LessonSource): LessonReading {
+  const split = splitFrontMatter(text, source.file);
+  return readMdx({ text, ...split, ...parseTree(split.rest, source.file) }, source);
+}
+
+/** @internal Reads a lesson whose tree another parser has made. */
+export function readParsedLesson(parsed: ParsedText, source: LessonSource): LessonReading {
+  const reading = readMdx(parsed, source);
+  return reading.ok ? { ok: true, lesson: finished(reading.lesson, parsed.text, source) } : reading;
+}
+
+function readMdx(parsed: ParsedText, source: LessonSource): LessonReading {
   const { file, slug, files = {}, elements = null, language = "en", shufflesOptions = false } = source;
-  const { frontMatter, problems: inFrontMatter, rest, body } = splitFrontMatter(normal, file);
-  const { tree, problem: inSyntax, code } = parseTree(rest, file);
+  const { text: normal, frontMatter, problems: inFrontMatter, rest, body } = parsed;
+  const { tree, problem: inSyntax, code, fences = rest } = parsed;
   removeInnerComments(tree, true);
-  const { cells, problems: inFences, isClosed } = readCells(tree, rest, file);
+  const { cells, problems: inFences, isClosed } = readCells(tree, fences, file);
   const { inputs, problems: inInputs } = readInputs(tree, cells, file);
   const { formerAnchors = {}, notebook: isNotebook = false } = frontMatter ?? {};
   const inText = prepareFile(tree, { text: rest, file, elements, isNotebook });

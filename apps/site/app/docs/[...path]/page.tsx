@@ -1,10 +1,15 @@
+import { titleAnchor } from "@lightcone/lessons/manual";
+import "katex/dist/katex.min.css";
 import type { Metadata } from "next";
 import { notFound } from "next/navigation";
 import { address } from "../../../src/address.ts";
-import { DocsText } from "../../../src/docs/docs-text.tsx";
+import { ContentsButton } from "../../../src/contents/contents-menu.tsx";
+import { DocsContents } from "../../../src/docs/docs-contents.tsx";
 import { pageOf, summaryOf, titleOf } from "../../../src/docs/entry-point.ts";
+import { inGroups } from "../../../src/docs/groups.ts";
+import { GuideText } from "../../../src/docs/guide-text.tsx";
 import { guideTargets, movedGuide } from "../../../src/docs/moved.ts";
-import { OnThisPage } from "../../../src/docs/on-this-page.tsx";
+import { ReferenceText } from "../../../src/docs/reference-text.tsx";
 import { type Docs, docs, docsPath } from "../../../src/docs/sources.ts";
 import { Frame } from "../../../src/frame.tsx";
 import { FollowAnchor, movedMetadata, MovedPage } from "../../../src/moved-page.tsx";
@@ -17,11 +22,37 @@ const slugOf = async ({ params }: Props) => (await params).path.join("/");
 /** The guide or the entry point at an address. */
 function find({ guides, entryPoints }: Docs, slug: string) {
   const guide = guides.find((each) => each.slug === slug);
-  if (guide) return { ...guide, isGuide: true, text: () => guide };
+  if (guide) {
+    const { title, summary, headings } = guide.lesson;
+    return {
+      title,
+      summary,
+      guide,
+      content: () => ({ headings, text: <GuideText guide={guide} all={guides} /> }),
+    };
+  }
   const own = entryPoints.find((each) => each.slug === slug) ?? notFound();
-  const text = () => pageOf(own, entryPoints);
-  return { title: titleOf(own), summary: summaryOf(own.comment), isGuide: false, text };
+  function content() {
+    const { headings, blocks } = pageOf(own, entryPoints);
+    return { headings, text: <ReferenceText slug={slug} blocks={blocks} /> };
+  }
+  return { title: titleOf(own), summary: summaryOf(own.comment), guide: null, content };
 }
+
+/** The contents beside a page. The protocols are too many, so only their own pages list them. */
+const groupsBeside = ({ guides, entryPoints }: Docs, current: string) =>
+  [
+    ...inGroups(guides).map((group) => ({
+      title: group.title,
+      pages: group.guides.map(({ slug, lesson }) => ({ slug, title: lesson.title })),
+    })),
+    {
+      title: "API reference",
+      pages: entryPoints
+        .filter(({ slug }) => slug === current || !slug.startsWith("protocols/"))
+        .map((own) => ({ slug: own.slug, title: titleOf(own).replace("lightcone/", "") })),
+    },
+  ].filter(({ pages }) => pages.length > 0);
 
 export async function generateMetadata(props: Props): Promise<Metadata> {
   const [all, slug] = await Promise.all([docs(), slugOf(props)]);
@@ -35,21 +66,26 @@ export default async function DocsPage(props: Props) {
   const [all, slug] = await Promise.all([docs(), slugOf(props)]);
   const moved = movedGuide(all.guides, slug);
   if (moved !== null) return <MovedPage kind="guide" {...moved} />;
-  const { title, isGuide, text } = find(all, slug);
+  const { title, guide, content } = find(all, slug);
   const targets = guideTargets(all.guides, slug);
-  const { headings, blocks } = text();
+  const { headings, text } = content();
   return (
-    <Frame path={docsPath(slug)} title={title} hasContents>
+    <Frame path={docsPath(slug)} title={title} hasContents menu={<ContentsButton />}>
       {targets.length > 0 && <FollowAnchor targets={targets} otherwise={null} />}
-      <article className={`lesson docs ${isGuide ? "guide" : "api"}`}>
+      <article className={`lesson docs ${guide ? "guide" : "api"}`}>
         <header className="lesson-head">
           <p className="part">
-            <a href={address("/docs/")}>Docs</a> · {isGuide ? "Guide" : "API reference"}
+            <a href={address("/docs/")}>Docs</a> · {guide ? "Guide" : "API reference"}
           </p>
-          <h1>{title}</h1>
+          <h1 id={guide ? titleAnchor(guide) : undefined}>{title}</h1>
         </header>
-        <OnThisPage headings={headings} />
-        <DocsText slug={slug} blocks={blocks} isGuide={isGuide} />
+        <DocsContents
+          groups={groupsBeside(all, slug)}
+          slug={slug}
+          headings={headings}
+          home={address("/docs/")}
+        />
+        {text}
       </article>
     </Frame>
   );

@@ -8,8 +8,8 @@ export const definitionAnchor = (id: string) => `term-${id}`;
 
 export type TermProps = {
   readonly definition: Definition;
-  /** The address of the glossary, with a slash at its end. The page of the term is below it. */
-  readonly glossary: string;
+  /** The address of the glossary, with a slash at its end. The page of the term is below it. Null if the site lacks that page. */
+  readonly glossary: string | null;
   /** The term in the form that the sentence needs; by default as in the glossary. */
   readonly children?: ReactNode;
 };
@@ -18,7 +18,12 @@ export type TermProps = {
 export function Term({ definition: { id, term }, glossary, children }: TermProps) {
   const anchor = definitionAnchor(id);
   return (
-    <a className="lc-term" href={`${glossary}${id}/`} data-card={anchor} aria-describedby={anchor}>
+    <a
+      className="lc-term"
+      href={glossary === null ? `#${anchor}` : `${glossary}${id}/`}
+      data-card={anchor}
+      aria-describedby={anchor}
+    >
       {children ?? term}
     </a>
   );

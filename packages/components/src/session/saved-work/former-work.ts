@@ -12,6 +12,8 @@ export type FormerLesson = {
   readonly shared: { readonly edits: readonly string[]; readonly answers: readonly string[] };
   /** The ids of its cells that the heir uses for other code. Their work stays where it is. */
   readonly unrelated?: readonly string[];
+  /** Its page still exists, and shows the edits that the heir does not take. */
+  readonly remains?: boolean;
 };
 
 /** A lesson, and the ids of its cells with its exercises, and of its questions with its inputs. */
@@ -63,7 +65,8 @@ export function adopt(heir: Heir, own: Work, former: FormerLesson, theirs: Work,
 export const withoutCell = (edits: readonly Version[], heir: Heir, formers: readonly FormerLesson[]) =>
   edits.filter(({ lesson, cell }) => {
     const former = formers.find(({ slug }) => slug === lesson);
-    return former === undefined ? !heir.edits.includes(cell) : !inherits(heir, former, "edits", cell);
+    if (former === undefined) return !heir.edits.includes(cell);
+    return !former.remains && !inherits(heir, former, "edits", cell);
   });
 
 /** Versions of a cell stay side by side. Otherwise the latest answer counts, and a solved exercise keeps its receipt. */

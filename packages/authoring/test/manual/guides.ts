@@ -1,0 +1,66 @@
+/** Records and checks the guides with the code for lessons. */
+import { pathToFileURL } from "node:url";
+import { brokenLinks, guideAnchors, notebookSlug, openManual } from "@lightcone/lessons/manual";
+import { builtFile } from "../../src/built/built.ts";
+import type { ResultCache } from "../../src/cache/result-cache.ts";
+import { checkLesson, recordLesson } from "../../src/check/lesson.ts";
+import type { OpenContext } from "../../src/check/run-lesson.ts";
+import { openCourseAt } from "../../src/course/load.ts";
+import { formatProblem, type Problem } from "../../src/course/problem.ts";
+import type { Runner } from "../../src/execute/execute.ts";
+import { course } from "../../src/folders.ts";
+import { createTypeCheck } from "../../src/types/type-check.ts";
+
+/** `record` and `check` return the problems of a guide, including its warnings. */
+export async function openGuides(folder: string, cache?: ResultCache) {
+  const { names } = (await import(pathToFileURL(builtFile("library")).href)) as { names: readonly string[] };
+  const builtIn = openCourseAt(course);
+  const modules = names.map((name) => name.slice("@".length));
+  const manual = openManual(folder, { modules, references: builtIn.references, isStrict: true });
+  const slugs = await manual.slugs();
+  const readings = new Map(
+    await Promise.all(slugs.map(async (slug) => [slug, await manual.guide(slug)] as const)),
+  );
+  const pages = new Map<string, readonly string[]>(
+    modules.map((name) => [name.slice("lightcone/".length), []]),
+  );
+  for (const [slug, guide] of readings) pages.set(slug, guide.ok ? guideAnchors(guide.value) : []);
+  const runners: Runner[] = [];
+  const typeCheck = createTypeCheck(cache);
+
+  async function problemsOf(slug: string, run: typeof checkLesson): Promise<readonly Problem[]> {
+    const guide = readings.get(slug)!;
+    if (!guide.ok) return guide.problems;
+    const { lesson } = guide.value;
+    // A guide has the library and the references of our course, but not its editorial rules.
+    const reader: OpenContext["course"] = {
+      ...builtIn,
+      course: async () => ({
+        ok: true,
+        value: { title: "", description: "", opening: null, parts: [], paths: [] },
+      }),
+      lesson: async () => ({ ok: true, value: lesson }),
+      pathOf: manual.folder.pathOf,
+    };
+    const context = { root: course, course: reader, typeCheck, stallSeconds: 120, runners, cache };
+    const outcome = await run(context, { slug, path: lesson.file });
+    return [
+      ...(outcome.ok ? (outcome.warnings ?? []) : outcome.problems),
+      ...(run === checkLesson ? brokenLinks(lesson, pages) : []),
+    ];
+  }
+
+  const worded = (slug: string, problems: readonly Problem[]) =>
+    problems.map((problem) =>
+      formatProblem(problem).replace(
+        `npx --no lightcone record --lesson ${notebookSlug(slug)}`,
+        `npm run manual -- ${slug}`,
+      ),
+    );
+  return {
+    slugs,
+    record: async (slug: string) => worded(slug, await problemsOf(slug, recordLesson)),
+    check: async (slug: string) => worded(slug, await problemsOf(slug, checkLesson)),
+    close: () => Promise.all(runners.map((runner) => runner.end())),
+  };
+}

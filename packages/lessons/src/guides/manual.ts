@@ -1,0 +1,88 @@
+/** Reads the folder of the manual. The site and the recorder both use this reader. */
+import { citedKeysIn } from "../bibliography/cited-works.ts";
+import { openFolder } from "../course/course-folder.ts";
+import { anchorsOf } from "../course/successors.ts";
+import type { Loaded } from "../diagnostics/problem.ts";
+import type { Asset } from "../files/assets.ts";
+import type { CourseReader } from "../load.ts";
+import { textElements } from "../text/element-names.ts";
+import { slugOf } from "../text/headings.ts";
+import type { LessonIR } from "../text/ir.ts";
+import type { LessonReading } from "../text/parse-lesson.ts";
+import { idOf, textOf } from "../text/tree.ts";
+import { linkGuide, type Place } from "./links.ts";
+import { parseGuide } from "./parse-guide.ts";
+
+export { brokenLinks } from "./links.ts";
+
+export type Guide = { readonly slug: string; readonly lesson: LessonIR; readonly pictures: readonly Asset[] };
+
+type Options = {
+  /** The modules that cells can import, such as `lightcone/simulation`. */
+  readonly modules: readonly string[];
+  /** Those of the built-in course, which previews may cite. */
+  readonly references: CourseReader["references"];
+  /** Whether to look for the mistakes that `check` finds in a lesson's text. A site has no need to repeat that. */
+  readonly isStrict?: boolean;
+  /** Whether the site has a page below `/docs/`; by default, it has all. */
+  readonly isShown?: (slug: string) => boolean;
+  readonly parseOnce?: (slug: string, text: string, parse: () => LessonReading) => LessonReading;
+};
+
+/** The anchor in `/docs/` that says where to read the pages that a site leaves out. Links to those pages lead there. */
+export const wholeManualId = "whole-manual";
+
+/** The work on a page below `/docs/` is saved under this name. */
+export const notebookSlug = (slug: string) => `docs-${slug.replaceAll("/", "-")}`;
+
+export function openManual(path: string, options: Options) {
+  const {
+    modules,
+    references,
+    isStrict,
+    isShown = () => true,
+    parseOnce = (_slug, _text, parse) => parse(),
+  } = options;
+  const folder = openFolder(path, "docs");
+  const canImport = (name: string) => name === "lightcone" || modules.includes(name.replace(/^@/, ""));
+  const pathOf = ({ slug, anchor }: Place) =>
+    isShown(slug) ? `/docs/${slug}/${anchor && `#${anchor}`}` : `/docs/#${wholeManualId}`;
+  return {
+    folder,
+    slugs: async () => (await folder.list("")).flatMap((name) => /^([^/]+)\.md$/.exec(name)?.[1] ?? []),
+    /** Reads the guide with one of these slugs. */
+    async guide(slug: string): Promise<Loaded<Guide>> {
+      const text = new TextDecoder().decode((await folder.read(`${slug}.md`))!);
+      const source = {
+        file: folder.nameOf(`${slug}.md`),
+        slug: notebookSlug(slug),
+        elements: isStrict ? textElements : null,
+        citedKeys: await citedKeysIn([text], references),
+      };
+      const reading = parseOnce(slug, text, () => parseGuide(text, source, canImport));
+      return reading.ok
+        ? { ok: true, value: { slug, ...(await linkGuide(reading.lesson, folder, pathOf)) } }
+        : reading;
+    },
+  };
+}
+
+/** The anchor of a guide's title, as on GitHub; none if a section has it. */
+export function titleAnchor({ lesson }: Guide): string | undefined {
+  const id = slugOf(lesson.title);
+  return anchorsOf(lesson).includes(id) ? undefined : id;
+}
+
+export const guideAnchors = ({ lesson }: Guide): readonly string[] => [
+  slugOf(lesson.title),
+  ...anchorsOf(lesson),
+];
+
+/** The text with which a section begins. */
+export function openingOf({ lesson }: Guide, heading: string): string {
+  const blocks = lesson.tree!.children.filter(({ type }) => type !== "code");
+  const first = blocks[blocks.findIndex((node) => idOf(node) === heading) + 1];
+  if (first?.type === "table") return first.children.flatMap((row) => row.children.map(textOf)).join(" ");
+  if (first?.type === "list") return first.children.map(textOf).join(" ");
+  return first ? textOf(first) : "";
+}
