@@ -1,19 +1,48 @@
 import { barriersInBothPalettes } from "./barriers.ts";
-import { expect, test } from "./course.ts";
+import { Course, expect, test } from "./course.ts";
 
-test("the docs begin with the first protocol, whose examples run in the page @quick", async ({
+test("the docs begin with the tour, and its contents lead to a guide whose examples run @quick", async ({
   course,
   page,
 }) => {
   await course.open("docs/");
   await page.getByRole("main").getByRole("link").first().click();
-  await expect(page.getByRole("heading", { level: 1 })).toHaveText("Write a protocol in ten minutes");
-  await course.cell("handlers").run();
-  await expect(course.cell("handlers").value).toContainText("lock");
-  await expect(page.getByRole("link", { name: "Reading and debugging runs" })).toHaveAttribute(
-    "href",
-    "/docs/debugging/",
-  );
+  await expect(page).toHaveURL(/docs\/tour\/$/);
+  const picture = page.locator(".prose img").first();
+  await picture.scrollIntoViewIfNeeded();
+  await expect(picture).toHaveAttribute("loading", "lazy");
+  await expect(picture).toHaveJSProperty("naturalWidth", Number(await picture.getAttribute("width")));
+
+  await page.setViewportSize({ width: 360, height: 700 });
+  await page.getByRole("button", { name: "Contents" }).press("Enter");
+  await page
+    .getByRole("navigation", { name: "Contents" })
+    .getByRole("link", { name: "Write a protocol" })
+    .press("Enter");
+  const cell = course.cell("handlers");
+  await expect(cell.value).toContainText("lock");
+  await cell.run();
+  await expect(cell.value).toContainText("lock");
+});
+
+test("the previews of the gallery work in another course, under a base path", async ({
+  page,
+  basePathSite,
+}) => {
+  const course = new Course(page, basePathSite.url);
+  await course.open("docs/gallery/");
+  await page.locator(".mermaid-diagram").scrollIntoViewIfNeeded();
+  await expect(page.locator(".mermaid-diagram svg")).toContainText("Candidate");
+  const answers = course.cell("enough-answers").locator;
+  await answers.getByLabel("Replicas").press("End");
+  await expect(answers).toContainText(/\b8\b/);
+  const exercise = page.locator(".lc-exercise");
+  await exercise.getByRole("button", { name: /^Check/ }).click();
+  await expect(exercise).toContainText("Too few.");
+  expect(course.messages).toEqual([]);
+
+  await page.getByRole("link", { name: "bibliography" }).click();
+  await expect(page.getByRole("heading", { name: "Pages that are not on this site" })).toBeInViewport();
 });
 
 test("the search finds a function, its example runs, and a hover and an error link to the reference", async ({

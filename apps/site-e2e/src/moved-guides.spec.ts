@@ -1,4 +1,4 @@
-/** The guide "diagrams" was split, mainly between "debugging" and "scenes", and "views" became a part of "scenes". */
+/** The guide "diagrams" was split, mainly between "reading-diagrams" and "scenes", and "views" became a part of "scenes". */
 import { expect, test } from "./course.ts";
 import { saveEdit } from "./saved-work.ts";
 
@@ -8,9 +8,9 @@ test("the address of a removed guide leads to the page that has its heading, als
   basePathSite,
 }) => {
   const moves = {
-    "diagrams/": "debugging/",
+    "diagrams/": "reading-diagrams/",
     "diagrams/#draw-from-code": "scenes/#draw-from-code",
-    "scenes/#watch-and-touch-a-scene": "debugging/#watch-and-touch-a-scene",
+    "scenes/#watch-and-touch-a-scene": "tour/#watch-and-touch-a-scene",
   };
   for (const { url } of [site, basePathSite])
     for (const [before, today] of Object.entries(moves)) {
@@ -44,4 +44,22 @@ test("a saved edit of a removed guide appears in its example, or as text if the 
   await expect(cell.locator.locator(".lc-listing")).toHaveText('"moved";');
   await page.getByText("Your edit of the cell “start”").click();
   await expect(page.locator(".lc-cut-edit pre")).toHaveText('"removed";');
+});
+
+test("a guide takes the edits of its cells from a guide that was split, and leaves the others", async ({
+  course,
+  page,
+}) => {
+  await course.open("docs/reading-diagrams/");
+  const id = (await page.locator(".lc-cell:not([id^=cell-start])").first().getAttribute("id"))!.slice(
+    "cell-".length,
+  );
+  const cell = course.cell(id);
+  await cell.run();
+  await saveEdit(page, { lesson: "docs-debugging", cell: id, source: '"moved";' });
+  await saveEdit(page, { lesson: "docs-debugging", cell: "other", source: '"stays";' });
+  await saveEdit(page, { lesson: "docs-diagrams", cell: "gone", source: '"removed";' });
+  await page.reload();
+  await expect(cell.locator.locator(".lc-listing")).toHaveText('"moved";');
+  await expect(page.locator(".lc-cut-edit pre")).toHaveText(['"removed";']);
 });

@@ -1,35 +1,25 @@
-import { library, names } from "@lightcone/cell-library";
-import { notebook } from "@lightcone/notebook";
-import { homesNeededBy } from "@lightcone/notebook/root-module";
-import { executeChain } from "@lightcone/runtime";
 import { describe, expect, test } from "vitest";
-import { compiled } from "@lightcone/site-builder/folders";
 import { createDocsSearch } from "../search/docs-search.ts";
 import { namesOf } from "./names.ts";
 import { pageOf } from "./entry-point.ts";
-import { exampleLimits } from "./examples.ts";
 import type { EntryPoint, Item } from "@lightcone/site-builder/reference";
-import { firstGuide, readGuides } from "./sources.ts";
+import { realGuides } from "./fixtures/guides.ts";
+import { neededDocs } from "./needed.ts";
 
-const importable = names.map((name) => ({
-  module: name.slice(1),
-  slug: name.slice("@lightcone/".length),
-  comment: "",
-  items: [],
-}));
-const guides = await readGuides(compiled.guides, importable);
+const guides = await realGuides();
+const linksOf = (some) => some.flatMap(({ lesson }) => Object.values(lesson.targets).map(({ url }) => url));
 
 describe("the guides", () => {
-  test("begin with the first protocol, whose examples are all cells", () => {
-    expect(guides[0]).toMatchObject({ slug: firstGuide, title: "Write a protocol in ten minutes" });
-    expect(guides[0]!.blocks.filter((block) => block.kind === "listing" && block.language === "ts")).toEqual(
-      [],
-    );
-  });
+  test.each(["write-a-protocol", "typescript", "debugging", "gallery"])(
+    "have only live examples in %s",
+    (name) => {
+      const { body, cells } = guides.find(({ slug }) => slug === name)!.lesson;
+      expect(cells).toHaveLength(body.match(/^```ts\b/gm).length);
+    },
+  );
 
-  test.each(["typescript", "debugging"])("have only live examples in %s", (name) => {
-    const { blocks } = guides.find(({ slug }) => slug === name)!;
-    expect(blocks.filter((block) => block.kind === "listing" && block.language === "ts")).toEqual([]);
+  test("begin with a summary in whole sentences", () => {
+    expect(guides.filter(({ lesson }) => !/\.$/.test(lesson.summary)).map(({ slug }) => slug)).toEqual([]);
   });
 
   test.each([
@@ -43,36 +33,27 @@ describe("the guides", () => {
     expect(search(question).guides[0]?.entry.url).toBe(`/docs/${place}`);
   });
 
-  test("link to each other in the site, and not to a repository without an address", () => {
-    const { blocks } = guides.find(({ slug }) => slug === "simulation-model")!;
-    const html = blocks.map((block) => (block.kind === "element" ? block.html : "")).join();
-    expect(html).toContain('href="/docs/protocols/');
-    expect(html).not.toMatch(/href="(?:null|[^"]*SPEC\.md)/);
+  test("link to each other and to the reference of protocols", () => {
+    expect(linksOf(guides)).toEqual(expect.arrayContaining(["/docs/games/", "/docs/protocols/raft/"]));
+  });
+});
+
+describe("the guides of a small course", async () => {
+  const needed = neededDocs({ opening: null, parts: [], labs: [] });
+  const published = await realGuides((slug) => needed.has(slug));
+
+  test("lead to a note in place of the pages that it lacks", () => {
+    const others = linksOf(published).filter(
+      (url) => !/^\/assets\//.test(url) && !needed.has(/^\/docs\/(.+)\//.exec(url)?.[1]),
+    );
+    expect(new Set(others)).toEqual(new Set(["/docs/#whole-manual"]));
   });
 
-  const pages = guides.map(({ slug, blocks }) => ({
-    slug,
-    cells: blocks.filter((block) => block.kind === "cell"),
-  }));
-  test.each(pages.filter(({ cells }) => cells.length > 0))(
-    "have cells that run in $slug",
-    { tags: "deep" },
-    async ({ cells }) => {
-      await library.load(
-        names.filter((name) => cells.some(({ source }) => source.includes(`${name.slice(1)}"`))),
-      );
-      await library.load(cells.flatMap(({ source }) => homesNeededBy(source)));
-      const page = notebook(cells);
-      const last = cells.filter(({ id }) =>
-        cells.every((other) => !page.dependenciesOf(other.id).includes(id)),
-      );
-      const errors = last.flatMap(({ id }) => {
-        const chain = page.chainOf(id).map((each) => cells.find((cell) => cell.id === each)!);
-        return executeChain({ chain, ...exampleLimits }, { library, realm: globalThis }).error ?? [];
-      });
-      expect(errors).toEqual([]);
-    },
-  );
+  test("need no Mermaid, which would add megabytes to every site", () => {
+    expect(
+      published.filter(({ lesson }) => /^```mermaid/m.test(lesson.body)).map(({ slug }) => slug),
+    ).toEqual([]);
+  });
 });
 
 test("the page of an entry point has anchors, links between names, and a cell for each example", () => {

@@ -1,12 +1,14 @@
 import { movedGuides, successorsOfGuide } from "@lightcone/lessons/moved-guides";
-import { compiled } from "@lightcone/site-builder/folders";
+import { guideAnchors } from "@lightcone/lessons/manual";
 import { describe, expect, test } from "vitest";
 import { formerGuides, guideTargets, movedGuide, movedGuidePages } from "./moved.ts";
 import { neededDocs } from "./needed.ts";
 import released from "./released-guides.json" with { type: "json" };
-import { docsPath, readGuides } from "./sources.ts";
+import releasedAnchors from "./released-anchors.json" with { type: "json" };
+import { realGuides } from "./fixtures/guides.ts";
+import { docsPath } from "./sources.ts";
 
-const guides = await readGuides(compiled.guides, []);
+const guides = await realGuides();
 const addressesOf = (shown) => [...shown.map(({ slug }) => docsPath(slug)), ...movedGuidePages(shown)];
 
 test("every released guide is a page or leads to one", () => {
@@ -26,11 +28,11 @@ const opened = (slug, anchor) =>
   docsPath(slug);
 
 test.each([
-  ["diagrams", "read-a-space-time-diagram", "debugging"],
+  ["diagrams", "read-a-space-time-diagram", "reading-diagrams"],
   ["diagrams", "draw-from-code", "scenes"],
   ["diagrams", "check-a-file-on-the-page", "check-history"],
-  ["diagrams", "no-such-heading", "debugging"],
-  ["scenes", "watch-and-touch-a-scene", "debugging"],
+  ["diagrams", "no-such-heading", "reading-diagrams"],
+  ["scenes", "watch-and-touch-a-scene", "tour"],
   ["scenes", "write-a-scene", "scenes"],
   ["writing-lessons", "exercises", "exercises"],
   ["writing-lessons", "upgrading-lightcone", "upgrading"],
@@ -42,11 +44,29 @@ test.each([
 });
 
 test("a guide looks for saved edits under the names of the guides that it has absorbed", () => {
-  expect(formerGuides("large-runs")).toMatchObject([
+  expect(formerGuides(guides, "large-runs")).toMatchObject([
     { slug: "docs-large-explorations", unrelated: expect.arrayContaining(["start"]) },
     { slug: "docs-large-sweeps" },
   ]);
-  expect(formerGuides("typescript")).toEqual([]);
+  expect(formerGuides(guides, "typescript")).toEqual([]);
+});
+
+test("a guide takes edits from one that still exists, except for those of its cells", () => {
+  expect(formerGuides(guides, "writing-labs")).toMatchObject([
+    { slug: "docs-exercises", remains: true, unrelated: expect.arrayContaining(["the-test"]) },
+  ]);
+});
+
+test("every released heading and cell is on the page that its address opens", () => {
+  function isKept(slug, anchor) {
+    const path = opened(slug, anchor);
+    const guide = guides.find((each) => docsPath(each.slug) === path);
+    return [guide.slug, ...guideAnchors(guide)].includes(anchor);
+  }
+  const lost = Object.entries(releasedAnchors).flatMap(([slug, anchors]) =>
+    anchors.split(" ").flatMap((anchor) => (isKept(slug, anchor) ? [] : `${slug}#${anchor}`)),
+  );
+  expect(lost).toEqual([]);
 });
 
 describe("another course", () => {

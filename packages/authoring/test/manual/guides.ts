@@ -9,7 +9,7 @@ import { openCourseAt } from "../../src/course/load.ts";
 import { formatProblem, type Problem } from "../../src/course/problem.ts";
 import type { Runner } from "../../src/execute/execute.ts";
 import { course } from "../../src/folders.ts";
-import { createTypeCheck } from "../../src/types/type-check.ts";
+import { createTypeCheck, type TypeCheck } from "../../src/types/type-check.ts";
 
 /** `record` and `check` return the problems of a guide, including its warnings. */
 export async function openGuides(folder: string, cache?: ResultCache) {
@@ -26,7 +26,8 @@ export async function openGuides(folder: string, cache?: ResultCache) {
   );
   for (const [slug, guide] of readings) pages.set(slug, guide.ok ? guideAnchors(guide.value) : []);
   const runners: Runner[] = [];
-  const typeCheck = createTypeCheck(cache);
+  const checkTypes = createTypeCheck(cache);
+  const typeCheck: TypeCheck = (cells, _folder, asides) => checkTypes(cells, course, asides);
 
   async function problemsOf(slug: string, run: typeof checkLesson): Promise<readonly Problem[]> {
     const guide = readings.get(slug)!;

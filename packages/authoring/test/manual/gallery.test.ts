@@ -1,0 +1,53 @@
+/** The lists come from the code, so a new element, layout, field or output fails here until the gallery shows it. */
+import { readdirSync } from "node:fs";
+import { expect, test } from "vitest";
+import { locate, read } from "./examples.ts";
+import { loadFile } from "./run-cells.ts";
+
+const namesIn = (text, pattern) => [...text.matchAll(pattern)].map((found) => found.at(-1));
+
+const pictures = readdirSync(locate("docs/recorded/gallery"))
+  .filter((name) => name.endsWith(".json"))
+  .flatMap((name) => JSON.parse(read(`docs/recorded/gallery/${name}`)).outputs)
+  .flatMap(({ shown }) => shown ?? []);
+
+function expectAll(names, shown) {
+  expect(names.length).toBeGreaterThan(5);
+  expect(
+    names.filter((name) => !shown.includes(name)),
+    "missing in docs/gallery.md",
+  ).toEqual([]);
+}
+
+test("the gallery has a preview of every element", async () => {
+  const { textElements } = await loadFile("packages/lessons/src/text/element-names.ts");
+  const previews = namesIn(read("docs/gallery.md"), /^(`+)mdx preview\n([^]*?)^\1$/gm);
+  expectAll(textElements, namesIn(previews.join(), /<(\w+)/g));
+});
+
+test("the gallery draws every layout of a scene", () => {
+  const [union] = namesIn(
+    read("packages/simulation/src/views/picture-options.ts"),
+    /type MainView =([^;]+)/g,
+  );
+  expectAll(
+    namesIn(union, /"(.+?)"/g),
+    pictures.map(({ data }) => data.appearance?.as),
+  );
+});
+
+test("the gallery draws every kind of field", () => {
+  const types = read("packages/simulation/src/views/state-view.ts");
+  const firstFields = namesIn(types, /type \w+View = \{[^]*?readonly (\w+)/g);
+  const views = pictures.map(({ type, data }) => (type === "figure" ? data : data.appearance));
+  expectAll(firstFields, namesIn(JSON.stringify(views), /"(\w+)"/g));
+});
+
+test("the gallery draws every kind of output", () => {
+  const kinds = namesIn(read("packages/cell-library/src/present.ts"), /\btype: "(\w+)"/g);
+  // Only the element `Drill` shows a drill.
+  expectAll(
+    kinds.filter((kind) => kind !== "drill"),
+    pictures.map(({ type }) => type),
+  );
+});

@@ -1,0 +1,52 @@
+import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, onTestFinished, test } from "vitest";
+import { locate } from "./examples.ts";
+import { openGuides } from "./guides.ts";
+
+const guides = await openGuides(locate("docs"));
+afterAll(guides.close);
+
+test.each(guides.slugs)(
+  "the guide %s has working links, sound examples and current recordings",
+  async (slug) => {
+    expect((await guides.check(slug)).join("\n")).toBe("");
+  },
+);
+
+test("every folder of recordings belongs to a guide", () => {
+  expect(guides.slugs).toEqual(expect.arrayContaining(readdirSync(locate("docs/recorded"))));
+});
+
+test(
+  "the check finds a stale recording, dead links and a game that cannot be won",
+  { tags: "deep" },
+  async () => {
+    const folder = mkdtempSync(join(tmpdir(), "guides-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    async function open(...blocks) {
+      writeFileSync(join(folder, "a.md"), ["# A", ...blocks].join("\n\n"));
+      const opened = await openGuides(folder);
+      onTestFinished(opened.close);
+      return opened;
+    }
+    expect(await (await open("```ts\n1 + 1;\n```")).record("a")).toEqual([]);
+    expect(existsSync(join(folder, "recorded/a/start.json"))).toBe(true);
+
+    const game = `import { simulate, steady } from "lightcone/simulation";
+    import { ping } from "lightcone/protocols/ping";
+    simulate(ping(), { nodes: 2, model: steady({ latencyMs: 10 }), until: { timeMs: 20 } })
+      .drawn({ goal: { text: "Win.", moves: 1, when: () => false } });`;
+    const changed = await open(
+      "```ts\n1 + 2;\n```",
+      "[a](a.md#gone) [b](b.md) [c](../README.md) ![d](d.webp)",
+      `~~~mdx preview\n\`\`\`ts cell id=game\n${game}\n\`\`\`\n~~~`,
+    );
+    const report = (await changed.check("a")).join("\n");
+    expect(report).toMatch(/`start` has changed[^]*`npm run manual -- a`/);
+    expect(report).toMatch(/docs\/a.md:14:.* the goal/);
+    for (const link of ["a.md#gone", "b.md", "../README.md", "d.webp"])
+      expect(report).toContain(`does not have \`${link}\``);
+  },
+);
