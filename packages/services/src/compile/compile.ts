@@ -4,8 +4,9 @@
  */
 import { parse } from "acorn";
 import { entranceOf, generatorAround, tagOf, tagsOfClass } from "./async-texts.ts";
-import { Edits } from "./edits.ts";
+import { Edits, type Slices } from "./edits.ts";
 import { asyncMark, helperName } from "./marks.ts";
+import { positionsIn } from "./positions.ts";
 import {
   boundBy,
   child,
@@ -29,6 +30,8 @@ export type CompileOptions = {
   readonly siteOf: (line: number, column: number) => string | null;
   /** Whether several nodes use the same instance of this code, so that they could share its variables. */
   readonly isShared: boolean;
+  /** Replaces single tokens of the code, without parsing it again. `originalOf` does not count these changes. */
+  readonly rewrite?: (program: Node) => Slices;
 };
 
 export type Compiled = {
@@ -54,11 +57,15 @@ const marked = /^(?:fetch|setTimeout|setInterval)$/;
 const bundledTimer = /(?:\.setTimeout|\.setInterval|\bsetImmediate)\)?$/;
 
 /** `code` is the body of a function. Throws a `SyntaxError` if it is none. */
-export function compile(code: string, { siteOf, isShared }: CompileOptions): Compiled {
-  const edits = new Edits(code);
+export function compile(code: string, { siteOf, isShared, rewrite }: CompileOptions): Compiled {
+  const options = { ecmaVersion: "latest", allowReturnOutsideFunction: true, preserveParens: true } as const;
+  const program = parse(code, options) as unknown as Node;
+  const rewritten = rewrite?.(program) ?? code;
+  const edits = new Edits(rewritten);
+  const positionOf = positionsIn(code);
   const functionNames = new Map<Node, string>();
   const site = (node: Node) => {
-    const { line, column } = (node["loc"] as { start: { line: number; column: number } }).start;
+    const { line, column } = positionOf(node.start);
     return JSON.stringify(siteOf(line, column));
   };
   const visitChildren = (node: Node, scope: Scope | null) => {
@@ -72,6 +79,7 @@ export function compile(code: string, { siteOf, isShared }: CompileOptions): Com
 
   function visit(node: Node, scope: Scope | null): void {
     const { type } = node;
+    if (type === "Identifier" || type === "Literal") return;
     const named = namedBy(node);
     if (named !== null && isAsync(named[0])) functionNames.set(...named);
     if (isAsync(node) && type !== "FunctionDeclaration") return visitAsyncExpression(node, scope);
@@ -184,7 +192,7 @@ export function compile(code: string, { siteOf, isShared }: CompileOptions): Com
   /** `node` includes the labels of the loop, which must stay next to it. */
   function visitForAwait(node: Node, loop: Node, scope: Scope | null): void {
     const [left, right, body] = childrenOf(loop) as [Node, Node, Node];
-    const flat = (start: number, end: number) => code.slice(start, end).replace(/\/\/.*|\s/g, " ");
+    const flat = (start: number, end: number) => rewritten.slice(start, end).replace(/\/\/.*|\s/g, " ");
     const name = `${helperName}loop`;
     const assignment = `${flat(left.start, left.end)}=${name}.value`;
     const statement = left.type === "VariableDeclaration" ? assignment : `(${assignment})`;
@@ -263,13 +271,7 @@ export function compile(code: string, { siteOf, isShared }: CompileOptions): Com
     return visit(child(member, "property"), scope);
   }
 
-  const options = {
-    ecmaVersion: "latest",
-    allowReturnOutsideFunction: true,
-    preserveParens: true,
-    locations: true,
-  } as const;
-  visit(parse(code, options) as unknown as Node, null);
+  visit(program, null);
   return { code: edits.result, originalOf: (offset) => edits.originalOf(offset) };
 }
 

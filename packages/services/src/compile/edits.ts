@@ -1,11 +1,14 @@
 /** Changes of a text that keep its lines. They must be made from left to right, apart from texts that are filled in later. */
 type Edit = { readonly start: number; readonly end: number; text: string };
 
+/** Gives the text between two offsets of the original code. */
+export type Slices = Pick<string, "slice">;
+
 export class Edits {
-  private readonly code: string;
+  private readonly code: Slices;
   private readonly edits: Edit[] = [];
 
-  constructor(code: string) {
+  constructor(code: Slices) {
     this.code = code;
   }
 

@@ -1,7 +1,7 @@
 /** Finds the names that strict code uses but does not declare, so that the loader can look them up in a node's global object. */
-import { parse } from "acorn";
-import { Edits } from "./edits.ts";
+import type { Slices } from "./edits.ts";
 import { helperName } from "./marks.ts";
+import { positionsIn } from "./positions.ts";
 import { boundBy, child, childrenOf, hoistedIn, isFunction, nameOf, type Node } from "./tree.ts";
 
 /** A name or one of its members, such as ["process", "exit"]. A "use" throws if the value is undefined. */
@@ -19,15 +19,21 @@ export type Rewriting = {
   readonly onCatch: (variable: string) => string;
 };
 
-/** `code` is the body of a function. The result has the same lines. */
-export function rewriteFreeNames(code: string, { declared, replace, onCatch }: Rewriting): string {
-  const edits = new Edits(code);
+/** For the option `rewrite` of `compile`. The result has the same lines. */
+export function rewriteFreeNames(
+  code: string,
+  program: Node,
+  { declared, replace, onCatch }: Rewriting,
+): Slices {
+  /** The new text for each character, so that all offsets stay valid. */
+  const pieces = code.split("");
   const scopes = [new Set([...declared, "arguments", "undefined", "NaN", "Infinity"])];
-  const lineOf = lineCounter(code);
+  const positionOf = positionsIn(code);
   const ancestors: Node[] = [];
 
   function visit(node: Node): void {
     if (node.type === "Identifier") return visitName(node);
+    if (node.type === "ParenthesizedExpression") return visit(child(node, "expression"));
     const parent = ancestors.at(-1);
     if (parent?.type === "CatchClause" && node === parent["body"]) watchCatch(parent);
     const names = declaredBy(node, parent);
@@ -43,35 +49,35 @@ export function rewriteFreeNames(code: string, { declared, replace, onCatch }: R
     if (scopes.some((names) => names.has(name))) return;
     const parent = ancestors.at(-1)!;
     if (isLabel(node, parent)) return;
-    const text = replace({ name, line: lineOf(node), accesses: accessesOf(node, ancestors, [name]) });
+    const text = replace({
+      name,
+      line: positionOf(node.start).line,
+      accesses: accessesOf(node, ancestors, [name]),
+    });
     const isShorthand = ancestors.slice(-2).some((one) => one["shorthand"] && one.start === node.start);
     // The object of the member expression must not become the `this` of a call.
-    const isCalled = parent.type === "CallExpression" && parent["callee"] === node;
-    if (isShorthand) edits.insert(node.start, `${name}:`);
-    edits.replace(node.start, node.end, isCalled ? `${helperName}.same(${text})` : text);
+    const isCalled = parent.type === "CallExpression" && isAt(parent["callee"], node);
+    const value = isCalled ? `${helperName}.same(${text})` : text;
+    pieces.fill("", node.start, node.end);
+    pieces[node.start] = isShorthand ? `${name}:${value}` : value;
   }
 
   function watchCatch(clause: Node): void {
     const { start } = child(clause, "body");
     const parameter = clause["param"] as Node | null;
     const variable = parameter === null ? `${helperName}error` : nameOf(parameter);
-    if (parameter === null) edits.insert(start, `(${variable})`);
-    if (variable !== null) edits.insert(start + 1, onCatch(variable));
+    if (parameter === null) pieces[start] = `(${variable}){`;
+    if (variable !== null) pieces[start] += onCatch(variable);
   }
 
-  const options = { ecmaVersion: "latest", allowReturnOutsideFunction: true } as const;
-  visit(parse(code, options) as unknown as Node);
-  return edits.result;
+  visit(program);
+  return { slice: (start, end) => pieces.slice(start, end).join("") };
 }
 
-/** The nodes must come from left to right. */
-function lineCounter(code: string): (node: Node) => number {
-  let line = 1;
-  let end = code.indexOf("\n");
-  return ({ start }) => {
-    for (; end !== -1 && end < start; end = code.indexOf("\n", end + 1)) line++;
-    return line;
-  };
+/** Whether a field of its parent holds this node, perhaps in parentheses. */
+function isAt(field: unknown, node: Node): boolean {
+  const held = field as Node | null | undefined;
+  return held?.type === "ParenthesizedExpression" ? isAt(held["expression"], node) : held === node;
 }
 
 /** Whether a node names a property or a statement, rather than a variable. */
@@ -116,7 +122,7 @@ const declarationsIn = (node: Node): string[] =>
 function accessesOf(node: Node, ancestors: readonly Node[], path: readonly string[]): Access[] {
   const parent = ancestors.at(-1)!;
   const accesses: Access[] = [{ path, kind: kindOf(node, parent) }];
-  const member = parent["object"] === node ? keyOf(parent) : null;
+  const member = isAt(parent["object"], node) ? keyOf(parent) : null;
   if (member !== null) accesses.push(...accessesOf(parent, ancestors.slice(0, -1), [...path, member]));
   if (parent.type === "VariableDeclarator")
     for (const key of ((child(parent, "id")["properties"] ?? []) as Node[]).map(keyOf))
@@ -132,7 +138,7 @@ function keyOf(node: Node): string | null {
 
 function kindOf(node: Node, parent: Node): Access["kind"] {
   if (parent["operator"] === "typeof") return "typeof";
-  if (parent.type === "AssignmentExpression" && parent["left"] === node) return "write";
+  if (parent.type === "AssignmentExpression" && isAt(parent["left"], node)) return "write";
   const used = parent["callee"] ?? parent["object"] ?? parent["superClass"];
-  return used === node && parent["optional"] !== true ? "use" : "read";
+  return isAt(used, node) && parent["optional"] !== true ? "use" : "read";
 }

@@ -8,11 +8,14 @@ const isNode = (value: unknown): value is Node => typeof (value as Node | null)?
 
 export function childrenOf(node: Node): Node[] {
   const children: Node[] = [];
-  for (const value of Object.values(node)) {
+  for (const key in node) {
+    const value = node[key];
+    if (typeof value !== "object") continue;
     if (isNode(value)) children.push(value);
     else if (Array.isArray(value)) for (const one of value) if (isNode(one)) children.push(one);
   }
-  return children.sort((a, b) => a.start - b.start);
+  const isSorted = children.every((one, place) => place === 0 || children[place - 1]!.start <= one.start);
+  return isSorted ? children : children.sort((a, b) => a.start - b.start);
 }
 
 export const child = (node: Node, key: string): Node => node[key] as Node;

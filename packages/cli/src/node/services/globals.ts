@@ -8,6 +8,7 @@ import {
   EventTarget,
   type Platform,
   rewriteFreeNames,
+  type Rewriting,
   running,
 } from "@lightcone/services/loader";
 import { Buffer } from "./buffer.ts";
@@ -139,7 +140,7 @@ export function evaluatorOf(
   const { filename, siteOf, placeOf } = places;
   const { present, absent } = (names ??= findNames());
   const doubtful: Doubtful[] = [];
-  const code = rewriteFreeNames(compile(source, { siteOf, isShared: false }).code, {
+  const rewriting: Rewriting = {
     declared: own,
     replace({ name, line, accesses: all }) {
       const accesses = all.filter((access) => absent.has(nameIn(access)));
@@ -148,6 +149,11 @@ export function evaluatorOf(
       return `lightcone$checked[${doubtful.length - 1}]`;
     },
     onCatch: (variable) => `lightcone$caught(${variable});`,
+  };
+  const { code } = compile(source, {
+    siteOf,
+    isShared: false,
+    rewrite: (program) => rewriteFreeNames(source, program, rewriting),
   });
   const caught = errorWatcher(doubtful, places);
   // The inner function lets the module declare `module` or `exports`. In strict mode, `this` is never the real global object.
