@@ -9,8 +9,10 @@ export const referenceFile = join(root, "docs/commands.md");
 const introduction = [
   "<!-- From `npm run generate`. -->",
   "# Commands",
+  "Look up every command of Lightcone, with its options and its exit status.",
+  "Unless you [installed the package](installation.md) globally, write `npx --no lightcone` for `lightcone`. Replace the words in capitals with your own values.",
   "`lightcone help` also lists these commands, and `npx --no -- lightcone --version` prints the version. `--course NAME` chooses among several courses.",
-  `${usualStatuses} Exceptions are noted.`,
+  `${usualStatuses} If a command differs, its section says so.`,
 ];
 
 /** The page in Markdown. Each command has the anchor of its name. */

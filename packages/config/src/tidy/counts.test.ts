@@ -13,7 +13,7 @@ const workspace = (readme: string, protocols: string) => [
 
 test("accepts correct numbers and a complete list", () => {
   const readme = "3 lessons with 1 exercises, 1 protocols and 2 published results";
-  expect(countProblems(workspace(readme, "[`ping`](../packages/protocols/src/ping)"))).toEqual([]);
+  expect(countProblems(workspace(readme, "[`ping`](../packages/protocols/src/ping/README.md)"))).toEqual([]);
 });
 
 test("reports a wrong number and a missing protocol", () => {

@@ -14,11 +14,12 @@ export const withoutBlocks = (text: string): string => text.replace(fence, "");
 /** A page without its code blocks and code spans. */
 export const proseOf = (text: string): string => withoutBlocks(text).replace(span, "");
 
-/** The code of a page: each line of a block, and each span with its line breaks as spaces. */
+/** The code spans of a page, with their line breaks as spaces. */
+export const spansOf = (text: string): readonly string[] =>
+  [...withoutBlocks(text).matchAll(span)].map(([, , code = ""]) => code.replaceAll(/\s+/g, " "));
+
+/** The code of a page: each line of a block, and each span. */
 export function codeOf(text: string): readonly string[] {
   const lines = [...text.matchAll(fence)].flatMap(([, , code = ""]) => code.split("\n"));
-  const spans = [...withoutBlocks(text).matchAll(span)].map(([, , code = ""]) =>
-    code.replaceAll(/\s+/g, " "),
-  );
-  return [...lines, ...spans].map((line) => line.trim());
+  return [...lines, ...spansOf(text)].map((line) => line.trim());
 }
