@@ -15,8 +15,9 @@ const patterns = {
     `apps/site/src/docs/${testFiles}`,
     "apps/site/src/search/docs-search.test.ts",
     `packages/authoring/test/manual/${testFiles}`,
-    "packages/cli/src/reference/page.test.ts",
+    `packages/cli/src/reference/${testFiles}`,
     "packages/components/src/readme.test.tsx",
+    "packages/lessons/src/text/syntax-guide.test.ts",
     "packages/release/src/{credits,entry-points}.test.ts",
   ],
   // These read the text of one of our lessons or labs, also by including it in a course of their own.

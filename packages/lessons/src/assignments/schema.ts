@@ -17,10 +17,8 @@ const drill = z
   .strictObject(
     {
       points,
-      variants: count.describe("The number of right variants that earn all points."),
-      tries: count
-        .optional()
-        .describe("The number of variants that a student may try. The default is twice `variants`."),
+      variants: count,
+      tries: count.optional(),
     },
     { error: someDrills },
   )

@@ -27,17 +27,16 @@ export const courseOptions = z.object({
   rules: z
     .strictObject(
       {
-        numberSources: flag.describe("`check` fails if a number in the text has no source."),
-        objectives: flag.describe("`check` fails if a lesson has no objectives."),
-        takeaways: flag.describe("`check` fails if a lesson has no takeaways."),
-        unusedReferences: flag.describe("`check` fails if nothing cites a work of the bibliography."),
-        fairOptions: flag.describe("`check` fails if readers can guess the answers of quizzes."),
+        numberSources: flag,
+        objectives: flag,
+        takeaways: flag,
+        unusedReferences: flag,
+        fairOptions: flag,
       },
       { error: 'Write `"rules"` like this: `{ "takeaways": true }`.' },
     )
-    .optional()
-    .describe("Stricter checks of your texts."),
-  shuffleOptions: flag.describe("Shows the options of quizzes and predictions in a shuffled order."),
+    .optional(),
+  shuffleOptions: flag,
   allowedHosts: z
     .array(
       z
@@ -46,6 +45,5 @@ export const courseOptions = z.object({
         .regex(/^[a-zA-Z\d-]+(?:\.[a-zA-Z\d-]+)*(?::\d+)?$/, { error: hosts }),
       { error: hosts },
     )
-    .optional()
-    .describe('The hosts from which pages may load pictures and frames, such as `["upload.wikimedia.org"]`.'),
+    .optional(),
 }) satisfies z.ZodType<CourseOptions>;

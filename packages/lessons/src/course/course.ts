@@ -141,7 +141,11 @@ const id =
 const assumes =
   'Write `"assumes"`, a list such as `["system-models"]`: the lessons of Lightcone whose content your readers know.';
 
-/** @internal The package has no types of zod. */
+/**
+ * A new key also needs its text in `editor/course-descriptions.ts`.
+ *
+ * @internal The package has no types of zod.
+ */
 export const courseSchema = z.strictObject(
   {
     $schema: schemaAddress,
@@ -161,17 +165,16 @@ export const courseSchema = z.strictObject(
         },
         { error: 'Write `{ "name": ..., "url": ... }`.' },
       )
-      .optional()
-      .describe("The license of your texts."),
-    opening: lesson.nullable().default(null).describe("A text for the home page, written like a lesson."),
-    home: home.optional().describe("Links to lessons on the first screen of the home page."),
+      .optional(),
+    opening: lesson.nullable().default(null),
+    home: home.optional(),
     parts: list(part, 'Write `"parts"`, a list of at least one part.'),
     paths: z.array(path, { error: 'Write `"paths"`, a list of paths through the course.' }).default([]),
     ...courseOptions.shape,
     labs: labEntries.optional(),
     assumes: z.array(text(assumes), { error: assumes }).optional(),
     assignments: assignmentsSchema.optional(),
-    syllabus: syllabus.optional().describe("A plan of the term, week by week."),
+    syllabus: syllabus.optional(),
     defaultPlan: text(
       'Write `"defaultPlan"`, the order that readers follow at first: "syllabus", or the title of a path.',
     ).optional(),

@@ -5,7 +5,8 @@ import { rules } from "../diagnostics/element-problems.ts";
 import { drillSchema, exerciseSchema, predictSchema, quizSchema } from "../exercises/schemas.ts";
 import { textElements } from "../text/element-names.ts";
 import { inputSchemas } from "../text/input-schemas.ts";
-import { jsonSchemaOf, type JsonSchema } from "./json-schemas.ts";
+import { jsonSchemaOf } from "./json-schemas.ts";
+import type { JsonSchema } from "./schema-keys.ts";
 
 const schemas: Readonly<Record<string, z.ZodType>> = {
   ...inputSchemas,
@@ -21,11 +22,8 @@ type Ids = Readonly<Record<string, readonly { readonly id: string }[] | undefine
 
 /** A declaration file. With the references of the course, it also offers their ids. */
 export function elementTypes(references?: References): string {
-  const ids: Ids = { Cite: references?.works, Term: references?.definitions, Claim: references?.claims };
   const elements = textElements.flatMap((name) => {
-    const { properties = {}, required = [] } = schemas[name]
-      ? jsonSchemaOf(schemas[name])
-      : schemaOfRule(name, ids);
+    const { properties = {}, required = [] } = attributesOf(name, references);
     const attributes = Object.entries(properties as Record<string, JsonSchema>).flatMap(([key, value]) => [
       ...(value.description === undefined ? [] : [`    /** ${value.description} */`]),
       `    ${key}${required.includes(key) ? "" : "?"}: ${typeOf(value)}${name === "Cite" && value.enum ? orSeveralIds : ""};`,
@@ -33,6 +31,12 @@ export function elementTypes(references?: References): string {
     return [`  ${name}(attributes: {`, ...attributes, "  }): any;"];
   });
   return ["interface MDXProvidedComponents {", ...elements, "}", ""].join("\n");
+}
+
+/** The attributes of an element, as the schema of an object. */
+export function attributesOf(name: string, references?: References): JsonSchema {
+  const ids: Ids = { Cite: references?.works, Term: references?.definitions, Claim: references?.claims };
+  return schemas[name] ? jsonSchemaOf(schemas[name]) : schemaOfRule(name, ids);
 }
 
 function schemaOfRule(name: string, ids: Ids): JsonSchema {

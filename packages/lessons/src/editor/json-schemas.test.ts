@@ -3,7 +3,9 @@ import { Ajv } from "ajv";
 import { expect, test } from "vitest";
 import { readCourse } from "../course/course.ts";
 import { themeSchema } from "../theme/schema.ts";
-import { jsonSchemas, type JsonSchema } from "./json-schemas.ts";
+import { courseDescriptions } from "./course-descriptions.ts";
+import { jsonSchemas } from "./json-schemas.ts";
+import { keysOf, type JsonSchema } from "./schema-keys.ts";
 
 const schemas = jsonSchemas();
 const ajv = new Ajv({ keywords: ["markdownDescription"], strictTypes: false });
@@ -69,4 +71,9 @@ test("every key of ours has a description", () => {
     return value;
   });
   expect(bare).toEqual([]);
+});
+
+test("every key of course.json has a description of its own, and every description has a key", () => {
+  const shown = keysOf(schemas["course"]!).map(({ path, schema }) => [path, schema.description]);
+  expect(Object.fromEntries(shown)).toStrictEqual(courseDescriptions);
 });

@@ -7,12 +7,12 @@ import { glossarySchema } from "../course/glossary.ts";
 import { furtherReadingSchema } from "../course/references.ts";
 import { themeSchema } from "../theme/schema.ts";
 import { translationsSchema } from "../translations/read-translations.ts";
-
-export type JsonSchema = z.core.JSONSchema.JSONSchema;
+import { courseDescriptions } from "./course-descriptions.ts";
+import { keysOf, type JsonSchema, type SchemaKey } from "./schema-keys.ts";
 
 /** The schemas by the names of their files, without `.json`. */
 export const jsonSchemas = (): Readonly<Record<string, JsonSchema>> => ({
-  course: jsonSchemaOf(courseSchema),
+  course: describedCourse(),
   courses: jsonSchemaOf(courseListSchema),
   theme: jsonSchemaOf(themeSchema),
   translations: jsonSchemaOf(translationsSchema()),
@@ -20,6 +20,18 @@ export const jsonSchemas = (): Readonly<Record<string, JsonSchema>> => ({
   bibliography: jsonSchemaOf(bibliographySchema),
   "further-reading": jsonSchemaOf(furtherReadingSchema),
 });
+
+/** All keys of `course.json` with their descriptions, in the order of the manual. */
+export function courseKeys(): SchemaKey[] {
+  const order = Object.keys(courseDescriptions);
+  return keysOf(describedCourse()).sort((a, b) => order.indexOf(a.path) - order.indexOf(b.path));
+}
+
+function describedCourse(): JsonSchema {
+  const course = jsonSchemaOf(courseSchema);
+  for (const { path, schema } of keysOf(course)) describe(schema, courseDescriptions[path]);
+  return course;
+}
 
 /**
  * Describes what an author may write, before defaults and transforms. A key without a description gets its error message, which says
@@ -30,11 +42,13 @@ export const jsonSchemaOf = (schema: z.ZodType): JsonSchema =>
     io: "input",
     target: "draft-7",
     override({ zodSchema, jsonSchema }) {
-      const description = jsonSchema.description ?? adviceOf(zodSchema);
-      if (description !== undefined)
-        Object.assign(jsonSchema, { description, markdownDescription: description });
+      describe(jsonSchema, jsonSchema.description ?? adviceOf(zodSchema));
     },
   });
+
+function describe(schema: JsonSchema, description: string | undefined): void {
+  if (description !== undefined) Object.assign(schema, { description, markdownDescription: description });
+}
 
 function adviceOf({ _zod: { def } }: z.core.$ZodTypes): string | undefined {
   if ("innerType" in def) return adviceOf(def.innerType as z.core.$ZodTypes);

@@ -4,9 +4,7 @@ import { labName } from "../labs/names.ts";
 import { isKebabCase, kebabCase } from "../course/names.ts";
 import { builtInFolder } from "./reuse.ts";
 
-export const from = z
-  .literal("lightcone", { error: 'Write `"from": "lightcone"`, or remove the key.' })
-  .describe("Marks a lesson or lab of Lightcone's course. With a `path`, it is your copy.");
+export const from = z.literal("lightcone", { error: 'Write `"from": "lightcone"`, or remove the key.' });
 
 const error =
   'Write `"labs"`, a list such as `["labs/queue", { "from": "lightcone", "slug": "raft" }]`, named in lower-case words joined by hyphens.';

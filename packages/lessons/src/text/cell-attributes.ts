@@ -59,7 +59,7 @@ const readers = {
   record: oneOf("record", "choices"),
 } satisfies Record<string, Reader<unknown>>;
 
-const names = Object.keys(readers);
+export const cellAttributeNames = Object.keys(readers);
 const isName = (name: string): name is keyof typeof readers => Object.hasOwn(readers, name);
 
 /**
@@ -74,9 +74,9 @@ export function readCellAttributes(line: string, from: number): CellReading {
   for (const { name, value, nameColumn, valueColumn } of attributes) {
     const flaw = (column: number, message: string, hint: string) => flaws.push({ column, message, hint });
     if (!isName(name)) {
-      const isBareWord = value === null && nearest(name, names) === null;
+      const isBareWord = value === null && nearest(name, cellAttributeNames) === null;
       const message = `a cell has no attribute \`${name}\``;
-      const joined = value === null ? names.find((known) => name.startsWith(known)) : undefined;
+      const joined = value === null ? cellAttributeNames.find((known) => name.startsWith(known)) : undefined;
       if (joined !== undefined)
         flaw(
           nameColumn,
@@ -85,7 +85,7 @@ export function readCellAttributes(line: string, from: number): CellReading {
         );
       else if (/^[{[(]/.test(name))
         flaw(nameColumn, "the attributes of a fence have no brackets around them", pairs);
-      else flaw(nameColumn, message, isBareWord ? pairs : suggest(name, names));
+      else flaw(nameColumn, message, isBareWord ? pairs : suggest(name, cellAttributeNames));
       continue;
     }
     if (values.has(name)) flaw(nameColumn, `\`${name}\` is given twice`, "Remove one of the two.");
@@ -101,7 +101,7 @@ export function readCellAttributes(line: string, from: number): CellReading {
   }
   const isElsewhere = /[\s{[(]id=/.test(line.slice(from)); // after an open quote, or in brackets
   const isMisspelled = attributes.some(
-    ({ name }) => !isName(name) && (nearest(name, names) === "id" || name.startsWith("id")),
+    ({ name }) => !isName(name) && (nearest(name, cellAttributeNames) === "id" || name.startsWith("id")),
   );
   if (!values.has("id") && !isElsewhere && !isMisspelled) {
     const hint = "Add `id=...`. It is permanent, because saved work and recorded output belong to it.";

@@ -13,7 +13,7 @@ export const readElsewhere = [
   "Drill",
 ] as const;
 
-/** The elements that the site has for the text of a lesson. docs/writing-lessons.md describes them. */
+/** The elements that the site has for the text of a lesson. docs/lesson-syntax.md describes them. */
 export const textElements = [
   ...(["Cite", "Term", "Claim", "Sidenote", "Misconception", "Question"] as const),
   ...(["Experiment", "Finding", "Takeaways", "Figure"] as const),

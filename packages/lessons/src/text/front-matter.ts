@@ -33,6 +33,8 @@ const notebookSchema = schema.extend({
   notebook: z.boolean({ error: "Write `notebook: true`, or remove the line." }).optional(),
 });
 
+export const frontMatterKeys: readonly string[] = Object.keys(notebookSchema.shape);
+
 export type FrontMatter = z.infer<typeof notebookSchema>;
 
 type Split = {

@@ -39,7 +39,14 @@ export const movedGuides: ReadonlyMap<string, readonly [string, ...string[]]> = 
   ["writing-protocols", ["protocols"]],
   [
     "your-own-course",
-    ["your-own-course", "managing-a-course", "course-json", "themes-and-components", "publishing"],
+    [
+      "your-own-course",
+      "managing-a-course",
+      "course-json",
+      "themes-and-components",
+      "languages",
+      "publishing",
+    ],
   ],
 ]);
 
