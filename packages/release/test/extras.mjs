@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { clearHttpCache, runCell, visit, whenStored } from "./browser.mjs";
+import { follow } from "./follow.mjs";
 import { cloudflare } from "./hosts.mjs";
 import { withHost } from "./static-host.mjs";
 
@@ -14,6 +15,8 @@ const secret = "Only the instructor reads this";
 
 /** @param {Terminal} terminal */
 export async function proveExtras(terminal) {
+  await follow(terminal, "Add to it");
+  await terminal.run("npx tsc");
   addExtras(terminal);
   const build = "build --base /course --origin https://example.org";
   for (const command of ["copy end-to-end", "record", "check", build])
@@ -85,6 +88,7 @@ function addExtras({ path }) {
       course.parts[0].lessons.push({ slug, path: `lessons/${slug}/lesson.mdx` });
     course.parts[0].lessons.push({ from: "lightcone", slug: "two-generals" });
     course.labs = [...(course.labs ?? []), { from: "lightcone", slug: "store" }];
+    delete course.assignments; // the tutorial grades an assignment, and this part a single exercise
     return JSON.stringify(course);
   });
   edit("lessons/first-lesson/lesson.mdx", (text) => text.replace("<Exercise ", "<Exercise graded "));

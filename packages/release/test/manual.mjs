@@ -5,36 +5,56 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../src/places.mjs";
 
-const files = ["docs/your-own-course.md", "docs/publishing.md"];
+const tutorial = "docs/your-own-course.md";
+const files = [tutorial, "docs/managing-a-course.md", "docs/publishing.md"];
 
-const sections = files.flatMap((file) => readFileSync(join(root, file), "utf8").split(/^#+ /m));
+/** @typedef {{ introduction: string, language: string, code: string }} Block A code block, with the paragraph before it. */
 
-/** @param {string} text */
+const read = (/** @type {string} */ file) => readFileSync(join(root, file), "utf8");
+
+const sections = files.flatMap((file) => read(file).split(/^#+ /m));
+
+/** @param {string} text @returns {Block[]} */
 const blocksIn = (text) =>
-  [...text.matchAll(/^```(?:console|nginx)\n(.*?)\n```$/gms)].map(([, block = ""]) => block);
+  [...text.matchAll(/^(`{3,})(\w+)[^\n]*\n(.*?)\n\1$/gms)].map((match) => {
+    const [, , language = "", code = ""] = match;
+    const paragraph = text.slice(0, match.index).trimEnd().split("\n\n").at(-1) ?? "";
+    return { introduction: paragraph.replaceAll("\n", " "), language, code };
+  });
 
-/** The blocks of commands and settings that the proof has not asked for yet. */
-export const unusedBlocks = new Set(sections.flatMap(blocksIn));
+/** The commands, settings of servers and files of the tutorial that the proof has not asked for yet. */
+export const unusedBlocks = new Set(
+  files.flatMap((file) =>
+    blocksIn(read(file))
+      .filter(({ language }) => file === tutorial || ["console", "nginx"].includes(language))
+      .map(({ code }) => code),
+  ),
+);
 
 /** @param {string} heading */
 export function section(heading) {
   const [text, ...others] = sections.filter((each) => each.startsWith(`${heading}\n`));
   assert(
     text !== undefined && others.length === 0,
-    `The heading "${heading}" must occur once in ${files.join(" and ")}.`,
+    `The heading "${heading}" must occur once in ${files.join(", ")}.`,
   );
   const block = (index = 0) => {
-    const found = blocksIn(text)[index];
+    const found = blocksIn(text)[index]?.code;
     assert(found !== undefined, `The manual has no block ${index + 1} under "${heading}".`);
     unusedBlocks.delete(found);
     return found;
   };
   return {
     block,
+    blocks() {
+      const blocks = blocksIn(text);
+      for (const { code } of blocks) unusedBlocks.delete(code);
+      return blocks;
+    },
     commands: (index = 0) => block(index).match(/(?<=^\$ ).*/gm) ?? [],
     /** The code that follows these words in a sentence. @param {string} words */
     codeAfter(words) {
-      const code = text.replaceAll("\n", " ").split(`${words} \``)[1]?.split("`")[0];
+      const code = text.replaceAll(/\s+/g, " ").split(`${words} \``)[1]?.split("`")[0];
       assert(code !== undefined, `The manual has no code after "${words}" under "${heading}".`);
       return code;
     },

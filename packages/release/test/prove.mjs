@@ -18,6 +18,7 @@ import { checkManifest, checkTypes, compileProgram, runProgram } from "./entry-p
 import { proveCommands } from "./commands.mjs";
 import { untriedCommands } from "./help.mjs";
 import { proveExtras } from "./extras.mjs";
+import { assertLocalSource, follow } from "./follow.mjs";
 import { cloudflare, hosts } from "./hosts.mjs";
 import { unusedBlocks } from "./manual.mjs";
 import { proveServices } from "./services.mjs";
@@ -25,7 +26,7 @@ import { findSources } from "./source-maps.mjs";
 import { withHost } from "./static-host.mjs";
 import { quoted, succeeded, terminalIn } from "./terminal.mjs";
 import { proveTour } from "./tour.mjs";
-import { assertLocalSource, proveSeveral, proveTutorial } from "./tutorial.mjs";
+import { proveSeveral, proveTutorial } from "./tutorial.mjs";
 import { packEarlierRelease, proveUpgrade, releases } from "./upgrade.mjs";
 
 const pnpm = "pnpm@12.30.1";
@@ -72,7 +73,9 @@ const tarball = once(async () => {
 const tutorial = once(async () => {
   const terminal = emptyFolder("tutorial");
   const source = await tarball();
-  await step("the tutorial leads from the tarball to a site", () => proveTutorial(terminal, source));
+  await step("the tutorial leads from the tarball to a site and marks", () =>
+    proveTutorial(terminal, source),
+  );
   return terminal;
 });
 
@@ -87,6 +90,7 @@ const parts = {
   tutorial,
   async hosts() {
     const terminal = await tutorial();
+    await step("`start` shows the built site", () => follow(terminal, "Publish it"));
     for (const [name, publish] of Object.entries(hosts))
       for (const base of /** @type {const} */ (["", "/course"]))
         await step(`${name}, at ${base}/`, () =>
@@ -181,7 +185,7 @@ try {
   for (const name of names)
     if (isAll ? !slowParts.includes(name) : positionals.includes(name)) await parts[name]?.();
   if (isAll) {
-    assert.deepEqual([...unusedBlocks], [], "The tutorial has commands that the proof does not run.");
+    assert.deepEqual([...unusedBlocks], [], "The guides have blocks that the proof does not use.");
     const help = await (await tutorial()).run("npx --no lightcone help");
     assert.deepEqual(
       untriedCommands(help, succeeded),

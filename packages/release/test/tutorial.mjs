@@ -1,78 +1,115 @@
 // @ts-check
-/** Follows the tutorial from an empty folder to a site. */
+/** Follows the tutorial from an empty folder to a published site and a graded receipt. */
 import assert from "node:assert/strict";
-import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename } from "node:path";
 import { expect } from "@playwright/test";
-import { beginCourse, moveSlider, readCourse, visit } from "./browser.mjs";
+import { beginCourse, moveSlider, visit } from "./browser.mjs";
+import { follow } from "./follow.mjs";
 import { section } from "./manual.mjs";
 
 /** @typedef {import("./terminal.mjs").Terminal} Terminal */
-
-/**
- * Types the commands of a section.
- * @param {Terminal} terminal
- * @param {string} heading
- * @param {{ install?: string, use?: (url: string) => Promise<unknown> }} [options] `install` replaces `npm install`.
- *   `use` gets the address of each server.
- */
-export async function follow(terminal, heading, { install = "npm install", use = readCourse } = {}) {
-  for (const command of section(heading).commands()) {
-    if (command === "npm install") {
-      assertLocalSource(terminal);
-      assert.doesNotMatch(await terminal.run(install), /lightcone@.*\bprepare\b/); // a warning about scripts
-    } else if (/ (dev|start)$/.test(command)) await terminal.serve(command, use);
-    else await terminal.run(command);
-  }
-}
-
-/** A new course must depend on the package under test, not on one from a registry. @param {Terminal} terminal */
-export function assertLocalSource(terminal) {
-  const { dependencies } = JSON.parse(readFileSync(terminal.path("package.json"), "utf8"));
-  assert.match(dependencies.lightcone, /^(git\+file:|file:vendor\/)/);
-}
+/** @typedef {import("./browser.mjs").Page} Page */
 
 /** Leaves the terminal in the folder of the new course. @param {Terminal} terminal @param {string} source */
 export async function proveTutorial(terminal, source) {
-  /** @param {import("./browser.mjs").Page} page */
-  const write = async (page) => {
-    await beginCourse(page);
-    const lesson = terminal.path(section("Create it").codeAfter("text is in"));
-    const added =
-      "A new sentence.\n\n```ts cell id=added\nconst square = 111 * 111;\nsquare;\n```\n\n<Takeaways>";
-    writeFileSync(lesson, readFileSync(lesson, "utf8").replace("<Takeaways>", added));
-    await page.getByText("A new sentence.").waitFor();
-    await page.locator("#cell-added", { hasText: "12321" }).waitFor();
-    const names = terminal.path(".lightcone/lessons/first-lesson/names.d.ts");
-    await expect.poll(() => readFileSync(names, "utf8"), { timeout: 180_000 }).toContain("import square");
-  };
   cpSync(source, terminal.path(basename(source)));
-  await follow(terminal, "Create it", { use: (url) => visit(url, write) });
-  await follow(terminal, "Add to it");
+  await follow(terminal, "Create it", {
+    async use(url) {
+      await visit(url, (page) => writeLesson(terminal, page));
+      await proveNames(terminal);
+    },
+  });
+  await follow(terminal, "Find the solution");
+  await follow(terminal, "Add an exercise");
+  await follow(terminal, "Test the test", { adapt: expectFailure });
+  await follow(terminal, "Set an assignment");
   await proveTypes(terminal);
-  await follow(terminal, "Publish it");
+  await terminal.run("git init --bare ../pages.git");
+  await follow(terminal, "Build and publish the site", {
+    adapt: (command) => command.replace(/https:\/\/github\.com\/\S+/, "../../pages.git"),
+  });
+  await follow(terminal, "Hand in as a student", {
+    use: (url) => visit(url, (page) => handIn(terminal, page)),
+  });
+  await follow(terminal, "Grade the receipt", { adapt: expectFailure });
+  const [feedback] = readdirSync(terminal.path("grading/feedback")).filter((name) => name.endsWith(".html"));
+  assert.match(readFileSync(terminal.path(`grading/feedback/${feedback}`), "utf8"), /5 of 10 points/);
 }
 
-/** The compiler that comes with the package accepts the course, and finds a mistake. @param {Terminal} terminal */
+/** @param {string} command */
+const expectFailure = (command) => (command.includes("lightcone") ? `${command}; test $? = 1` : command);
+
+/** The open page follows the lesson as it grows. @param {Terminal} terminal @param {Page} page The home page under `dev`. */
+async function writeLesson(terminal, page) {
+  const home = page.url();
+  await beginCourse(page);
+  await follow(terminal, "Start a lesson");
+  await page.goto(home);
+  await page.locator("#contents").getByRole("link", { name: "Backups" }).click();
+  await page.locator("#cell-first-cell").waitFor();
+  for (const heading of ["Write a protocol", "Caption a scene", "Make it a game"])
+    await follow(terminal, heading);
+  await page
+    .locator("#cell-lose-it .lc-scene-caption", { hasText: "A confirms the order at once" })
+    .waitFor();
+}
+
+/** `dev` gives the names of a new cell to the lesson's exercises. @param {Terminal} terminal */
+async function proveNames({ path }) {
+  const lesson = path("lessons/first-lesson/lesson.mdx");
+  const text = readFileSync(lesson, "utf8");
+  const cell = "```ts cell id=added\nconst square = 111 * 111;\n```";
+  writeFileSync(lesson, text.replace("<Takeaways>", `${cell}\n\n<Takeaways>`));
+  const names = path(".lightcone/lessons/first-lesson/names.d.ts");
+  await expect.poll(() => readFileSync(names, "utf8"), { timeout: 180_000 }).toContain("import square");
+  writeFileSync(lesson, text);
+}
+
+/** @param {Terminal} terminal @param {Page} page The home page of the built site. */
+async function handIn(terminal, page) {
+  const { codeAfter } = section("Hand in as a student");
+  // With Save-Data, the page keeps its light editor, which is a plain text field.
+  await page.addInitScript('Object.defineProperty(navigator, "connection", { value: { saveData: true } })');
+  await page.reload();
+  await page.locator("#contents").getByRole("link", { name: "Backups" }).click();
+  const exercise = page.locator("#exercise-acks");
+  const check = exercise.getByRole("button", { name: "Check", exact: true });
+  await exercise.getByRole("button", { name: "Edit", exact: true }).click();
+  await check.click();
+  await exercise.locator(".lc-scene-caption").waitFor();
+  await exercise.locator(".lc-light-input").fill(codeAfter("the answer to"));
+  await check.click();
+  await exercise.getByRole("link", { name: "Week 1" }).first().click();
+  await page.locator(".lc-assignment-total", { hasText: "10 of 10 points" }).waitFor();
+  await page.getByLabel("Your name").fill(codeAfter("Enter the name"));
+  const download = page.waitForEvent("download");
+  await page.getByRole("button", { name: "Download", exact: true }).click();
+  await (await download).saveAs(terminal.path(codeAfter("save the file as")));
+}
+
+/** The compiler that comes with the package finds two planted mistakes, and nothing else. @param {Terminal} terminal */
 async function proveTypes({ path, run }) {
-  await run("npx tsc");
-  const file = path("lessons/first-lesson/exercises/patient-enough/test.ts");
+  const file = path("lessons/backups/exercises/acks/test.ts");
   const test = readFileSync(file, "utf8");
   const older = 'import { simulate } from "@lightcone/simulation";\nimport "@lightcone/checkers/judge";';
-  writeFileSync(file, `${older}\nsimulate();\ntalk(square, "50");\n${test}`);
+  writeFileSync(file, `${older}\nsimulate();\ntakeOrder(3, "2");\n${test}`);
   assert.deepEqual((await run("npx tsc; test $? != 0")).match(/TS\d+/g), ["TS2554", "TS2345"]);
   writeFileSync(file, test);
 }
 
 /** @param {Terminal} terminal In a project that has the package. @param {string} install */
 export async function proveSeveral(terminal, install) {
-  await follow(terminal, "Several courses in one site", { install, use: (url) => visit(url, workInBoth) });
+  await follow(terminal, "Several courses in one site", {
+    adapt: (command) => (command === "npm install" ? install : command),
+    use: (url) => visit(url, workInBoth),
+  });
   await terminal.run("npx --no lightcone build --base /school");
   await terminal.serve("npx --no lightcone start", (url) => visit(url, workInBoth));
   await terminal.serve("npx --no lightcone dev", (url) => visit(url, workInBoth));
 }
 
-/** Both courses have the same lesson. A slider that the reader moves in one stays there. @param {import("./browser.mjs").Page} page */
+/** Both courses have the same lesson. A slider that the reader moves in one stays there. @param {Page} page */
 async function workInBoth(page) {
   const choose = (/** @type {string} */ name) => page.getByRole("link", { name, exact: true }).click();
   await choose("Basics");
