@@ -224,6 +224,8 @@ function stepOf(node: Node, context: Context, work: () => void): AnyStep {
     // In Node 20, a spread with further fields takes ten times as long.
     const own = { waitsFor: process.calls.receivers, resumedAt: process.resumedAt };
     const state = Object.assign({}, process.reports.facts, own);
+    // A weak map with all states of a run would slow the garbage collector down.
+    if (node.latest !== null) nodes.delete(node.latest);
     node.latest = state;
     nodes.set(state, node);
     if (process.disk.snapshot !== emptySnapshot) snapshots.set(state, withoutValues(process.disk.snapshot));

@@ -8,6 +8,7 @@ import { setRunning, type Site } from "./running.ts";
 import { Timers } from "./timers.ts";
 import type { Service } from "./types.ts";
 import type { Platform } from "./web/platform.ts";
+import type { URL } from "./web/url.ts";
 
 /** One event may continue this many promises. */
 const MOST_JOBS = 1_000_000;
@@ -34,6 +35,8 @@ export class Process {
   readonly disk: Disk;
   readonly random: () => number;
   readonly rejections = new Map<object, Rejection>();
+  /** The parsed addresses of recent requests. The service never gets these objects, so it cannot change them. */
+  readonly urls = new Map<string, URL>();
   readonly run: LiveRun;
   readonly service: Service;
   readonly reports: NodeReports;

@@ -141,7 +141,17 @@ function copyOf(body: Stream | null): Stream | null {
   return body && new Stream(body.text, body.signal);
 }
 
+const MOST_URLS = 100;
+
 function urlOf(input: unknown): URL {
+  const urls = runningIfAny()?.urls;
+  if (urls === undefined || typeof input !== "string") return parseUrl(input);
+  if (urls.size === MOST_URLS) urls.clear();
+  if (!urls.has(input)) urls.set(input, parseUrl(input));
+  return urls.get(input)!;
+}
+
+function parseUrl(input: unknown): URL {
   try {
     return new (platform().URL)(input as string);
   } catch {
