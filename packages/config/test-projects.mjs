@@ -14,6 +14,7 @@ const patterns = {
   manual: [
     `apps/site/src/docs/${testFiles}`,
     "apps/site/src/search/docs-search.test.ts",
+    "apps/site-e2e/pictures/pictures.test.ts",
     `packages/authoring/test/manual/${testFiles}`,
     `packages/cli/src/reference/${testFiles}`,
     "packages/components/src/readme.test.tsx",

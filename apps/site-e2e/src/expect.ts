@@ -20,7 +20,7 @@ const neededStates: Readonly<Record<string | symbol, "attached" | "visible" | un
  * Playwright's `expect`, but an assertion about an element first waits for that element. While the element is missing, each attempt of
  * the original describes the whole page for a possible error message, which takes 80 ms in a short lesson.
  */
-export const expect = new Proxy(original, {
+export const expect = new Proxy(original.configure({ timeout: expectTimeoutMs }), {
   apply(target, _, [actual, message]) {
     const assertions = target(actual, message);
     return isLocator(actual) ? waitingFor(actual, assertions) : assertions;

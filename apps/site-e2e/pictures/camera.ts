@@ -1,14 +1,14 @@
 /** Films a part of a page. The page's clock advances only between frames, so a slow machine records the same motion. */
 import type { Locator, Page } from "@playwright/test";
-import { expect } from "../src/expect.ts";
+import { expect, expectTimeoutMs } from "../src/expect.ts";
 import type { Frame } from "./gif.ts";
+import { type Box, boxOf } from "./screenshot.ts";
 
 type Point = { readonly x: number; readonly y: number };
-type Box = Point & { readonly width: number; readonly height: number };
 
 /** A GIF counts time in hundredths of a second. */
-const frameMs = 60;
-const framesPerGlide = 7;
+const frameMs = 80;
+const framesPerGlide = 5;
 const longestRollMs = 20_000;
 
 export class Camera {
@@ -30,7 +30,8 @@ export class Camera {
       await document.fonts.ready;
       return Date.now();
     });
-    await page.clock.pauseAt(now + 2_000);
+    // The moment must still be in the future when a busy browser hears of it.
+    await page.clock.pauseAt(now + expectTimeoutMs);
     await page.evaluate(addPointer);
     await subject.evaluate((element) => element.scrollIntoView({ block: "start", behavior: "instant" }));
     const box = await boxOf(subject);
@@ -39,10 +40,11 @@ export class Camera {
     return camera;
   }
 
-  /** Shows the page as it is, without advancing its clock. */
+  /** Shows the page as it is, without advancing its clock. If nothing has changed, the last frame lasts longer. */
   async hold(durationMs: number): Promise<void> {
     const png = await this.page.screenshot({ clip: this.clip, animations: "disabled" });
-    this.frames.push({ png, durationMs });
+    const earlierMs = this.frames.at(-1)?.png.equals(png) ? this.frames.pop()!.durationMs : 0;
+    this.frames.push({ png, durationMs: earlierMs + durationMs });
   }
 
   /** Films the page until something appears. The time that a cell needs to run is left out. */
@@ -92,12 +94,6 @@ export class Camera {
     }
     this.pointer = to;
   }
-}
-
-async function boxOf(locator: Locator): Promise<Box> {
-  const box = await locator.boundingBox();
-  if (box === null) throw new Error(`${locator} is not visible. Has the lesson changed?`);
-  return box;
 }
 
 /** Runs in the page. Screenshots have no pointer, so a ring follows the mouse, and fills while its button is down. */

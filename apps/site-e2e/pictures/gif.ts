@@ -3,11 +3,14 @@ import sharp from "sharp";
 
 export type Frame = { readonly png: Buffer; readonly durationMs: number };
 
-/** The pictures must have the same size. Dithering is off, because it makes flat colors noisy and the file large. */
+/**
+ * The pictures must have the same size. Sixteen colors for each frame nearly halve the file. Dithering is off, because it makes
+ * flat colors noisy and the file large.
+ */
 export function encodeGif(frames: readonly Frame[]): Promise<Buffer> {
   const pictures = frames.map(({ png }) => png);
   const delay = frames.map(({ durationMs }) => durationMs);
   return sharp(pictures, { join: { animated: true } })
-    .gif({ delay, loop: 0, dither: 0, interFrameMaxError: 4 })
+    .gif({ delay, loop: 0, colours: 16, dither: 0, interFrameMaxError: 4 })
     .toBuffer();
 }

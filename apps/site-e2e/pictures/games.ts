@@ -1,0 +1,59 @@
+/** Screenshots of the game in the introduction. */
+import { type Cell, type Course, expect } from "../src/course.ts";
+import { button } from "../src/notebook/notebook.ts";
+import type { Scene } from "../src/scene.ts";
+import { applyEdit, type Edit } from "./editing.ts";
+import { closeUp } from "./screenshot.ts";
+
+/** Sending the copy first does not help, because it can still be lost. So no picture gives the solution away. */
+export const hastyRepair: Edit = {
+  before: '"tell the phone", "copy to B"',
+  after: '"copy to B", "tell the phone"',
+};
+
+export async function openGame(course: Course): Promise<Cell> {
+  await course.open("lessons/introduction/");
+  const cell = course.cell("lose-the-photo");
+  await cell.scene.wake();
+  return cell;
+}
+
+export async function game(course: Course): Promise<Buffer> {
+  const { scene } = await openGame(course);
+  await openMenuOfCopy(scene);
+  await expect(scene.item("Lose it")).toBeVisible();
+  return closeUp(scene.locator, scene.locator.getByRole("menu"));
+}
+
+export async function opponent(course: Course): Promise<Buffer> {
+  const cell = await openGame(course);
+  await loseCopy(cell.scene);
+  await cell.scene.touch(/^Node A/, "Crash A");
+  await expect(cell.scene.caption).toContainText("You win.");
+  await applyEdit(cell, hastyRepair);
+  await button(cell.locator.locator(".lc-bar"), "Attack my code").click();
+  await expect(cell.scene.caption).toContainText("The opponent wins.");
+  await expect(cell.locator).toContainText("Your code lost in two moves.");
+  return closeUp(cell.locator);
+}
+
+export async function inspect(course: Course): Promise<Buffer> {
+  const { scene } = await openGame(course);
+  await loseCopy(scene);
+  await scene.inspect();
+  await expect(scene.moment).toContainText("deleted the photo");
+  await expect(scene.moment).toContainText("in the code");
+  return closeUp(scene.locator);
+}
+
+async function openMenuOfCopy(scene: Scene): Promise<void> {
+  await scene.button("Next").click();
+  await expect(scene.caption).toContainText("A has the photo");
+  await scene.button(/^Message Copy/).click();
+}
+
+async function loseCopy(scene: Scene): Promise<void> {
+  await openMenuOfCopy(scene);
+  await scene.item("Lose it").click();
+  await expect(scene.caption).toContainText("the only copy is on A");
+}

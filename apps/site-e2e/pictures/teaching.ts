@@ -1,0 +1,82 @@
+/** Screenshots for the guides of instructors. */
+import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { previewCourse } from "@lightcone/site-builder";
+import { type Course, expect } from "../src/course.ts";
+import { button, downloaded } from "../src/notebook/notebook.ts";
+import { savedEdits } from "../src/saved-work.ts";
+import { projector } from "../src/slides.ts";
+import { applyEdit } from "./editing.ts";
+import { closeUp, wholeWindow } from "./screenshot.ts";
+import { inTemporaryFolder, lightcone, root } from "./workspace.ts";
+
+export const firstLesson = (course: Course): Promise<Buffer> =>
+  inTemporaryFolder(async (folder) => {
+    const { page } = course;
+    await lightcone(folder, "new", "my-course");
+    const served = await previewCourse({ folder: join(folder, "my-course") });
+    try {
+      await page.goto(`${served.url}lessons/first-lesson/`);
+      const { scene } = course.cell("conversation");
+      await scene.wake();
+      await expect(page.getByRole("slider", { name: /patience/ })).toBeEnabled();
+      await expect(scene.caption).toContainText("Ada asks");
+      return await closeUp(page.locator("h1"), scene.locator);
+    } finally {
+      // An open page would report the missing server as an error.
+      await page.goto("about:blank");
+      await served.close();
+    }
+  });
+
+export async function slides(course: Course): Promise<Buffer> {
+  await course.page.setViewportSize(projector);
+  await course.open("lessons/raft/#slide=cell-repair");
+  await expect(course.page.locator(".lc-slide-bar")).toBeVisible();
+  await expect(course.cell("repair").scene.player).toBeInViewport();
+  return wholeWindow(course.page);
+}
+
+export async function assignment(course: Course): Promise<Buffer> {
+  await doHomework(course);
+  return closeUp(course.page.locator("h1"), course.page.locator(".lc-receipt"));
+}
+
+export const feedback = (course: Course): Promise<Buffer> =>
+  inTemporaryFolder(async (folder) => {
+    const { page } = course;
+    await doHomework(course);
+    const receipt = await downloaded(page, () => button(page, "Download").click());
+    const submissions = join(folder, "submissions");
+    await mkdir(submissions);
+    await writeFile(join(submissions, receipt.name), receipt.buffer);
+    const pages = join(folder, "feedback");
+    // The exit status is 1 because an answer fails.
+    const grading = lightcone(root, "grade", submissions, "--feedback", pages);
+    await expect(grading).rejects.toMatchObject({ code: 1, stdout: expect.stringContaining("has 1 page.") });
+    const file = (await readdir(pages)).find((name) => name.endsWith(".html"))!;
+    await page.goto("about:blank");
+    await page.setContent(await readFile(join(pages, file), "utf8"));
+    await expect(page.locator("body")).toContainText("Student A: 10 of 30");
+    await expect(page.locator("h2").first()).toContainText("Sell it once");
+    return closeUp(page.locator("h1"), page.locator("details.lc-file").first());
+  });
+
+/** Gives one wrong answer and one right answer, leaves the third task alone, and opens the assignment. */
+async function doHomework(course: Course): Promise<void> {
+  const { page } = course;
+  await course.open("lessons/method/");
+  await applyEdit(course.cell("sell-once"), {
+    before: '[customer, "Ticket"]',
+    after: '[customer, owner === null ? "Ticket" : "No"]',
+  });
+  await expect.poll(() => savedEdits(page)).toHaveLength(1);
+  await course.open("lessons/system-models/");
+  await course.cell("tight-timeout").write("const settings = { periodMs: 200, timeoutMs: 80 };");
+  await expect.poll(() => savedEdits(page)).toHaveLength(2);
+  await course.open("assignments/week-1/");
+  await expect(page.locator(".lc-assignment-total")).toHaveText("10 of 30 points");
+  const name = page.getByLabel("Your name");
+  await name.fill("Student A");
+  await name.blur();
+}
