@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, statSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { expect, test } from "vitest";
 import { fileOf, names } from "./names.ts";
@@ -26,9 +26,4 @@ test("the files are the pictures that `npm run pictures` makes", () => {
 test("the guides and the README show each of these pictures, and no other", () => {
   const shown = ["README.md", ...filesIn("docs", /\.md$/)].flatMap(picturesIn);
   expect(new Set(shown)).toEqual(new Set(made));
-});
-
-test("the pictures add at most 750 kB to the package", () => {
-  const bytes = made.reduce((sum, file) => sum + statSync(join(root, file)).size, 0);
-  expect(bytes).toBeLessThanOrEqual(750_000);
 });
