@@ -102,7 +102,9 @@ test("a student hands in unfinished work, and `grade` gives the points that the 
   await work
     .cell("vote-once")
     .write(`// my answer\n${read("lessons/system-models/exercises/vote-once/start.ts")}`);
-  await expect(rows.nth(1)).toContainText("Your code passes 1 of 3 checks, and the starter code 1.");
+  await expect(rows.nth(1)).toContainText(
+    "Your code passes 1 of 3 checks. The starter code already passes 1.",
+  );
   await expect(total).toHaveText("0 of 20 points");
   await work.cell("tight-timeout").write("const settings = { periodMs: 500, timeoutMs: 80 };");
   await expect(total).toHaveText("4 of 20 points");

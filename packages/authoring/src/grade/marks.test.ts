@@ -339,7 +339,7 @@ test(
     write({ "traded/receipt.json": receiptWith([patience("900 + 0 * delayMs")], { student: "Li" }) });
     await grade("traded --feedback traded-pages");
     expect(read("traded-pages/Li_feedback.html")).toMatch(
-      /0 of 4 points.*passes 1 of these 2 checks, and the starter code 1/s,
+      /0 of 4 points.*passes 1 of these 2 checks. The starter code already passes 1/s,
     );
   },
 );

@@ -92,8 +92,8 @@ export const assignmentMessages = {
       other: "Your code passes {passed} of {count} checks.",
     },
     passesWithStarter: {
-      one: "Your code passes {passed} of {count} check, and the starter code {starter}.",
-      other: "Your code passes {passed} of {count} checks, and the starter code {starter}.",
+      one: "Your code passes {passed} of {count} check. The starter code already passes {starter}.",
+      other: "Your code passes {passed} of {count} checks. The starter code already passes {starter}.",
     },
     description: { one: "An assignment with {count} point.", other: "An assignment with {count} points." },
     deadline: "Hand it in by {deadline}.",

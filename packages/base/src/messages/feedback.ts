@@ -30,7 +30,7 @@ export const feedbackMessages = {
     stage: "Stage {number}: {title}",
     stageFirst: "Stage {number} must pass first.",
     beyondStarter:
-      "Your code passes {passed} of these {count} checks, and the starter code {starter}. Only the difference earns points.",
+      "Your code passes {passed} of these {count} checks. The starter code already passes {starter}. Only the difference earns points.",
     privateSeeds: "✗ A check that passes in the page fails with the instructor's private seeds.",
     hiddenUnfinished: "✗ The answer does not finish the hidden checks.",
     hidden: "Hidden checks passed: {passed} of {total}.",

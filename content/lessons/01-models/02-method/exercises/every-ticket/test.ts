@@ -11,7 +11,7 @@ const _watched = (isWell: typeof isBooked) => (seed: number) => {
       office!.state,
       customers.filter(({ id, state }) => state === id).map(({ id }) => id),
     );
-  const always = { "every ticket stands in the book": isFine };
+  const always = { "every ticket is in the book": isFine };
   return simulate({ ...nightTrain, always }, { nodes: _nodes, model: _slow, seed });
 };
 

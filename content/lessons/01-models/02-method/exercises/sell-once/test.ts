@@ -10,7 +10,7 @@ const _office = {
   ...officeWith(sell),
   always: {
     ...nightTrain.always,
-    "every ticket stands in the book": ([office, ...customers]: readonly NodeView<Owner>[]) =>
+    "every ticket is in the book": ([office, ...customers]: readonly NodeView<Owner>[]) =>
       customers.every(({ id, state }) => state !== id || office!.state === id),
   },
 };
@@ -21,9 +21,10 @@ judge({
     return !refused || `${refused} comes first, but the second item of your result is not "Ticket".`;
   },
 
-  "one ticket at most, on 1,000 mornings": () => overSeeds(_office, _crowd, { count: 1000 }),
+  "only the buyer in the book has a ticket, on 1,000 mornings": () =>
+    overSeeds(_office, _crowd, { count: 1000 }),
 
-  "one ticket at most, in every order of events": () =>
+  "only the buyer in the book has a ticket, in every order of events": () =>
     explore(_office, {
       nodes: ["Office", "Ann", "Bob", "Carl"],
       model: systemModel({ timing: asynchronous() }),
