@@ -33,6 +33,7 @@ test("the previews of the gallery work in another course, under a base path", as
   await course.open("docs/gallery/");
   await page.locator(".mermaid-diagram").scrollIntoViewIfNeeded();
   await expect(page.locator(".mermaid-diagram svg")).toContainText("Candidate");
+  await expect(page.getByText("63% are slow.")).toBeHidden();
   const answers = course.cell("enough-answers").locator;
   await answers.getByLabel("Replicas").press("End");
   await expect(answers).toContainText(/\b8\b/);

@@ -51,9 +51,7 @@ test("a guide takes the edits of its cells from a guide that was split, and leav
   page,
 }) => {
   await course.open("docs/reading-diagrams/");
-  const id = (await page.locator(".lc-cell:not([id^=cell-start])").first().getAttribute("id"))!.slice(
-    "cell-".length,
-  );
+  const id = "read-a-scene";
   const cell = course.cell(id);
   await cell.run();
   await saveEdit(page, { lesson: "docs-debugging", cell: id, source: '"moved";' });

@@ -46,7 +46,8 @@ export async function LessonText({
   const isOpening = Lead !== undefined;
   const hasSlides = !isOpening && !lesson.isGuide;
   const answers = lesson.exercises.map(({ id, start }) => ({ id, source: start.text }));
-  const listed = [...lesson.cells, ...answers];
+  // Readers copy the examples of a guide, so their imports stay visible.
+  const listed = lesson.isGuide ? answers : [...lesson.cells, ...answers];
   const [sandbox, entryPoints, results, exercises, packages] = await Promise.all([
     generated("sandbox/index.html"),
     generated("doors.json"),

@@ -20,14 +20,20 @@ export type Docs = {
 export const docsPath = (slug: string) => `/docs/${slug}/` as const;
 
 /** Next loads this module once for pages and once for other routes, so they share the texts through a global. */
-const shared = globalThis as { lightconeDocs?: Promise<Docs> };
+const shared = globalThis as {
+  lightconeDocs?: Promise<Docs>;
+  lightconeGuides?: ReturnType<typeof memory<LessonReading>>;
+};
 
 /** A build reads the files once for all pages. Otherwise every request reads them again. */
 export const docs = (): Promise<Docs> =>
   process.env["LIGHTCONE_COURSE_STAYS"] === undefined ? readAgain() : (shared.lightconeDocs ??= read());
 
 const readAgain = cache(read);
-const parsed = memory<LessonReading>();
+
+/** With Next's development server, a changed parser must not find the results of the earlier one. */
+const parsed =
+  process.env.NODE_ENV === "development" ? memory<LessonReading>() : (shared.lightconeGuides ??= memory());
 
 async function read(): Promise<Docs> {
   const file = process.env["LIGHTCONE_REFERENCE"] ?? fromSite("public/generated/reference.json");

@@ -25,6 +25,8 @@ async function load(): Promise<HighlighterCore> {
     ...highlighter,
     // rehype-pretty-code asks for each language by its name, and shows an unknown one as plain text.
     async loadLanguage(name) {
+      // The grammar of MDX colors tags and front matter only if these two are loaded.
+      if (name === "mdx") await highlighter.loadLanguage(bundledLanguages.tsx, bundledLanguages.yaml);
       if (Object.hasOwn(bundledLanguages, name as string))
         await highlighter.loadLanguage(bundledLanguages[name as BundledLanguage]);
     },

@@ -21,6 +21,14 @@ test("highlighted code has only the colors of the palettes", async () => {
   expect(used("dark")).toEqual(known("dark"));
 });
 
+test("the tags of MDX have colors", { tags: "deep" }, async () => {
+  const highlighter = await loadHighlighter();
+  await highlighter.loadLanguage("mdx");
+  const html = highlighter.codeToHtml('<Drill id="a" />', { lang: "mdx", themes, defaultColor: false });
+  for (const color of [palettes.light.type, palettes.light.string])
+    expect(html).toContain(color.toUpperCase());
+});
+
 /** Relative luminance and contrast ratio as WCAG 2.2 defines them. */
 function luminance(color: string): number {
   const [red, green, blue] = [1, 3, 5].map((at) => {
