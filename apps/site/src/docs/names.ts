@@ -2,6 +2,7 @@ import type { ReferenceNames } from "@lightcone/components/reference";
 import { type Guide, openingOf } from "@lightcone/lessons/manual";
 import { topicOf } from "../search/words.ts";
 import { summaryOf, titleOf } from "./entry-point.ts";
+import { inGroups } from "./groups.ts";
 import type { Docs } from "./sources.ts";
 
 /** Search results show no more than this of a comment. */
@@ -22,12 +23,15 @@ export const namesOf = ({ entryPoints, guides }: Docs): ReferenceNames => ({
       ]),
     };
   }),
-  guides: guides.map((guide) => ({
-    slug: guide.slug,
-    title: guide.lesson.title,
-    says: short(guide.lesson.summary),
-    headings: guide.lesson.headings.map(({ id, text }) => [id, text, keywordsOf(guide, id)] as const),
-  })),
+  // Among equal matches, the search prefers the guide that comes first in the manual.
+  guides: inGroups(guides)
+    .flatMap((group) => group.guides)
+    .map((guide) => ({
+      slug: guide.slug,
+      title: guide.lesson.title,
+      says: short(guide.lesson.summary),
+      headings: guide.lesson.headings.map(({ id, text }) => [id, text, keywordsOf(guide, id)] as const),
+    })),
 });
 
 function short(comment: string): string {

@@ -33,7 +33,8 @@ export async function checkGames(
   if (scenes.length === 0) return { problems, endings };
   const requests = cellRequests(lesson, notebook(piecesOf(lesson)));
   const options = await executeOptions(context);
-  const isOwn = isOwnCourse(context.course);
+  // A guide has the rules of any course, and its check always searches.
+  const isOwn = isOwnCourse(context.course) && !lesson.isGuide;
   const depth = {
     searches: !context.quick || context.again === true,
     listsEndings: context.endings === true,
