@@ -35,8 +35,8 @@ test("the previews of the gallery work in another course, under a base path", as
   await expect(page.locator(".mermaid-diagram svg")).toContainText("Candidate");
   await expect(page.getByText("63% are slow.")).toBeHidden();
   const answers = course.cell("enough-answers").locator;
-  await answers.getByLabel("Replicas").press("End");
-  await expect(answers).toContainText(/\b8\b/);
+  await answers.getByRole("slider", { name: "Replicas" }).press("End");
+  await expect(answers).toContainText("8 (enough)");
   const exercise = page.locator(".lc-exercise");
   await exercise.getByRole("button", { name: /^Check/ }).click();
   await expect(exercise).toContainText("Too few.");

@@ -14,7 +14,8 @@ export async function deadLinks(
     const url = new URL(link, origin + page);
     if (url.origin !== origin || ![page, url.pathname].some((path) => path.startsWith("/docs/"))) continue;
     const content = await contentAt(url.pathname);
-    const anchor = decodeURIComponent(url.hash.slice(1));
+    // The address of a drill may end with a variant, which its script reads.
+    const anchor = decodeURIComponent(url.hash.slice(1)).replace(/^(drill-.+)\.\d+$/, "$1");
     if (content === null || (anchor !== "" && !content.includes(` id="${anchor}"`))) dead.push(link);
   }
   return dead;
