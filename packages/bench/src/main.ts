@@ -3,7 +3,7 @@ import { parseArgs } from "node:util";
 import { checkOut } from "./checkout.ts";
 import { extraParts, parts } from "./parts.ts";
 
-const release = "aa3fb3c0";
+const release = "5c29e7f09";
 const allParts = { ...parts, ...extraParts };
 const usage = `npm run bench -- [PART...] [OPTIONS]
 

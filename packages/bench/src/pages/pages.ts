@@ -24,7 +24,7 @@ const countingDesktop: Device = { ...desktop, network: { roundTripMs: 10, kilobi
 
 const allCases: readonly Case[] = [
   { title: "html of all lessons", device: desktop, isTimed: false, measure: htmlSizes },
-  ...["cap", "fallacies"].map((slug) => ({
+  ...["system-models", "fallacies", "cap"].map((slug) => ({
     title: `blocking in ${slug}`,
     device: phone,
     isTimed: true,

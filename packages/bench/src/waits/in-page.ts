@@ -27,7 +27,7 @@ const drawingsIn = (part: Element) =>
 
 const isComplete = (output: Element) =>
   output.matches("[data-old=false][data-waiting=false]") &&
-  output.querySelector(".lc-scene-still:empty, .lc-failure") === null;
+  output.querySelector(".lc-still:empty, .lc-scene-still:empty, .lc-failure") === null;
 
 function typedText(): string {
   const focused = document.activeElement;
