@@ -22,7 +22,7 @@ export async function compileSite(): Promise<void> {
   if (status !== 0)
     throw new Error("The site was not compiled. Read the reason above, in the output of Next.");
   await cp(join(site, ".next/static"), compiled.scripts, { recursive: true });
-  await addCompileHints(join(compiled.server, ".next"));
+  await addCompileHints(join(compiled.scripts, "chunks"));
   await writeNotices(site, compiled.notices);
 }
 
