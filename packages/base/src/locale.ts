@@ -13,6 +13,7 @@ export const isEnglish = (tag = "en"): boolean => /^en\b/i.test(tag);
 const rightToLeft = /^(?:Adlm|Arab|Aran|Hebr|Mand|Nkoo|Rohg|Syrc|Thaa)$/;
 
 export function directionOf(tag: string): "ltr" | "rtl" {
+  if (tag === "en") return "ltr"; // the first use of `Intl` blocks a page while it loads its tables
   const { Locale } = intl();
   return rightToLeft.test(new Locale(tag).maximize().script ?? "") ? "rtl" : "ltr";
 }

@@ -8,9 +8,13 @@ import { ShownByContext } from "../context.ts";
 
 const never = () => () => {};
 
-/** The games of a page that can be attacked. */
-export const useGames = ({ plays }: Session): readonly GameAddress[] =>
-  useSyncExternalStore(plays.subscribe, plays.games, () => noGames);
+/** The games of a page that can be attacked. They become known as the page starts, which renders every component again that needs them. */
+export const useGames = ({ plays }: Session, areNeeded: boolean): readonly GameAddress[] =>
+  useSyncExternalStore(
+    plays.subscribe,
+    () => (areNeeded ? plays.games() : noGames),
+    () => noGames,
+  );
 
 /** Whether the reader has won or repaired a game of this cell. The served picture cannot show that. */
 export function useHasMark(): boolean {

@@ -58,9 +58,9 @@ export function Cell({ id, recorded, imports, isFolded, children }: CellProps) {
   const workbench = useWorkbenchDialog();
   const tools = useCellTools(id, section);
   const { name, versions, focus } = tools;
-  const attack = useAttack(id);
+  const attack = useAttack(id, { isNeeded: cell.editing });
   const running = useRunActions(id, section);
-  const isRepairing = attack?.isSecondRound && cell.editing;
+  const isRepairing = attack?.isSecondRound;
   const actions = {
     ...running,
     ...(isRepairing && { run: attack.start, runWithoutAttack: running.run }),
@@ -82,7 +82,7 @@ export function Cell({ id, recorded, imports, isFolded, children }: CellProps) {
   );
   const fold = isOpen ? "open" : "closed";
   const isOutOfText = isSetupCell && !reasonsToOpen.includes(true) && isLinked(session.lesson, id);
-  const games = useGames(session);
+  const games = useGames(session, cell.editing || (hasFold && isOpen));
   const repairCell = games.find((one) => one.cell === id)?.repairCell ?? id;
   const game = games.find((one) => one.repairCell === id && one.cell !== id);
   const figure =

@@ -10,17 +10,19 @@ import { useCells } from "../../ui/page/context.ts";
 export type AttackOptions = {
   /** Shows the result of the game's cell in a workbench. Without it, the page scrolls to the game. */
   readonly onGame?: (cell: string) => void;
+  /** While this is false, there is no attack. True by default. */
+  readonly isNeeded?: boolean;
 };
 
 /** Runs an edited cell, and lets the opponent attack it in the nearest game that uses it; null if there is no such game. */
-export function useAttack(id: string, { onGame }: AttackOptions = {}) {
+export function useAttack(id: string, { onGame, isNeeded = true }: AttackOptions = {}) {
   const { session, state } = useCells(id);
   const placeOf = (cell: string) => session.cells().findIndex((one) => one.id === cell);
   const distanceTo = ({ cell }: GameAddress) => Math.abs(placeOf(cell) - placeOf(id));
   // Before the first edit, the chains may be unknown, but a second round names its cell.
   const usesCell = ({ cell, repairCell }: GameAddress) =>
     chainOf(state, cell).includes(id) || (state.ancestors === null && repairCell === id);
-  const games = useGames(session)
+  const games = useGames(session, isNeeded)
     .filter((one) => usesCell(one) && !isLocked(state, one.cell))
     .sort((a, b) => distanceTo(a) - distanceTo(b));
   const game = games.find(({ repairCell }) => repairCell === id) ?? games[0];

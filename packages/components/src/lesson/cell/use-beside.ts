@@ -17,7 +17,7 @@ export function useBeside(
   isEditing: boolean,
   isResultElsewhere = false,
 ): boolean {
-  const isRoomy = useMedia(roomy);
+  const isRoomy = useMedia(isEditing ? roomy : "not all"); // a match would render every cell again as the page starts
   const isEmbedded = useContext(EmbedContext);
   const isOnSlide = useIsPresenting();
   const mayBe = isEditing && isRoomy && !isEmbedded && !isOnSlide;
