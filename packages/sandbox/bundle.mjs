@@ -35,15 +35,10 @@ export const policy = (script) =>
  */
 export async function bundleDocument({ worker, outDir, dev = false }) {
   const workerCode = await bundle({ entryPoints: [worker] }, dev);
-  const frame = {
-    stdin: {
-      contents: 'import { startFrame } from "./src/frame.ts"; startFrame(WORKER_CODE);',
-      resolveDir: here,
-    },
-    define: { WORKER_CODE: JSON.stringify(workerCode) },
-  };
-  const script = await bundle(frame, dev);
-  const html = Buffer.from(page(script));
+  const contents = `import { startFrame } from "./src/frame.ts";
+    startFrame(document.getElementById("worker").textContent);`;
+  const script = await bundle({ stdin: { contents, resolveDir: here } }, dev);
+  const html = Buffer.from(page(script, workerCode));
   await mkdir(outDir, { recursive: true });
   await writeFile(join(outDir, "index.html"), html);
   return { raw: html.length, gzip: gzipSync(html).length };
@@ -92,8 +87,9 @@ async function bundle(input, dev) {
   return script.text;
 }
 
-const page = (/** @type {string} */ script) => {
-  if (/<!--|<\/script/i.test(script))
+/** The frame often shares the page's thread. So the worker's code is plain text, which that thread neither hashes nor compiles. */
+const page = (/** @type {string} */ script, /** @type {string} */ workerCode) => {
+  if (/<!--|<\/script/i.test(script + workerCode))
     throw new Error("The sandbox's script contains <!-- or </script>, which would break its script element.");
   return `<!doctype html>
 <html lang="en">
@@ -104,6 +100,7 @@ const page = (/** @type {string} */ script) => {
 <h1>Cell sandbox</h1>
 <p>This document runs the code of a lesson's cells, isolated from everything else. By itself it does nothing.</p>
 </main>
+<script type="text/plain" id="worker">${workerCode}</script>
 <script>${script}</script>
 </html>
 `;

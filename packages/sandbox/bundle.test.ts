@@ -12,12 +12,13 @@ afterEach(() => rm(folder, { recursive: true }));
 
 const worker = fileURLToPath(new URL("test/raw-worker.ts", import.meta.url));
 
-/** The document, its one script and the directives of its policy. */
+/** The document, its one script, the worker's code and the directives of its policy. */
 async function read() {
   const html = await readFile(join(folder, "index.html"), "utf8");
   const script = /<script>([\s\S]*)<\/script>/.exec(html)?.[1] ?? "";
   const policy = /http-equiv="Content-Security-Policy"\s+content="([^"]*)"/.exec(html)?.[1] ?? "";
-  return { html, script, policy: policy.split("; ") };
+  const workerCode = /id="worker">([\s\S]*?)<\/script>/.exec(html)?.[1] ?? "";
+  return { html, script, workerCode, policy: policy.split("; ") };
 }
 
 describe("DOC-3 the document", () => {
@@ -26,7 +27,7 @@ describe("DOC-3 the document", () => {
     async (dev) => {
       await bundleDocument({ worker, outDir: folder, dev });
       const { html, script, policy } = await read();
-      expect(html.match(/<script/g)).toHaveLength(1);
+      expect(html.match(/<script[^>]*>/g)).toEqual(['<script type="text/plain" id="worker">', "<script>"]);
       expect(policy).toEqual([
         "default-src 'none'",
         `script-src 'sha256-${createHash("sha256").update(script).digest("base64")}' 'unsafe-eval'`,
@@ -41,8 +42,8 @@ describe("DOC-3 the document", () => {
   test("is a single file without references, so it works under any base path", async () => {
     await bundleDocument({ worker, outDir: folder });
     expect(await readdir(folder)).toEqual(["index.html"]);
-    const { html, script } = await read();
-    expect(html.replace(script, "")).not.toMatch(/\b(src|href|url)\s*=/);
+    const { html, script, workerCode } = await read();
+    expect(html.replace(script, "").replace(workerCode, "")).not.toMatch(/\b(src|href|url)\s*=/);
   });
 
   test("returns its size", async () => {
@@ -53,18 +54,16 @@ describe("DOC-3 the document", () => {
 
   test("is in strict mode everywhere, which hides its functions from the functions that it calls", async () => {
     await bundleDocument({ worker, outDir: folder });
-    const { script } = await read();
+    const { script, workerCode } = await read();
     expect(script.startsWith('"use strict";')).toBe(true);
-    expect(script.match(/\\?"use strict\\?"/g)?.length, "the worker's code inside it, too").toBeGreaterThan(
-      1,
-    );
+    expect(workerCode.startsWith('"use strict";')).toBe(true);
   });
 
   test("escapes the end of a script element in the worker's code", async () => {
     const tricky = join(folder, "tricky.ts");
     await writeFile(tricky, 'console.log("</script><script>alert(1)</script>");');
     await bundleDocument({ worker: tricky, outDir: folder });
-    expect((await read()).html.match(/<\/script>/g)).toHaveLength(1);
+    expect((await read()).html.match(/<\/script>/g)).toHaveLength(2);
   });
 
   test("refuses a worker with the beginning of an HTML comment", async () => {

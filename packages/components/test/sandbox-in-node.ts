@@ -53,7 +53,7 @@ export function sandboxInNode(): Sandbox & { crash(): void } {
   return {
     run: (request) => start(request, false),
     rerun: (request) => start(request, true),
-    prepare(_, rehearsal) {
+    prepare(_, { rehearsal } = {}) {
       if (rehearsal && end === null) execute(rehearsal, true);
     },
     stop: () => end?.("stopped"),

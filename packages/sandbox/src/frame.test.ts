@@ -127,6 +127,16 @@ describe("the frame", () => {
     expect(workers.map(({ hints }) => hints)).toEqual([[], [{ type: "expect", chain: request.chain }], []]);
   });
 
+  test("PREP-3 the waiting worker and its replacement hear of the expected cells, and get no task", async () => {
+    const { workers, post, hears } = stage();
+    post({ type: "prepare", rehearsal: null, entryPoints: [], expected: request.chain });
+    post({ type: "prepare", rehearsal: null, entryPoints: [{ name: "@toys/dice", code: "function () {}" }] });
+    post({ type: "ping" });
+    await hears(ready, { type: "pong" });
+    const waiting = { hints: [{ type: "expect", chain: request.chain }], tasks: [] };
+    expect(workers).toMatchObject([waiting, waiting]);
+  });
+
   test("it forwards the messages of the worker until the run ends", async () => {
     const { workers, post, hears } = stage();
     post({ type: "run", request, entryPoints: [], stays: false });

@@ -26,7 +26,7 @@ export function startFrame(workerCode: string): void {
   const accept = ({ source, data, ports: [port] }: MessageEvent) => {
     if (source !== parent || data !== hello || port === undefined) return;
     removeEventListener("message", accept);
-    serve(port, spawner(workerCode), helpers);
+    serve(port, spawner(new Blob([workerCode])), helpers);
   };
   addEventListener("message", accept);
 }
@@ -42,12 +42,12 @@ export const helpersFor = ({ hardwareConcurrency, deviceMemory = mostHelpers }: 
   Math.max(1, Math.min(mostHelpers, hardwareConcurrency, Math.floor(deviceMemory)));
 
 /** Starts workers with the given entry points. The blob of the latest program is kept and used again. */
-function spawner(workerCode: string): Spawn {
+function spawner(workerCode: Blob): Spawn {
   let made: { readonly entryPoints: readonly EntryPointCode[]; readonly url: string } | null = null;
   return (entryPoints) => {
     if (made === null || !areSameEntryPoints(made.entryPoints, entryPoints)) {
       if (made !== null) URL.revokeObjectURL(made.url);
-      const blob = new Blob([programOf(workerCode, entryPoints)], { type: "text/javascript" });
+      const blob = new Blob(programOf(workerCode, entryPoints), { type: "text/javascript" });
       made = { entryPoints, url: URL.createObjectURL(blob) };
     }
     return new Worker(made.url);
@@ -58,10 +58,13 @@ function spawner(workerCode: string): Spawn {
  * The complete program of a worker with these entry points. They are passed as an argument that cells cannot access. Nothing
  * is loaded, because the document's policy allows no address.
  */
-const programOf = (workerCode: string, entryPoints: readonly EntryPointCode[]): string =>
-  `(function (LIGHTCONE_ENTRY_POINTS) {${workerCode}\n})({${entryPoints
-    .map(({ name, code }) => `${JSON.stringify(name)}: ${code}`)
-    .join(",\n")}});\n`;
+const programOf = (workerCode: Blob, entryPoints: readonly EntryPointCode[]): BlobPart[] => [
+  "(function (LIGHTCONE_ENTRY_POINTS) {",
+  workerCode,
+  "\n})({",
+  ...entryPoints.flatMap(({ name, code }) => [`${JSON.stringify(name)}: `, code, ",\n"]),
+  "});\n",
+];
 
 type Spawn = (entryPoints: readonly EntryPointCode[]) => Worker;
 
@@ -72,16 +75,19 @@ type Spawn = (entryPoints: readonly EntryPointCode[]) => Worker;
 export function serve(page: MessagePort, spawn: Spawn, helpers: number): void {
   let entryPoints: readonly EntryPointCode[] = []; // those of the latest run, because the next one probably needs the same
   let latest: RunRequest["chain"] = [];
-  let finished: RunRequest["chain"] | null = null; // the latest cells, if they ran without an error
+  let expected: RunRequest["chain"] | null = null; // the cells that the page has announced, or that last ran without an error
   let spare: Worker | null = null;
   let run: Run | null = null;
   const resident = openResident();
 
   const send = (message: FromFrame) => {
-    if (message.type === "done" && message.error === null) finished = latest;
+    if (message.type === "done" && message.error === null) expected = latest;
     page.postMessage(message);
   };
 
+  const announce = () => {
+    if (expected !== null) spare?.postMessage({ type: "expect", chain: expected } satisfies ToSpare);
+  };
   const prepare = () => {
     try {
       spare = spawn(entryPoints);
@@ -89,7 +95,7 @@ export function serve(page: MessagePort, spawn: Spawn, helpers: number): void {
         spare?.terminate();
         spare = null;
       };
-      if (finished !== null) spare.postMessage({ type: "expect", chain: finished } satisfies ToSpare);
+      announce();
     } catch {
       spare = null; // the run that needs one will report the error
     }
@@ -140,12 +146,16 @@ export function serve(page: MessagePort, spawn: Spawn, helpers: number): void {
       rehearsals.cancel();
       run?.end();
       latest = request.chain;
-      finished = null;
+      expected = null;
       adopt(message.entryPoints);
       if (!stays) resident.leave();
       run = stays ? stay(request) : startRun({ request, helpers, spawn: take, send });
     } else if (message?.type === "prepare" && run === null) {
       adopt(message.entryPoints);
+      if (message.expected !== undefined) {
+        expected = message.expected;
+        announce();
+      }
       if (message.rehearsal !== null) rehearsals.add(message.rehearsal);
       else if (spare === null) prepare();
     } else if (message?.type === "end") {

@@ -11,7 +11,7 @@ import {
   toFrame,
 } from "./messages.ts";
 import type { Frame } from "./open-frame.ts";
-import type { RunOptions, Sandbox } from "./sandbox.ts";
+import type { Forecast, RunOptions, Sandbox } from "./sandbox.ts";
 import { type After, createWatchdog } from "./watchdog.ts";
 
 /** The functions of the browser that the host needs. Tests replace them. */
@@ -39,7 +39,7 @@ type Run = {
   isEndangered: boolean; // whether the worker of an earlier run may have been running when it began
 };
 
-type Preparation = { readonly entryPoints: readonly EntryPointCode[]; readonly rehearsal: RunRequest | null };
+type Preparation = Forecast & { readonly entryPoints: readonly EntryPointCode[] };
 
 /**
  * How long a document may take to load and answer, or a worker to begin; and how long a document may take to replace a
@@ -128,9 +128,9 @@ export function createHost({ open, after, stallSeconds }: HostParts): Sandbox {
 
   const sendPreparation = () => {
     if (preparation === null) return;
-    const { entryPoints, rehearsal } = preparation;
+    const { entryPoints, ...forecast } = preparation;
     preparation = null;
-    const message = { type: "prepare", rehearsal, entryPoints } as const;
+    const message = { type: "prepare", rehearsal: null, ...forecast, entryPoints } as const;
     if (read(toFrame, message) !== null) frame?.post({ ...message, entryPoints: unlessSent(entryPoints) });
   };
 
@@ -266,9 +266,9 @@ export function createHost({ open, after, stallSeconds }: HostParts): Sandbox {
   return {
     run: (request, options = {}, entryPoints = []) => start(request, options, entryPoints, false),
     rerun: (request, options = {}, entryPoints = []) => start(request, options, entryPoints, true),
-    prepare(entryPoints, rehearsal) {
+    prepare(entryPoints, forecast) {
       if (run !== null) return;
-      if (entryPoints) preparation = { entryPoints, rehearsal: rehearsal ?? preparation?.rehearsal ?? null };
+      if (entryPoints) preparation = { ...preparation, ...forecast, entryPoints };
       if (frame === null) connect();
       else if (isReady) sendPreparation();
     },

@@ -38,7 +38,7 @@ export const areSameEntryPoints = (
  * From the page to the frame. `run` includes the code of the entry points that its cells import, because the frame has no
  * network; null stands for the entry points of the previous run. With `stays`, it uses a worker that is kept for the next
  * such run. `end` means that the run is over: the frame kills its worker and starts a new one. `prepare` announces the
- * entry points of the next run, and may have a chain for the kept worker to rehearse.
+ * entry points of the next run, and may have a chain for the kept worker to rehearse, and one for the waiting worker to compile.
  */
 export type ToFrame =
   | {
@@ -50,6 +50,7 @@ export type ToFrame =
   | {
       readonly type: "prepare";
       readonly rehearsal: RunRequest | null;
+      readonly expected?: readonly CellSource[] | undefined;
       readonly entryPoints: readonly EntryPointCode[] | null;
     }
   | { readonly type: "end" }
@@ -70,7 +71,7 @@ export type ToWorker =
   | { readonly type: "help"; readonly request: RunRequest; readonly answers: readonly Answer[] }
   | { readonly type: "stay"; readonly request: RunRequest };
 
-/** From the frame to a worker that has no task yet: the cells of the latest run, which the next one probably has too. */
+/** From the frame to a worker that has no task yet: the cells that the next run probably has. */
 export type ToSpare = { readonly type: "expect"; readonly chain: readonly CellSource[] };
 
 /** From the frame to a resident worker, on its port: another chain to run. */
@@ -250,6 +251,7 @@ export const toFrame = z.discriminatedUnion("type", [
   z.object({
     type: z.literal("prepare"),
     rehearsal: z.nullable(request),
+    expected: z.optional(z.array(cell)),
     entryPoints: z.nullable(z.array(entryPoint)),
   }),
   z.object({ type: z.literal("end") }),

@@ -5,7 +5,7 @@ const ready = { type: "ready" } as const;
 
 test("PREP-1 a preparation opens the document and sends the entry points, so the run does neither", async () => {
   const { sandbox, say, rerun, happened, sentEntryPoints } = stage();
-  sandbox.prepare([], request());
+  sandbox.prepare([], { rehearsal: request() });
   say(ready);
   expect(await happened()).toBe("open, prepare");
   void rerun();
@@ -15,10 +15,10 @@ test("PREP-1 a preparation opens the document and sends the entry points, so the
 
 test("PREP-1 a run replaces a preparation that waits, and none begins during a run", async () => {
   const { sandbox, say, run, happened } = stage();
-  sandbox.prepare([], request());
+  sandbox.prepare([], { rehearsal: request() });
   void run();
   say(ready);
-  sandbox.prepare([], request());
+  sandbox.prepare([], { rehearsal: request() });
   say({ type: "done", error: null, events: 0 });
   say(ready);
   expect(await happened()).toBe("open, run, end, result");

@@ -1,4 +1,4 @@
-import type { CellResult, Output, RunRequest, WorkProgress } from "@lightcone/runtime";
+import type { CellResult, CellSource, Output, RunRequest, WorkProgress } from "@lightcone/runtime";
 import type { EntryPointCode } from "./messages.ts";
 
 /** Runs the cells of a lesson, in workers inside a frame with an opaque origin. */
@@ -23,14 +23,21 @@ export type Sandbox = {
     entryPoints?: readonly EntryPointCode[],
   ): Promise<CellResult>;
   /**
-   * Loads the document in advance, and starts a worker with these entry points. The worker of `rerun` runs the `rehearsal`
-   * and discards its result, so that a similar chain is quick. Any run ends a rehearsal. During a run, this does nothing.
+   * Loads the document in advance, and starts a worker with these entry points. During a run, this does nothing.
    */
-  prepare(entryPoints?: readonly EntryPointCode[], rehearsal?: RunRequest | null): void;
+  prepare(entryPoints?: readonly EntryPointCode[], forecast?: Forecast): void;
   /** Ends the current run, if there is one. The next run has a new worker. */
   stop(): void;
   /** Removes the frame. */
   dispose(): void;
+};
+
+/** What the page knows about the next run. Both parts make a similar chain quick. */
+export type Forecast = {
+  /** The worker of `rerun` runs this request and discards its result. Any run ends a rehearsal. */
+  readonly rehearsal?: RunRequest;
+  /** The worker of the next `run` compiles these cells, and does not run them. */
+  readonly expected?: readonly CellSource[];
 };
 
 export type RunListener = {

@@ -11,7 +11,7 @@ import { withAnswers, type Lesson } from "./lesson.ts";
 import { initialState } from "./lesson-state.ts";
 import { createPlays } from "./play/plays.ts";
 import { recordedEnding, type RecordedChoice } from "./recorded-choices.ts";
-import { rehearsalOf } from "./rehearsal.ts";
+import { expectationOf, rehearsalOf } from "./rehearsal.ts";
 import { createRelations } from "./relations.ts";
 import { createRunner } from "./runner.ts";
 import { createSavedWork, storageTrouble } from "./saved-work.ts";
@@ -118,7 +118,9 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
     open(cell) {
       store.dispatch({ type: "opened", cell });
       // The first edit needs all cells parsed. If the parser does not arrive, a run tries again and says so.
-      parseInSteps(parts, sourcesSeenBy(lesson.cells, store.get(), cell)).catch(() => {});
+      const seen = sourcesSeenBy(lesson.cells, store.get(), cell);
+      const parsing = parseInSteps(parts, seen).catch(() => null);
+      runner.prepare(seen, () => parsing.then((notebook) => notebook && expectationOf(notebook, seen, cell)));
     },
     prepare: () => runner.prepare(sourcesSeenBy(lesson.cells, store.get(), "")),
     rehearse: (cell) =>

@@ -24,8 +24,10 @@ async function open(browser = fakeBrowser()) {
   const prepare = vi.spyOn(page.sandbox, "prepare");
   await page.calm();
   const rehearsed = () =>
-    prepare.mock.calls.flatMap(([, request]) => (request ? [request.chain.map(({ id }) => id)] : []));
-  return { ...page, rehearsed };
+    prepare.mock.calls.flatMap(([, { rehearsal } = {}]) =>
+      rehearsal ? [rehearsal.chain.map(({ id }) => id)] : [],
+    );
+  return { ...page, prepare, rehearsed };
 }
 
 test("a rehearsal runs the author's chain, and changes nothing on the page", async () => {
@@ -46,6 +48,19 @@ test("a saved edit is never rehearsed, nor is a cell that depends on it", async 
   expect(state().cells["wait"]!.source).toBe("const wait = 3 * delta;");
   for (const id of ["wait", "told", "alone"]) session.rehearse(id);
   await expect.poll(rehearsed).toEqual([["alone"]]);
+});
+
+test("an open editor lets the sandbox compile the author's chain, and nothing runs", async () => {
+  const { session, state, prepare } = await open();
+  session.edit("wait", "const wait = 3 * delta;");
+  session.open("wait");
+  const { original } = state().cells["wait"]!;
+  await expect
+    .poll(() => prepare.mock.calls.flatMap(([, forecast]) => forecast ?? []))
+    .toEqual([
+      { expected: [expect.objectContaining({ id: "input.delta" }), { id: "wait", source: original }] },
+    ]);
+  expect(state().cells["wait"]!.run.phase).toBe("none");
 });
 
 test("a run of the reader cancels a rehearsal that has not begun", async () => {

@@ -1,9 +1,10 @@
-/** The request that warms the sandbox for a cell before the reader asks for anything. */
+/** The forecasts that warm the sandbox for a cell before the reader asks for anything. */
 import { inputNameOf } from "@lightcone/notebook/inputs";
-import type { CellSource, RunRequest } from "./result.ts";
+import type { Forecast } from "@lightcone/sandbox";
+import type { CellSource } from "./result.ts";
 import { isLocked } from "./accepted.ts";
-import { chainFor } from "./chain.ts";
-import { sourcesAsWritten, sourcesSeenBy } from "./environment.ts";
+import { chainFor, type Notebook } from "./chain.ts";
+import { sourcesAsWritten, sourcesSeenBy, withoutEdit, type SeenSource } from "./environment.ts";
 import type { Lesson } from "./lesson.ts";
 import type { RunnerParts } from "./runner.ts";
 import type { Store } from "./store.ts";
@@ -18,7 +19,7 @@ export async function rehearsalOf(
   parts: RunnerParts,
   store: Store,
   id: string,
-): Promise<RunRequest | null> {
+): Promise<Forecast | null> {
   const { cells } = lesson;
   const seen = sourcesSeenBy(cells, store.get(), id);
   const notebook = writtenOrderOf(lesson, seen) ?? (await parseInSteps(parts, seen));
@@ -30,5 +31,10 @@ export async function rehearsalOf(
     inputNameOf(cell.id) !== null || cell.source === written.get(cell.id);
   if (error !== null || !chain.every(isAuthors)) return null;
   const { seed, budget } = cells.find((cell) => cell.id === id)!;
-  return { chain, seed, budget };
+  return { rehearsal: { chain, seed, budget } };
 }
+
+/** The author's chain of a cell that the reader edits. The reader's code is left out, because it could keep the compiler busy. */
+export const expectationOf = (notebook: Notebook, seen: readonly SeenSource[], id: string): Forecast => ({
+  expected: chainFor(notebook, seen.map(withoutEdit), id).cells,
+});

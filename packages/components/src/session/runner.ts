@@ -1,7 +1,7 @@
 /** Runs jobs in one sandbox, one at a time, and reports them to the store. The session says what a job is. */
 import { exerciseOfTest } from "@lightcone/notebook/exercises";
 import type { Setting } from "@lightcone/notebook/input-values";
-import type { EntryPointCode, Sandbox } from "@lightcone/sandbox";
+import type { EntryPointCode, Forecast, Sandbox } from "@lightcone/sandbox";
 import type { CellError, CellResult, CellSource, RunRequest, Shown } from "./result.ts";
 import type { Notebook } from "./chain.ts";
 import type { explained } from "./explain-error.ts";
@@ -72,9 +72,9 @@ export type Jobs<Tools> = {
 export type Runner = {
   /**
    * Starts the sandbox with the code that these sources need, because the reader seems about to run something. The sandbox
-   * rehearses the given request, unless something else runs in the meantime.
+   * also gets the forecast, unless something else runs in the meantime.
    */
-  prepare(sources: readonly CellSource[], rehearsal?: () => Promise<RunRequest | null>): void;
+  prepare(sources: readonly CellSource[], foresee?: () => Promise<Forecast | null>): void;
   /**
    * Runs a cell after the reader's earlier runs and questions. It replaces an earlier run of the same cell, and an automatic
    * run gives way to it. Never rejects: an error is the result. With `isOneOfMany`, a cell that is not a check runs in the
@@ -138,7 +138,7 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
     sandbox = null;
   }
 
-  async function prepare(sources: readonly CellSource[], rehearsal?: () => Promise<RunRequest | null>) {
+  async function prepare(sources: readonly CellSource[], foresee?: () => Promise<Forecast | null>) {
     const sentBefore = sentRequests;
     const loading = load(sources);
     const own = sandbox;
@@ -150,9 +150,9 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
     const entryPoints = (await loading)?.[2];
     if (entryPoints === undefined) return;
     tell(entryPoints);
-    const request = await rehearsal?.();
+    const forecast = await foresee?.();
     // A reader who is moving an input needs the warm worker, and the end of a rehearsal would end it too.
-    if (request && sentRequests === sentBefore) tell(entryPoints, request);
+    if (forecast && sentRequests === sentBefore) tell(entryPoints, forecast);
   }
 
   const loadUnless = (signal: AbortSignal, sources: readonly CellSource[]) =>
@@ -270,7 +270,7 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
   }
 
   return {
-    prepare: (sources, rehearsal) => void prepare(sources, rehearsal),
+    prepare: (sources, foresee) => void prepare(sources, foresee),
     run,
     rerun,
     idle: queue.idle,
