@@ -9,8 +9,8 @@ async function watchSandbox(page: Page): Promise<() => Promise<string>> {
     Object.assign(globalThis, { sent });
     MessagePort.prototype.postMessage = new Proxy(MessagePort.prototype.postMessage, {
       apply(post, port, args) {
-        const { request, rehearsal } = args[0] ?? {};
-        if (["run", "prepare"].includes(args[0]?.type)) sent.push({ request, rehearsal });
+        const { request, rehearsal, expected } = args[0] ?? {};
+        if (["run", "prepare"].includes(args[0]?.type)) sent.push({ request, rehearsal, expected });
         return Reflect.apply(post, port, args);
       },
     });

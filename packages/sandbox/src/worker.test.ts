@@ -12,8 +12,8 @@ test("the function around the whole worker has no counting loop, because WebKit 
   const html = await readFile(join(outDir, "index.html"), "utf8");
   await rm(outDir, { recursive: true });
 
-  // The worker's code is a string in the document. The statements of its outermost function are indented by two spaces.
-  const lines = html.split("\\n");
+  // The statements of the worker's outermost function are indented by two spaces.
+  const lines = html.slice(0, html.indexOf("</script>")).split("\n");
   const loops = lines.filter((line) => /^ +for \((let|var) \w+ = \d+;/.test(line));
   expect(loops.some((line) => line.includes("65536"))).toBe(true);
   expect(loops.filter((line) => !line.startsWith("   "))).toEqual([]);
