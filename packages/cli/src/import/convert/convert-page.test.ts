@@ -1,3 +1,4 @@
+import { parseLesson } from "@lightcone/lessons";
 import { describe, expect, test } from "vitest";
 import { notesWith } from "../../../test/notes.ts";
 
@@ -142,6 +143,21 @@ describe.each(Object.entries(forms))("with %s", (settings, pairs) => {
   });
 });
 
+test.each([
+  ["See {cite}`flp`.", "See [@flp].", ["flp"]],
+  ["See {cite:p}`flp, dls_88`.", "See [@flp; @dls\\_88].", ["flp", "dls_88"]],
+  ["{cite:p}`{see}flp{pp. 3, 4}`", "[see @flp, pp. 3, 4]", ["flp"]],
+  ["FLP{cite}`flp`(again)", "FLP [@flp\\](again)", ["flp"]],
+  ["{cite:t}`flp`: impossible", "[@flp\\]: impossible", ["flp"]],
+])("a bibliography resolves the citation in %j", async (written, expected, citedKeys) => {
+  const { text, printed } = await convert("_toc.yml", written);
+  expect(text).toBe(expected);
+  expect(printed).not.toContain("not on the page");
+  expect(parseLesson(`# Page\n\n${text}`, { file: "page.md", slug: "page", citedKeys })).toMatchObject({
+    lesson: { mentions: citedKeys.map((id) => ({ element: "Cite", id })) },
+  });
+});
+
 test("padded tables and long comments cause no endless backtracking", async () => {
   const text = `| [a](${" ".repeat(30_000)}|\n\n<!--\n${"class: a  \n  ".repeat(40)}Speak up.\n-->`;
   expect((await convert("no-settings.txt", text)).text).toBe(text);
@@ -154,7 +170,8 @@ test("leaves indented code as it is", async () => {
 
 test.each([
   ["_toc.yml", "```{glue} a\n```", "the directive {glue} is unknown"],
-  ["_quarto.yml", "See [@flp].", "this citation"],
+  ["_quarto.yml", "See [@flp].", "this citation needs a bibliography"],
+  ["_toc.yml", "See {cite}`flp`.", "this citation needs a bibliography"],
   ["_quarto.yml", "{{< include page.md >}}", '"page.md" includes itself'],
   ["_quarto.yml", "::: notes", "this hidden part never ends"],
   ["_quarto.yml", "+---+\n| a |\n+---+", "this grid"],

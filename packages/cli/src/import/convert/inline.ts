@@ -1,9 +1,9 @@
 /** Converts a paragraph, a heading or a table, and restores its placeholders. */
+import { citationAdvice } from "./citations.ts";
 import type { Context } from "./context.ts";
 import { labelLink, link, newAddress, picture, wikiLink } from "./links.ts";
 import { anchor, attribute, capitalize } from "./markdown.ts";
 import { blockPlaceholder } from "./placeholders.ts";
-import { citationsStay } from "./roles.ts";
 import { convertTags } from "./tags.ts";
 import { doubtIfHiding, doubtPart, isHidden } from "./visibility.ts";
 
@@ -88,7 +88,7 @@ const leftovers = [
     "this LaTeX is shown as text. Write it in Markdown.",
   ],
   [/^\+(?:[-:]{3,}\+)+(?=\n\|)/g, "this grid is shown as text. Write it as a table or as code."],
-  [/\[-?@[\w:-]+[^[\]\n]*\](?![([:])/g, citationsStay],
+  [/\[-?@[\w:-]+[^[\]\n]*\](?![([:])/g, citationAdvice],
 ] as const;
 
 const idIn = (attributes = "") => {

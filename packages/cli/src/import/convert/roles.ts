@@ -1,11 +1,12 @@
 /** Converts the roles of MyST, such as {ref}`text <label>`. */
+import { citationAdvice, citationOfRole } from "./citations.ts";
 import type { Context } from "./context.ts";
 import { labelLink, link } from "./links.ts";
 import { escapeText } from "./markdown.ts";
+import type { Span } from "./spans.ts";
 
-export const citationsStay = "this citation stays a key. Write the reference, for example as a footnote.";
-
-export function convertRole(source: string, context: Context): string | null {
+export function convertRole(span: Span, context: Context): string | null {
+  const source = span.source.replace(/\s+/g, " ");
   const { placeholders, report, page } = context;
   const [, name = "", content = ""] = /^\{(.*?)\}`(.*)`$/.exec(source)!;
   const [, text = "", target = content] = /^(.*?) ?<([^<>]+)>$/.exec(content) ?? [];
@@ -22,8 +23,8 @@ export function convertRole(source: string, context: Context): string | null {
     return labeled ?? link(text, target, context);
   }
   if (name.startsWith("cite")) {
-    report(source, citationsStay);
-    return placeholders.inline(escapeText(`[${content}]`));
+    report(source, citationAdvice);
+    return placeholders.inline(citationOfRole(content, span));
   }
   if (page.tool !== "myst") return null;
   if (!/^(?:py:.*|code|file|samp|command|func|class|meth|mod)$/.test(name))

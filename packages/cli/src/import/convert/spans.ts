@@ -12,10 +12,7 @@ const keep = ({ source }: Span, { placeholders }: Context) =>
   placeholders.inline(source.replace(/\n */g, " "));
 
 const rules: readonly SpanRule[] = [
-  [
-    /\{[a-z][\w:-]*\}`[^`]{1,500}`/y,
-    ({ source }, context) => convertRole(source.replace(/\s+/g, " "), context),
-  ],
+  [/\{[a-z][\w:-]*\}`[^`]{1,500}`/y, convertRole],
   [/(`+)(?!`)(?:[^\n]|\n(?![ \t>]*(?:\n|[-+*#] |\d+\. |```|\|))){1,4000}?(?<!`)\1(?!`)/y, codeSpan],
   [/`+/y, keep],
   [/<!--[^]*?(?:-->|$)/y, htmlComment],
