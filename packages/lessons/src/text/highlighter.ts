@@ -24,11 +24,11 @@ async function load(): Promise<HighlighterCore> {
   return {
     ...highlighter,
     // rehype-pretty-code asks for each language by its name, and shows an unknown one as plain text.
-    async loadLanguage(name) {
+    async loadLanguage(language) {
+      const name = language as BundledLanguage;
       // The grammar of MDX colors tags and front matter only if these two are loaded.
       if (name === "mdx") await highlighter.loadLanguage(bundledLanguages.tsx, bundledLanguages.yaml);
-      if (Object.hasOwn(bundledLanguages, name as string))
-        await highlighter.loadLanguage(bundledLanguages[name as BundledLanguage]);
+      if (Object.hasOwn(bundledLanguages, name)) await highlighter.loadLanguage(bundledLanguages[name]);
     },
     // By default, a line loses its colors if it takes half a second, which happens on a busy machine.
     codeToHtml: (code, options) => highlighter.codeToHtml(code, { ...options, tokenizeTimeLimit: 0 }),
