@@ -54,7 +54,7 @@ const notImported = {
     entry: ["src/render/server.mjs", "src/service-worker/main.ts"],
     ignoreDependencies: ["@lightcone/cell-library", "monaco-editor"],
   },
-  "site-e2e": { entry: ["pictures/main.ts"], ignoreDependencies: ["@lightcone/site"] },
+  "site-e2e": { ignoreDependencies: ["@lightcone/site"] },
 };
 
 const everywhere = ["**/*.{test,test-d,spec,bench}.{ts,tsx,mjs}"];

@@ -41,7 +41,9 @@ export function vagueProblems(files: readonly File[]): string[] {
       .replace("service-worker", "")
       .split(/[-.]/)
       .some((word) => vague.has(word));
-  return named(files, isVague).map((path) => `${path}: a vague name; name its topic`);
+  // The recordings of a guide are named after its headings, which are English phrases.
+  const chosen = files.filter(({ path }) => !path.startsWith("docs/recorded/"));
+  return named(chosen, isVague).map((path) => `${path}: a vague name; name its topic`);
 }
 
 /** The paths of all files and folders in the projects whose last name passes `test`, each once. */
