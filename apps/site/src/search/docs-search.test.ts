@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { createDocsSearch, withDocs } from "./docs-search.ts";
-import type { Found } from "./search-entries.ts";
+import { createSearch, type Found } from "./search-entries.ts";
 
 const search = createDocsSearch(
   {
@@ -62,4 +62,15 @@ test("lessons stay first, but an exact name is shown however many lessons match"
     name,
     "cell",
   ]);
+});
+
+test.each([
+  ["A run ends.", ["checking/#shrinking", "lesson"]],
+  ["A run shrinks.", ["lesson", "checking/#shrinking"]],
+])("a guide comes before a lesson only if that lacks a word of the question: %s", (text, expected) => {
+  const inCourse = createSearch([
+    { kind: "lesson", url: "lesson", title: "Bugs", within: "", texts: [text] },
+  ]);
+  const question = "how to shrink a run";
+  expect(urls(withDocs(inCourse(question), search(question), 10))).toEqual(expected);
 });

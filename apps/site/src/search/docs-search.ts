@@ -87,7 +87,10 @@ export function createDocsSearch({ entryPoints, guides }: ReferenceNames, base: 
   };
 }
 
-/** Lessons and definitions stay first, but exact matches and guides are among the first `shown` results, and before the code of cells. */
+/**
+ * Lessons and definitions stay first, but exact matches and guides are among the first `shown` results, and before the code of cells.
+ * A guide has all words of the question, so it comes first if each of the best texts lacks some.
+ */
 export function withDocs(
   course: readonly Found[],
   { exact, guides, others }: DocsResults,
@@ -97,5 +100,7 @@ export function withDocs(
     ({ entry, isNamed }) => isNamed || entry.kind === "term" || entry.kind === "lesson",
   );
   const first = texts.slice(0, guides.length > 0 ? textsBeforeGuides : shown - exact.length);
+  if (first.every(({ isPartial }) => isPartial) && guides.length > 0)
+    return [...exact, ...guides, ...course, ...others];
   return [...first, ...exact, ...guides, ...course.slice(first.length), ...others];
 }

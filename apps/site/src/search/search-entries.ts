@@ -13,6 +13,8 @@ export type Found = {
   readonly match: Match | null;
   /** The question names the entry, by its title or an alias. */
   readonly isNamed?: boolean;
+  /** The entry lacks some words of the question. */
+  readonly isPartial?: boolean;
 };
 export type Match = { readonly text: string; readonly words: readonly Word[] };
 
@@ -83,6 +85,7 @@ export function createSearch(entries: readonly Entry[]): Search {
           entry,
           result,
           isNamed: isNamedBy(asked, entry),
+          hasAllWords: result.queryTerms.length >= wordCount,
           score: result.score * (isTitle ? 4 : result.queryTerms.includes(rarest) ? 1 : 0.5),
         };
       })
@@ -97,16 +100,20 @@ export function createSearch(entries: readonly Entry[]): Search {
       aliases?.some((alias) => stemsOf(alias).join(" ") === asked),
     );
     const found = ranked
-      .filter(({ entry, result, score, isNamed }) => {
+      .filter(({ entry, score, isNamed, hasAllWords }) => {
         // One word of several says little in code: "split brain" must not find `.split(",")`.
-        const hasAllWords = result.queryTerms.length >= wordCount;
         const isClose = isNamed || score >= ranked[0]!.score / 30 || (hasAllWords && wordCount > 1);
         if (!(entry.kind === "code" ? hasAllWords : isClose)) return false;
         const page = `${entry.kind} ${entry.url.split("#")[0]}`;
         counts.set(page, (counts.get(page) ?? 0) + 1);
         return counts.get(page)! <= mostOfPage;
       })
-      .map(({ entry, result, isNamed }) => ({ entry, isNamed, match: bestText(entry, result) }));
+      .map(({ entry, result, isNamed, hasAllWords }) => ({
+        entry,
+        isNamed,
+        isPartial: !hasAllWords,
+        match: bestText(entry, result),
+      }));
     return [
       ...meant.map((entry) => ({ entry, match: null, isNamed: true })),
       ...found.filter(({ entry }) => !meant.includes(entry)),
