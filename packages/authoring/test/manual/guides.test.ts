@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, onTestFinished, test } from "vitest";
-import { locate } from "./examples.ts";
+import { locate, read } from "./examples.ts";
 import { openGuides } from "./guides.ts";
 
 const guides = await openGuides(locate("docs"));
@@ -19,18 +19,33 @@ test("every folder of recordings belongs to a guide", () => {
   expect(guides.slugs).toEqual(expect.arrayContaining(readdirSync(locate("docs/recorded"))));
 });
 
+/** `open` writes the guide "a", and opens its folder as a manual. */
+function temporaryGuide() {
+  const folder = mkdtempSync(join(tmpdir(), "guides-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  async function open(...blocks) {
+    writeFileSync(join(folder, "a.md"), ["# A", ...blocks].join("\n\n"));
+    const opened = await openGuides(folder);
+    onTestFinished(opened.close);
+    return opened;
+  }
+  return { folder, open };
+}
+
+test("the MDX in the README passes the check of a lesson", async () => {
+  const { folder, open } = temporaryGuide();
+  const blocks = read("README.md").match(/^(`{3,})mdx\n[^]*?^\1$/gm);
+  const readme = await open(...blocks.map((block) => block.replace("mdx", "mdx preview")));
+  expect(await readme.record("a")).toEqual([]);
+  expect(await readme.check("a")).toEqual([]);
+  expect(readdirSync(join(folder, "recorded/a"))).toContain("election.json");
+});
+
 test(
   "the check finds a stale recording, dead links and a game that cannot be won",
   { tags: "deep" },
   async () => {
-    const folder = mkdtempSync(join(tmpdir(), "guides-"));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
-    async function open(...blocks) {
-      writeFileSync(join(folder, "a.md"), ["# A", ...blocks].join("\n\n"));
-      const opened = await openGuides(folder);
-      onTestFinished(opened.close);
-      return opened;
-    }
+    const { folder, open } = temporaryGuide();
     expect(await (await open("```ts\n1 + 1;\n```")).record("a")).toEqual([]);
     expect(existsSync(join(folder, "recorded/a/start.json"))).toBe(true);
 
