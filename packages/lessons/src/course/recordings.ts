@@ -60,12 +60,12 @@ export function readRecording(
 }
 
 /** The folder with the recorded outputs of a lesson, as messages name it. Notes and guides share their folders, so each has its own place. */
-export function recordingsFolder({
+export const recordingsFolder = ({
   file,
   slug,
   format,
-  isGuide,
-}: Pick<LessonIR, "file" | "slug" | "format" | "isGuide">): string {
-  if (isGuide) return file.replace(/([^/]+)\.md$/, "recorded/$1");
+  ...rest
+}: Pick<LessonIR, "file" | "slug" | "format">): string => {
+  if ("isGuide" in rest) return file.replace(/([^/]+)\.md$/, "recorded/$1");
   return file.replace(/[^/]+$/, format === "markdown" ? `recorded/notes/${slug}` : "recorded");
-}
+};

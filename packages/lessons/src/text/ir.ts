@@ -168,7 +168,7 @@ export type LessonIR = Linked & {
   readonly draft?: boolean | undefined;
   /** Marks a note. Other lessons are MDX. */
   readonly format?: "markdown";
-  /** It is a page of Lightcone's manual, and belongs to no course. */
+  /** @internal It is a page of Lightcone's manual, and belongs to no course. */
   readonly isGuide?: true;
   /** The anchor of the heading that became a note's title. */
   readonly titleId?: string;
