@@ -51,6 +51,7 @@ export async function GET(): Promise<Response> {
     return Response.json({
       pages,
       files: files.filter((file) => origin() !== null || !needsOrigin.test(file)),
+      sourceHashes: docs.sourceHashes,
     });
   } catch (error) {
     return Response.json({ problem: error instanceof Error ? error.message : String(error) });

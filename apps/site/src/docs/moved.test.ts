@@ -9,7 +9,10 @@ import { realGuides } from "./fixtures/guides.ts";
 import { docsPath } from "./sources.ts";
 
 const guides = await realGuides();
-const addressesOf = (shown) => [...shown.map(({ slug }) => docsPath(slug)), ...movedGuidePages(shown)];
+const addressesOf = (shown) => [
+  ...shown.map(({ slug }) => docsPath(slug)),
+  ...movedGuidePages(shown.map(({ slug }) => slug)),
+];
 
 test("every released guide is a page or leads to one", () => {
   expect(addressesOf(guides)).toEqual(expect.arrayContaining(released.map(docsPath)));

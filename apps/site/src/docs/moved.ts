@@ -15,8 +15,8 @@ export function movedGuide(guides: Guides, slug: string): Move | null {
   return { path: docsPath(first), title: guide.lesson.title, targets: guideTargets(guides, slug) };
 }
 
-export const movedGuidePages = (guides: Guides) =>
-  removedGuides.filter((slug) => movedGuide(guides, slug) !== null).map(docsPath);
+export const movedGuidePages = (shown: readonly string[]) =>
+  removedGuides.filter((slug) => shown.includes(successorsOfGuide(slug)[0])).map(docsPath);
 
 /** The other successors of a split guide, each with the anchors that the first successor lacks. */
 export function guideTargets(guides: Guides, slug: string): readonly Target[] {

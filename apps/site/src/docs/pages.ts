@@ -1,29 +1,34 @@
 import type { Asset } from "@lightcone/lessons/load";
+import { createHash } from "node:crypto";
 import { assetPath } from "../assets.ts";
-import { choicesAsset } from "../recorded-choices.ts";
 import { movedGuidePages } from "./moved.ts";
-import { docs, docsPath } from "./sources.ts";
+import { docsFiles, docsPath } from "./sources.ts";
 
 type Addresses = {
   readonly pages: readonly `/${string}`[];
   /** The pages that only lead to another one. They are not in the sitemap. */
   readonly moved: readonly `/${string}`[];
   readonly files: readonly string[];
+  /** For each file that is slow to render, a hash of its sources. */
+  readonly sourceHashes: Readonly<Record<string, string>>;
 };
 
-/** The addresses of the reference's pages and of its other files. */
+const names = "/docs/names.json";
+
+/** The addresses of the manual's pages and files. A server waits for them before it starts, so no guide is parsed here. */
 export async function docsAddresses(): Promise<Addresses> {
-  const { guides, entryPoints } = await docs();
+  const { manual, slugs, entryPoints } = await docsFiles();
+  const sources = JSON.stringify([entryPoints, slugs, await Promise.all(slugs.map(manual.text))]);
   return {
-    pages: ["/docs/", ...[...guides, ...entryPoints].map(({ slug }) => docsPath(slug))],
-    moved: movedGuidePages(guides),
-    files: ["/docs/names.json", ...new Set((await docsAssets()).map(assetPath))],
+    pages: ["/docs/", ...[...slugs, ...entryPoints.map(({ slug }) => slug)].map(docsPath)],
+    moved: movedGuidePages(slugs),
+    files: [names, ...(await manual.pictures(slugs)).map(assetPath)],
+    sourceHashes: { [names]: createHash("sha256").update(sources).digest("hex") },
   };
 }
 
-/** The pictures and the recorded choices of the guides that the site has. */
+/** The pictures of the guides that the site has. */
 export async function docsAssets(): Promise<readonly Asset[]> {
-  const { guides } = await docs();
-  const choices = await Promise.all(guides.map(({ lesson }) => choicesAsset(lesson)));
-  return [...guides.flatMap(({ pictures }) => pictures), ...choices.filter((asset) => asset !== null)];
+  const { manual, slugs } = await docsFiles();
+  return manual.pictures(slugs);
 }

@@ -22,9 +22,17 @@ function placeOf(url: string): Place | null {
   return protocol === undefined ? null : { slug: `protocols/${protocol}`, anchor: "" };
 }
 
+const pictureAsset = (path: string, content: Uint8Array) => assetOf(content, posix.extname(path).slice(1));
+
+/** The pictures whose paths occur in these texts. */
+export async function picturesIn(texts: readonly string[], folder: CourseFolder): Promise<Asset[]> {
+  const pictures = (await folder.list("")).filter((path) => /\.(?:webp|png|gif)$/i.test(path));
+  const named = pictures.filter((path) => texts.some((text) => text.includes(path)));
+  return Promise.all(named.map(async (path) => pictureAsset(path, (await folder.read(path))!)));
+}
+
 /** Finds the address in the site for each link and picture, and gives the pictures their sizes. A dead one gets a warning. */
 export async function linkGuide(lesson: LessonIR, folder: CourseFolder, pathOf: (place: Place) => string) {
-  const pictures: Asset[] = [];
   async function publish(url: string): Promise<string | null> {
     const content = url.includes("..") ? null : await folder.read(url);
     const size = content && pictureSize(content);
@@ -32,9 +40,7 @@ export async function linkGuide(lesson: LessonIR, folder: CourseFolder, pathOf: 
     visit(lesson.tree!, "image", (node) => {
       if (node.url === url) node.data = { hProperties: { ...size } };
     });
-    const asset = assetOf(content, posix.extname(url).slice(1));
-    pictures.push(asset);
-    return `/assets/${asset.name}`;
+    return `/assets/${pictureAsset(url, content).name}`;
   }
 
   const targets: Record<string, Target> = {};
@@ -54,7 +60,7 @@ export async function linkGuide(lesson: LessonIR, folder: CourseFolder, pathOf: 
       );
     if (address.lacksDescription) warn("this picture has no description", "Write it in the brackets.");
   }
-  return { lesson: { ...lesson, targets, warnings }, pictures };
+  return { ...lesson, targets, warnings };
 }
 
 /** The links of a guide to pages or anchors that do not exist. `pages` has the anchors of each page, by its slug. */

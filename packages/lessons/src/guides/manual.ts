@@ -3,19 +3,18 @@ import { citedKeysIn } from "../bibliography/cited-works.ts";
 import { openFolder } from "../course/course-folder.ts";
 import { anchorsOf } from "../course/successors.ts";
 import type { Loaded } from "../diagnostics/problem.ts";
-import type { Asset } from "../files/assets.ts";
 import type { CourseReader } from "../load.ts";
 import { textElements } from "../text/element-names.ts";
 import { slugOf } from "../text/headings.ts";
 import type { LessonIR } from "../text/ir.ts";
 import type { LessonReading } from "../text/parse-lesson.ts";
 import { idOf, textOf } from "../text/tree.ts";
-import { linkGuide, type Place } from "./links.ts";
+import { linkGuide, picturesIn, type Place } from "./links.ts";
 import { parseGuide } from "./parse-guide.ts";
 
 export { brokenLinks } from "./links.ts";
 
-export type Guide = { readonly slug: string; readonly lesson: LessonIR; readonly pictures: readonly Asset[] };
+export type Guide = { readonly slug: string; readonly lesson: LessonIR };
 
 type Options = {
   /** The modules that cells can import, such as `lightcone/simulation`. */
@@ -47,12 +46,15 @@ export function openManual(path: string, options: Options) {
   const canImport = (name: string) => name === "lightcone" || modules.includes(name.replace(/^@/, ""));
   const pathOf = ({ slug, anchor }: Place) =>
     isShown(slug) ? `/docs/${slug}/${anchor && `#${anchor}`}` : `/docs/#${wholeManualId}`;
+  const read = async (slug: string) => new TextDecoder().decode((await folder.read(`${slug}.md`))!);
   return {
     folder,
     slugs: async () => (await folder.list("")).flatMap((name) => /^([^/]+)\.md$/.exec(name)?.[1] ?? []),
-    /** Reads the guide with one of these slugs. */
+    text: read,
+    pictures: async (slugs: readonly string[]) => picturesIn(await Promise.all(slugs.map(read)), folder),
+    /** Parses a guide. Only this method is slow. */
     async guide(slug: string): Promise<Loaded<Guide>> {
-      const text = new TextDecoder().decode((await folder.read(`${slug}.md`))!);
+      const text = await read(slug);
       const source = {
         file: folder.nameOf(`${slug}.md`),
         slug: notebookSlug(slug),
@@ -61,7 +63,7 @@ export function openManual(path: string, options: Options) {
       };
       const reading = parseOnce(slug, text, () => parseGuide(text, source, canImport));
       return reading.ok
-        ? { ok: true, value: { slug, ...(await linkGuide(reading.lesson, folder, pathOf)) } }
+        ? { ok: true, value: { slug, lesson: await linkGuide(reading.lesson, folder, pathOf) } }
         : reading;
     },
   };

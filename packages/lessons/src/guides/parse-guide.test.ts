@@ -45,6 +45,11 @@ test.each([
   [`# A\n\n${preview("<Takeaways>")}`, 4, "Takeaways"],
   ["# A\n\n- ```mdx preview\n  a\n  ```", 3, "indented"],
   ["# A\n\n[a](#gone)", 3, "no anchor"],
+  [
+    `# A\n\n${preview(`<Toggle name="on" label="On" value={true} />\n\n${example("on;", "cell id=a record=choices")}`)}`,
+    1,
+    "record=choices",
+  ],
   ["# A\n\n<hr>", 3, "HTML"],
 ])("the mistake in %j is reported at its line", (text, line, words) => {
   const { problems, lesson } = parse(text);

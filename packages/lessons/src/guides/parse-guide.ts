@@ -31,6 +31,8 @@ export function parseGuide(written: string, source: LessonSource, canImport: Can
   const { lesson } = reading;
   if (lesson.components !== undefined)
     return refused(file, "a preview has components or computed values", "Remove `preview` from its fence.");
+  if (lesson.cells.some(({ recordsChoices }) => recordsChoices))
+    return refused(file, "a preview has a cell with `record=choices`", "Remove that option.");
   framePreviews(tree);
   const summary = plain(tree.children.find(({ type }) => type === "paragraph"));
   const warnings = [...inHtml, ...(lesson.warnings ?? [])];

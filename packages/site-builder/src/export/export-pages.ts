@@ -31,7 +31,7 @@ export async function openPages(
     const html = String(await render(path));
     const isStored = file !== missing.file && !path.startsWith("/embed/"); // an embed must not download the course
     const finished = finishPage(
-      isStored ? await forOffline({ html, path, position, files }) : html,
+      isStored ? await forOffline({ html, path, position, files, sourceHashes: parts.sourceHashes }) : html,
       basePath,
     );
     policies.set(file, finished.policy);

@@ -65,7 +65,7 @@ const files = new Map(
 );
 
 /** Exports one page with this body under /course. */
-async function exported(path: string, body: string, changed: Record<string, string> = {}) {
+async function exported(path: string, body: string, changed: Record<string, string> = {}, page = {}) {
   const out = await mkdtemp(join(tmpdir(), "offline-"));
   onTestFinished(() => rm(out, { recursive: true }));
   for (const [file, text] of Object.entries({ ...compiled, ...changed })) {
@@ -75,7 +75,7 @@ async function exported(path: string, body: string, changed: Record<string, stri
   const head = `<link rel="stylesheet" href="/_next/static/chunks/style.css"/><script src="/_next/static/chunks/page.js"></script>
     <script src="/_next/static/chunks/old-browsers.js" noModule=""></script>`;
   const forOffline = await prepareOffline(out, "/course");
-  const html = await forOffline({ html: `<head>${head}</head>${body}`, path, position: 3, files });
+  const html = await forOffline({ html: `<head>${head}</head>${body}`, path, position: 3, files, ...page });
   const read = (file: string) => readFile(join(out, file), "utf8");
   return { out, html, read, manifest: JSON.parse(await read(manifestIn(html)!)) as Manifest };
 }
@@ -147,4 +147,15 @@ test("the old address of a lesson names the new one, and is not listed as a less
   const body = '<meta http-equiv="refresh" content="0; url=/course/lessons/raft/"/><h1>Moved</h1>';
   const { manifest } = await exported("/lessons/old/", body);
   expect(manifest).toMatchObject({ lesson: null, movedTo: "lessons/raft/" });
+});
+
+test("a page does not wait for a file that has a hash of its sources", async () => {
+  const slow = new Map([["/docs/names.json", () => Promise.reject(new Error("It was rendered."))]]);
+  async function extrasWith(hash: string) {
+    const page = { files: slow, sourceHashes: { "/docs/names.json": hash } };
+    return (await exported("/map/", "", {}, page)).manifest.extras;
+  }
+  const first = await extrasWith("a");
+  expect(first).toEqual([expect.stringMatching(/^docs\/names\.json\?\w+$/)]);
+  expect(await extrasWith("b")).not.toEqual(first);
 });

@@ -18,6 +18,8 @@ export type Page = {
   readonly position: number;
   /** Renders the files of the course that are not pages, by their addresses without the base path. */
   readonly files: ReadonlyMap<string, () => Promise<Buffer>>;
+  /** For each file that is slow to render, a hash of its sources. The page does not wait for such a file. */
+  readonly sourceHashes?: Readonly<Record<string, string>>;
 };
 
 const folder = "_next/static/offline";
@@ -72,13 +74,14 @@ export async function prepareOffline(
         template,
         ...others.filter((file) => !unused.includes(file)),
         ...cells.needed,
-        ...(await listed(await courseFiles(page), files)),
+        ...(await listed(await courseFiles(page), page, version)),
       ],
       extras: [
         ...cells.extras,
         ...(await listed(
           searched.filter((file) => files.has(file)),
-          files,
+          page,
+          version,
         )),
       ],
       editor,
@@ -132,10 +135,11 @@ async function courseFiles({ html, path, files }: Page) {
 }
 
 /** The paths of files in a manifest. Only assets have a hash in their names. */
-const listed = (addresses: readonly string[], files: Page["files"]) =>
+const listed = (addresses: readonly string[], { files, sourceHashes = {} }: Page, version: string) =>
   Promise.all(
-    addresses.map(
-      async (file) =>
-        file.slice(1) + (file.startsWith("/assets/") ? "" : `?${hashOf(await files.get(file)!())}`),
-    ),
+    addresses.map(async (file) => {
+      if (file.startsWith("/assets/")) return file.slice(1);
+      const sources = sourceHashes[file];
+      return `${file.slice(1)}?${hashOf(sources === undefined ? await files.get(file)!() : version + sources)}`;
+    }),
   );

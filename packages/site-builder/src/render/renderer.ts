@@ -149,9 +149,10 @@ export async function startRenderer({
   };
 }
 
+type Parts = { pages: string[]; files: string[]; sourceHashes: Record<string, string> };
+
 /** The addresses of all pages and files of a course's site. Rejects with all problems of the course. */
-export const partsOf = (renderer: Renderer): Promise<{ pages: string[]; files: string[] }> =>
-  dataAt(renderer, "/pages.json");
+export const partsOf = (renderer: Renderer): Promise<Parts> => dataAt(renderer, "/pages.json");
 
 /** The lessons of an export, without their trees. Rejects with all problems of the course. */
 export const lessonsOf = (renderer: Renderer): Promise<readonly LessonIR[]> =>

@@ -1,6 +1,6 @@
 /**
  * The files that one page needs without a network. The export writes this list, and the service worker reads it. Every path
- * is relative to the course's home page and contains a hash of the file's content, in its name or in its query.
+ * is relative to the course's home page and contains a hash of the file's content or sources, in its name or in its query.
  */
 export type Manifest = {
   /** A hash of the scripts, the sandbox and the modules for cells. All pages of one export have the same one. */
