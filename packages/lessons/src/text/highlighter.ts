@@ -27,8 +27,7 @@ async function load(): Promise<HighlighterCore> {
     async loadLanguage(language) {
       const name = language as BundledLanguage;
       // The grammar of MDX colors tags and front matter only if these two are loaded.
-      if ((name as string) === "mdx")
-        await highlighter.loadLanguage(bundledLanguages.tsx, bundledLanguages.yaml);
+      if (name === "mdx") await highlighter.loadLanguage(bundledLanguages.tsx, bundledLanguages.yaml);
       if (Object.hasOwn(bundledLanguages, name)) await highlighter.loadLanguage(bundledLanguages[name]);
     },
     // By default, a line loses its colors if it takes half a second, which happens on a busy machine.
