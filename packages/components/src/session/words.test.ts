@@ -63,6 +63,17 @@ describe("the announcement", () => {
     expect(said(start, end(recorded))).toBe("Up to date: 1 output.");
   });
 
+  test("forgets a failure when the lesson's code is back", () => {
+    const result = failure("sum", { message: "other is not defined." });
+    const failed = [
+      edit("sum"),
+      start,
+      { ...end(result), chain: [chain[0], { id: "sum", source: "other" }] },
+    ];
+    expect(said(...failed)).toContain("other is not defined.");
+    expect(said(...failed, { ...edit("sum"), source: chain[1].source })).toBe("");
+  });
+
   test("includes a failure's place, message and hint", () => {
     const result = failure("sum", { message: "b is not defined.", hint: "Define it." });
     expect(said(start, end(result))).toBe("Failed at line 3: b is not defined. Define it.");

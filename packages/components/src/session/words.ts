@@ -120,12 +120,13 @@ function failureText({ line, cell: failed }: CellError, here: string, t: Words):
 }
 
 /** What a screen reader announces when a run starts or ends. Empty otherwise: progress would be too much. */
-export function announcement({ cells }: LessonState, id: string, t = english): Phrase {
-  const { run } = cells[id]!;
+export function announcement(state: LessonState, id: string, t = english): Phrase {
+  const { run } = state.cells[id]!;
   if (run.phase === "none") return { text: "" };
   if (run.phase === "running") return phrase(t, "spokenRunning");
   const { error, outputs } = run.result;
   if (error === null) return phrase(t, "spokenUpToDate", { count: outputs.length });
+  if (shownOutput(state, id).from !== "run") return { text: "" }; // the error has left the screen
   const { text } = statusOfEnded(run.result, english); // the error continues the sentence
   return { text: `${text[0]!.toUpperCase()}${text.slice(1)}: ${error.message} ${error.hint ?? ""}`.trim() };
 }
