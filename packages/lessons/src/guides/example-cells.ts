@@ -21,7 +21,8 @@ export function markExamples(tree: Tree, text: string, canImport: CanImport): st
     if (cell === null) continue;
     node.value = cell.source;
     const fence = node.position!.start.line - 1;
-    lines[fence] = lines[fence]!.replace(/ts.*/, `ts cell id=${cell.id}`);
+    const folding = node.meta?.includes("code=folded") ? " code=folded" : "";
+    lines[fence] = lines[fence]!.replace(/ts.*/, `ts cell id=${cell.id}${folding}`);
     const [lead, output] = tree.children.slice(place + 1);
     if (lead && textOf(lead) === "It prints:" && output?.type === "code") tree.children.splice(place + 1, 2);
   }

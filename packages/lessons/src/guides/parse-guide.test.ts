@@ -27,6 +27,11 @@ test("the written output of a cell leaves the page, and that of a listing stays"
   expect(tree.children.map(({ lang, type }) => lang ?? type)).toEqual(["ts", "ts", "paragraph", "text"]);
 });
 
+test("an example can fold its code", () => {
+  const { cells } = read(example("1;"), example("2;", "continued code=folded"));
+  expect(cells.map(({ isFolded }) => isFolded)).toEqual([undefined, true]);
+});
+
 test("a preview follows its source, and its parts have their positions in the guide", () => {
   const lesson = `---\ntitle: B\nsummary: C\n---\n\n<Drill id="d" title="D" />\n\n${example("1;", "cell id=one")}`;
   const { tree, cells, drills } = read(preview(lesson), '```js title="drills/d.ts"\nexport default 1;\n```');
