@@ -23,13 +23,13 @@ const inBody = (...lines: readonly string[]) => problemsOf([...frontMatter, ...l
 describe("front matter", () => {
   test("is missing", () => {
     expect(problemsOf(["Hello."])).toEqual([
-      "lesson.mdx:1:1 the lesson has no front matter — Begin the file with `---`, the lines `title:`, `summary:` and `objectives:`, and another `---`.",
+      "lesson.mdx:1:1 the lesson has no front matter — Begin the file with `---`, the lines `title:` and `summary:`, and another `---`.",
     ]);
   });
 
   test("is not closed", () => {
     expect(problemsOf(["---", "title: Clocks", "", "Hello."])).toEqual([
-      "lesson.mdx:1:1 the front matter is not closed — Begin the file with `---`, the lines `title:`, `summary:` and `objectives:`, and another `---`.",
+      "lesson.mdx:1:1 the front matter is not closed — Begin the file with `---`, the lines `title:` and `summary:`, and another `---`.",
     ]);
   });
 

@@ -48,8 +48,7 @@ type Split = {
   readonly body: string;
 };
 
-const form =
-  "Begin the file with `---`, the lines `title:`, `summary:` and `objectives:`, and another `---`.";
+const form = "Begin the file with `---`, the lines `title:` and `summary:`, and another `---`.";
 
 /**
  * Separates a lesson from its front matter: YAML between a first line `---` and the next line `---`. Blank lines before it do not

@@ -7,7 +7,7 @@ export const metadata: readonly Mistake[] = [
     broken: lessonWith("", "Text.\n"),
     fixed: soundLesson,
     message:
-      "1:1 the lesson has no front matter — Begin the file with `---`, the lines `title:`, `summary:` and `objectives:`, and another `---`.",
+      "1:1 the lesson has no front matter — Begin the file with `---`, the lines `title:` and `summary:`, and another `---`.",
   },
   {
     name: "no line before the front matter",
@@ -20,7 +20,7 @@ export const metadata: readonly Mistake[] = [
     broken: lessonWith(["---", title, summary, objectives].join("\n")),
     fixed: soundLesson,
     message:
-      "1:1 the front matter is not closed — Begin the file with `---`, the lines `title:`, `summary:` and `objectives:`, and another `---`.",
+      "1:1 the front matter is not closed — Begin the file with `---`, the lines `title:` and `summary:`, and another `---`.",
   },
   {
     name: "text before the front matter",
@@ -52,7 +52,7 @@ export const metadata: readonly Mistake[] = [
     broken: lessonWith("", ""),
     fixed: soundLesson,
     message:
-      "1:1 the file is empty — Begin the file with `---`, the lines `title:`, `summary:` and `objectives:`, and another `---`.",
+      "1:1 the file is empty — Begin the file with `---`, the lines `title:` and `summary:`, and another `---`.",
   },
   {
     name: "a fence of Markdown around the lesson",
