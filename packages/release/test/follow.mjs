@@ -22,7 +22,9 @@ import { section } from "./manual.mjs";
  * @param {Options} [options]
  */
 export async function follow(terminal, heading, options = {}) {
-  for (const block of section(heading).blocks()) {
+  const blocks = section(heading).blocks();
+  assert(blocks.length > 0, `The manual has nothing to follow under "${heading}".`);
+  for (const block of blocks) {
     if (block.language === "console") await type(terminal, block.code, options);
     else save(terminal, block);
   }
@@ -30,6 +32,7 @@ export async function follow(terminal, heading, options = {}) {
 
 /** If the page shows a command's output, it must be the whole output. @param {Terminal} terminal @param {string} transcript @param {Options} options */
 async function type(terminal, transcript, { adapt = (command) => command, use = readCourse }) {
+  assert(transcript.startsWith("$ "), `This block must begin with a command after "$ ":\n${transcript}`);
   for (const entry of transcript.split(/^\$ /m).slice(1)) {
     const [command = "", ...shown] = entry.trim().split("\n");
     if (command === "npm install") {
