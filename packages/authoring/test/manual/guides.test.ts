@@ -35,6 +35,7 @@ function temporaryGuide() {
 test("the MDX in the README passes the check of a lesson", async () => {
   const { folder, open } = temporaryGuide();
   const blocks = read("README.md").match(/^(`{3,})mdx\n[^]*?^\1$/gm);
+  for (const block of blocks) expect(block).toMatch(/^`+mdx\n---\ntitle: .+\nsummary: .+\n---\n/); // a lesson needs front matter
   const readme = await open(...blocks.map((block) => block.replace("mdx", "mdx preview")));
   expect(await readme.record("a")).toEqual([]);
   expect(await readme.check("a")).toEqual([]);
