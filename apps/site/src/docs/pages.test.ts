@@ -1,14 +1,9 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { docsAddresses } from "./pages.ts";
 import { docs } from "./sources.ts";
-
-vi.mock("../content.ts", async (original) => ({
-  ...(await original()),
-  course: async () => ({ builtIn: true }),
-}));
 
 test("the addresses of the manual are known without parsing its guides", async () => {
   const folder = mkdtempSync(join(tmpdir(), "docs-"));
@@ -20,6 +15,11 @@ test("the addresses of the manual are known without parsing its guides", async (
   vi.stubEnv("LIGHTCONE_REFERENCE", join(folder, "reference.json"));
   const write = (name, content) => writeFileSync(join(folder, name), content);
   write("reference.json", "[]");
+  vi.stubEnv("LIGHTCONE_COURSE", folder);
+  const parts = [{ title: "Part", summary: "A part.", lessons: [{ slug: "one", path: "one" }] }];
+  write("course.json", JSON.stringify({ title: "Course", description: "A course.", parts }));
+  mkdirSync(join(folder, "one"));
+  write("one/lesson.mdx", "---\ntitle: One\nsummary: A lesson.\n---\n\nText.\n");
   for (const name of ["shown.gif", "other.gif"]) write(name, `GIF89a${name}`.padEnd(30));
 
   write("scenes.md", "![A scene](shown.gif)");
