@@ -16,7 +16,7 @@ test("the addresses of the manual are known without parsing its guides", async (
   const write = (name, content) => writeFileSync(join(folder, name), content);
   write("reference.json", "[]");
   vi.stubEnv("LIGHTCONE_COURSE", folder);
-  const parts = [{ title: "Part", summary: "A part.", lessons: [{ slug: "one", path: "one" }] }];
+  const parts = [{ title: "Part", summary: "A part.", lessons: [{ slug: "one", path: "one/lesson.mdx" }] }];
   write("course.json", JSON.stringify({ title: "Course", description: "A course.", parts }));
   mkdirSync(join(folder, "one"));
   write("one/lesson.mdx", "---\ntitle: One\nsummary: A lesson.\n---\n\nText.\n");
