@@ -19,7 +19,8 @@ export async function readOutputs(
  * attributes. A run moves a scene to another step, so a scene counts as it is printed: its messages and its captions.
  */
 function outputsOf(cells: string): Outputs | null {
-  const ignored = "button, details, .lc-scene-player";
+  // Only a live figure has its row of tools, and only a served one has markup as the text of `noscript`.
+  const ignored = "button, details, noscript, .lc-frame-details .lc-debug-row, .lc-scene-player";
   const describe = (element: Element) =>
     [element.tagName, ...[...element.attributes].map(({ name, value }) => `${name}=${value}`).sort()].join(
       " ",
