@@ -9,9 +9,6 @@ import { desktop, type Device, inNewProfile, phone } from "./devices.ts";
 import { sitesToCompare } from "./sites.ts";
 import { type Visit, visits, type Waits } from "./visits.ts";
 
-/** A visit that takes longer is not repeated. */
-const longVisitMs = 10_000;
-
 export const waits: Part = async ({ rounds, isSelected, earlier, site }) => {
   const cases = Object.entries({ desktop, phone })
     .flatMap(([name, device]) =>
@@ -30,7 +27,6 @@ export const waits: Part = async ({ rounds, isSelected, earlier, site }) => {
     for (let round = 0; round < rounds; round++)
       for (const [side, { name, place }] of sides.entries()) {
         if (finished.has(side)) continue;
-        const startMs = performance.now();
         const sample = await visitSite(browser, place, device, visit).catch((error: Error) => {
           console.error(`${title} (${name}): ${error.message}\n`);
           if (side === 0) failures.push(title); // nobody can repair an earlier commit
@@ -39,7 +35,7 @@ export const waits: Part = async ({ rounds, isSelected, earlier, site }) => {
         for (const [wait, ms] of Object.entries<number>(sample))
           console.error(`${title} (${name}), ${wait}: ${ms.toFixed(0)} ms`);
         samples[side]!.push(sample);
-        if (performance.now() - startMs > longVisitMs || Object.keys(sample).length === 0) finished.add(side);
+        if (Object.keys(sample).length === 0) finished.add(side);
       }
     rows.push(...rowsOf(title, samples));
   }
