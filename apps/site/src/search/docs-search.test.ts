@@ -74,3 +74,11 @@ test.each([
   const question = "how to shrink a run";
   expect(urls(withDocs(inCourse(question), search(question), 10))).toEqual(expected);
 });
+
+test("the exact heading of a guide comes before a lesson that has only one of its words", () => {
+  const inCourse = createSearch([
+    { kind: "lesson", url: "lesson", title: "Bugs", within: "", texts: ["A run ends."] },
+  ]);
+  const found = withDocs(inCourse("shrinking runs"), search("shrinking runs"), 8);
+  expect(found.map(({ entry }) => entry.title)).toEqual(["Shrinking runs", "Bugs"]);
+});

@@ -89,7 +89,7 @@ export function createDocsSearch({ entryPoints, guides }: ReferenceNames, base: 
 
 /**
  * Lessons and definitions stay first, but exact matches and guides are among the first `shown` results, and before the code of cells.
- * A guide has all words of the question, so it comes first if each of the best texts lacks some.
+ * A guide has all words of the question, so it comes before any text that lacks some.
  */
 export function withDocs(
   course: readonly Found[],
@@ -99,8 +99,8 @@ export function withDocs(
   const texts = course.filter(
     ({ entry, isNamed }) => isNamed || entry.kind === "term" || entry.kind === "lesson",
   );
-  const first = texts.slice(0, guides.length > 0 ? textsBeforeGuides : shown - exact.length);
-  if (first.every(({ isPartial }) => isPartial) && guides.length > 0)
-    return [...exact, ...guides, ...course, ...others];
+  const best = texts.slice(0, guides.length > 0 ? textsBeforeGuides : shown - exact.length);
+  const partial = best.findIndex(({ isPartial }) => isPartial);
+  const first = partial === -1 ? best : best.slice(0, partial);
   return [...first, ...exact, ...guides, ...course.slice(first.length), ...others];
 }
