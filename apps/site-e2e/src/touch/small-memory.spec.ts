@@ -28,21 +28,23 @@ test("a device with little memory gets the light editor, and one helper for a lo
   course,
   page,
 }) => {
-  // The frame reports each worker that it starts or ends.
-  const changes: number[] = [];
-  await page.exposeFunction("countWorkers", (change: number) => void changes.push(change));
+  // With each task of the sweep, the frame reports how many workers exist. Before it, the page may rehearse a scene.
+  const tasks: string[] = [];
+  await page.exposeFunction("reportTask", (task: string) => void tasks.push(task));
   await page.addInitScript(() => {
-    const count = (change: number) =>
-      (Reflect.get(globalThis, "countWorkers") as (by: number) => void)(change);
+    const alive = new Set<Worker>();
     globalThis.Worker = class extends Worker {
-      #isAlive = true;
       constructor(url: string | URL) {
         super(url);
-        count(1);
+        alive.add(this);
+      }
+      override postMessage(message: { type: string }, transfer?: never) {
+        if (["attempt", "help"].includes(message.type))
+          Reflect.get(globalThis, "reportTask")(`${message.type}: ${alive.size}`);
+        super.postMessage(message, transfer);
       }
       override terminate() {
-        if (this.#isAlive) count(-1);
-        this.#isAlive = false;
+        alive.delete(this);
         super.terminate();
       }
     };
@@ -54,10 +56,7 @@ test("a device with little memory gets the light editor, and one helper for a lo
   await cell.button("Check").click();
   await expect(course.page.locator(".lc-answer-outputs")).toHaveText("[400, 400000]");
 
-  // The first attempt, the helper, the last attempt, and the worker for the next run.
-  await expect.poll(() => changes.filter((change) => change > 0).length).toBeGreaterThanOrEqual(4);
-  let alive = 0;
-  expect(Math.max(...changes.map((change) => (alive += change)))).toBe(1);
+  await expect.poll(() => tasks).toEqual(["attempt: 1", "help: 1", "attempt: 1"]);
 });
 
 test("a tab that the system discards in the background keeps the last words that were typed", async ({
