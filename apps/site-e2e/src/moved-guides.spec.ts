@@ -53,6 +53,7 @@ test("a guide takes the edits of its cells from a guide that was split, and leav
   await course.open("docs/reading-diagrams/");
   const id = "read-a-scene";
   const cell = course.cell(id);
+  await cell.button("Code").click();
   await cell.run();
   await saveEdit(page, { lesson: "docs-debugging", cell: id, source: '"moved";' });
   await saveEdit(page, { lesson: "docs-debugging", cell: "other", source: '"stays";' });
