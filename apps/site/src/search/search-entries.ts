@@ -96,8 +96,9 @@ export function createSearch(entries: readonly Entry[]): Search {
           b.score - a.score,
       );
     const counts = new Map<string, number>();
-    const meant = entries.filter(({ aliases }) =>
-      aliases?.some((alias) => stemsOf(alias).join(" ") === asked),
+    const meant = entries.filter(
+      ({ title, aliases }) =>
+        aliases && [title, ...aliases].some((name) => stemsOf(name).join(" ") === asked),
     );
     const found = ranked
       .filter(({ entry, score, isNamed, hasAllWords }) => {
