@@ -197,12 +197,12 @@ test("paper has the messages of a scene that was never on the screen, and the li
   });
   expect(arrows).toBeGreaterThan(0);
   await page.emulateMedia({ media: "print" });
-  await expectColor("#cell-gst", "#946c00");
+  await expectColor("#cell-gst", "#8d6700");
   await page.emulateMedia({ media: "screen" });
   await page.evaluate(() => dispatchEvent(new Event("afterprint")));
 
   await present(course, "cell-gst");
   await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
   await page.emulateMedia({ media: "print" });
-  await expectColor(".lc-sheets", "#946c00");
+  await expectColor(".lc-sheets", "#8d6700");
 });

@@ -32,10 +32,10 @@ export const light: Palette = {
   chaos: "rgb(176 112 0 / 0.09)",
   wall: "rgb(203 31 93 / 0.13)",
   "node-0": "#0b45ad",
-  "node-1": "#946c00",
+  "node-1": "#8d6700",
   "node-2": "#00664a",
   "node-3": "#7d2f88",
-  "node-4": "#1a76b6",
+  "node-4": "#1772b1",
   "node-5": "#842800",
   "node-6": "#2b2d36",
 };

@@ -36,6 +36,10 @@ function shaded({ paper, chaos }: Palette): Rgb {
   return rgb(paper).map((part, i) => part + share * (([r, g, b][i] ?? 0) - part));
 }
 
+/** The background of a figure in the site, where the paper is tinted twice: by the theme and by the frame. */
+const framed = ({ paper, ink }: Palette): Rgb =>
+  rgb(paper).map((part, i) => part + 0.06 * (rgb(ink)[i]! - part));
+
 describe.each(Object.entries({ light, dark }))("the %s palette", (_, palette) => {
   const written = Object.entries(palette).filter(
     ([name]) => !["paper", "hair", "chaos", "wall"].includes(name),
@@ -43,6 +47,7 @@ describe.each(Object.entries({ light, dark }))("the %s palette", (_, palette) =>
 
   it.each(written)("has AA contrast for text: %s", (_, color) => {
     expect(contrast(rgb(color), rgb(palette.paper))).toBeGreaterThanOrEqual(4.5);
+    expect(contrast(rgb(color), framed(palette))).toBeGreaterThanOrEqual(4.5);
     // Lines and large marks only need enough contrast with the shaded background. Text there has a halo in the paper's
     // color.
     expect(contrast(rgb(color), shaded(palette))).toBeGreaterThanOrEqual(3);
