@@ -52,11 +52,9 @@ describe.runIf(others.length > 0).each(cases)(
     async function inSandbox(snippet: string): Promise<string> {
       await show("/");
       return driver.evaluate(async (source) => {
-        const { outputs } = await globalThis.sandbox.run({
-          chain: [{ id: "cell", source }],
-          seed: 1,
-          budget: 1,
-        });
+        const request = { chain: [{ id: "cell", source }], seed: 1, budget: 1 };
+        const { outputs, error } = await globalThis.sandbox.run(request);
+        if (error !== null) throw new Error(error.message);
         return outputs.map((output) => (output.kind === "value" ? output.text : output.kind)).join();
       }, withAddresses(snippet));
     }

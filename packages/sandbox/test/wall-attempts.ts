@@ -5,8 +5,14 @@ type Attempt = [name: string, snippet: string];
 const once = (target: string, good: string, bad = "error") =>
   `const target = (globalThis.kept = ${target}); return new Promise((resolve, reject) => { target.${good} = () => resolve("${good}"); target.${bad} = (event) => { event.preventDefault(); reject("${bad}"); }; });`;
 
-const nested = (code: string) =>
-  once(`new Worker(URL.createObjectURL(new Blob([${code} + "; postMessage(0)"])))`, "onmessage", "onerror");
+/** The nested worker reports its own exception, because Firefox does not always pass an uncaught one to the parent. */
+const nested = (code: string) => `
+  const program = "try { " + ${code} + "; postMessage(null); } catch (error) { postMessage(String(error)); }";
+  const worker = (globalThis.kept = new Worker(URL.createObjectURL(new Blob([program]))));
+  return new Promise((resolve, reject) => {
+    worker.onmessage = ({ data }) => (data === null ? resolve("done") : reject(data));
+    worker.onerror = (event) => { event.preventDefault(); reject("onerror"); };
+  });`;
 
 export const requestAttempts: Attempt[] = [
   ["fetch", `return (await fetch(CANARY + "/fetch")).status;`],
