@@ -1,7 +1,7 @@
 // @module-tag deep
 /** As `same-bug.test.ts`, for the labs. Both take minutes, and separate files run side by side. */
 import { stageRequest } from "@lightcone/notebook/labs";
-import { test } from "vitest";
+import { test, vi } from "vitest";
 import { course as folder } from "../../src/folders.ts";
 import { trialsOf } from "../../src/labs/verify-lab.ts";
 import { openCourseAt } from "../../src/course/load.ts";
@@ -29,6 +29,7 @@ async function ofLab(labFolder) {
 
 test("the failures of all planted bugs keep their bugs", async () => {
   await loadLibrary();
+  vi.stubGlobal("fetch", undefined); // the services of a lab run again outside their cell, and refuse a real network
   const { labs } = (await reader.course()).value;
   const comparisons = [];
   for (const lab of labs) comparisons.push(...(await ofLab(lab)));
