@@ -38,7 +38,7 @@ test("a device with little memory gets the light editor, and one helper for a lo
         super(url);
         alive.add(this);
       }
-      override postMessage(message: { type: string }, transfer?: never) {
+      override postMessage(message: { type: string }, transfer?: object) {
         if (["attempt", "help"].includes(message.type))
           Reflect.get(globalThis, "reportTask")(`${message.type}: ${alive.size}`);
         super.postMessage(message, transfer);
