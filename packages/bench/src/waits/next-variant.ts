@@ -12,12 +12,14 @@ export const nextVariant =
     await page.goto(site + path);
     const drill = page.locator(".lc-drill").first();
     await drill.locator("input").first().click();
-    await page.waitForTimeout(thinkingMs);
     const button = drill.getByRole("button", { name: "Try another like it" });
     const times: number[] = [];
     while (times.length < presses) {
-      await page.waitForTimeout(pauseMs);
-      await button.click({ trial: true });
+      // Scrolling to the button is part of the pause. Otherwise a page that scrolls slowly would get more time to load.
+      await Promise.all([
+        page.waitForTimeout(pauseMs + (times.length === 0 ? thinkingMs : 0)),
+        button.click({ trial: true }),
+      ]);
       const { x, y, width, height } = (await button.boundingBox())!;
       const timer = await drill.evaluateHandle((card) => {
         let startMs = 0;
