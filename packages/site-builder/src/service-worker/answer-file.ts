@@ -1,4 +1,4 @@
-import { download, isOnHost, missingOf, storeAll } from "./download.ts";
+import { downloadForPage, isOnHost, missingOf, pauseStoring, storeAll } from "./download.ts";
 import { filesOf } from "./manifest.ts";
 import { copyOf, files, manifestOf, tabs } from "./stores.ts";
 import type { FetchEvent } from "./worker.ts";
@@ -13,12 +13,12 @@ export async function answerFixedFile(event: FetchEvent, path: string): Promise<
     const missing = await missingOf(manifest.editor);
     // A part of Monaco would start and then fail. After this error, the page uses the light editor.
     if (!(await isOnHost(missing))) return Response.error();
-    const answer = stored ?? (await download(path, "auto")).response;
+    const answer = stored ?? (await downloadForPage(path));
     event.waitUntil(storeAll(missing));
     return answer;
   }
   if (stored !== undefined) return stored;
-  if (manifest !== null && filesOf(manifest).includes(path)) return (await download(path, "auto")).response;
+  if (manifest !== null && filesOf(manifest).includes(path)) return downloadForPage(path);
   const response = await fetch(event.request);
   return event.request.destination === "worker" ? copyOf(response) : response;
 }
@@ -34,8 +34,8 @@ export async function answerChangingFile({ request, clientId }: FetchEvent, path
 /** Answers for a changing file with data, such as the search. One download serves both the page and the cache. */
 export async function answerData(event: FetchEvent, path: string): Promise<Response> {
   const listed = await listedAs(event.clientId, path);
-  const loaded = listed === undefined ? null : await download(listed, "auto").catch(() => null);
-  return loaded?.response ?? answerChangingFile(event, path);
+  const loaded = listed === undefined ? null : await downloadForPage(listed).catch(() => null);
+  return loaded ?? answerChangingFile(event, path);
 }
 
 /** The path of a file in the manifest of a tab, with the hash in its query. */
@@ -52,8 +52,14 @@ const encoded = (path: string) => path.split("/").map(decodeURIComponent).map(en
  * out, and this header gives the document the same restrictions and its opaque origin.
  */
 export async function answerSandbox({ request }: FetchEvent, path: string): Promise<Response> {
-  const response = copyOf((await files.get(path)) ?? (await fetch(request.url)));
+  const response = copyOf((await files.get(path)) ?? (await fetchSandbox(request.url)));
   response.headers.append("Content-Security-Policy", "sandbox allow-scripts");
   response.headers.delete("X-Frame-Options"); // a copy that is older than the host's rules for embeds would be refused in them
   return response;
+}
+
+function fetchSandbox(url: string): Promise<Response> {
+  const loading = fetch(url);
+  pauseStoring(loading.then((response) => response.clone().arrayBuffer()));
+  return loading;
 }

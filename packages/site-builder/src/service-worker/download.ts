@@ -13,8 +13,24 @@ function shared<Value>() {
 
 const downloads = shared<{ body: ArrayBuffer; headers: Headers; isStored: boolean }>();
 
+const pageDownloads = new Set<Promise<unknown>>();
+
+/** Pauses `storeAll` until this download has ended. A low priority is not enough, because connections share a slow network equally. */
+export function pauseStoring(loading: Promise<unknown>): void {
+  const end = () => pageDownloads.delete(loading);
+  pageDownloads.add(loading);
+  loading.then(end, end);
+}
+
+/** Like `download`, for a file that a page is waiting for. */
+export async function downloadForPage(path: string): Promise<Response> {
+  const loading = download(path, "auto");
+  pauseStoring(loading);
+  return (await loading).response;
+}
+
 /** Loads a file of a manifest and tries to store it. Rejects if the host does not send the file. */
-export async function download(path: string, priority: RequestPriority) {
+async function download(path: string, priority: RequestPriority) {
   const { body, headers, isStored } = await downloads(path, async () => {
     const response = await fetch(home + path, { priority });
     // Some hosts, and the login pages of public networks, answer every address with a page.
@@ -45,6 +61,7 @@ export async function storeAll(paths: readonly string[]): Promise<boolean> {
   let isComplete = true;
   const work = async () => {
     for (let path = waiting.shift(); path !== undefined; path = waiting.shift()) {
+      while (pageDownloads.size > 0) await Promise.allSettled(pageDownloads);
       const loaded = await download(path, "low").catch(() => null);
       if (loaded?.isStored !== true) isComplete = false;
       if (loaded?.isStored === false) waiting.length = 0;
