@@ -5,9 +5,7 @@ import { type EntryPoints, openEntryPoints } from "../../session/entry-points/en
 import type { CellSource } from "../../session/result.ts";
 import type { Urls } from "../../session/lesson.ts";
 
-type Host = { readonly key: string; readonly entryPoints: EntryPoints; sandbox?: Sandbox };
-
-let host: Host | undefined;
+let host: { readonly key: string; readonly entryPoints: EntryPoints; sandbox?: Sandbox } | undefined;
 
 const notLoaded = { ok: false, message: null } as const;
 
@@ -37,13 +35,10 @@ async function load(urls: Urls, drill: CellSource) {
     host?.sandbox?.dispose(); // an author has changed the course's modules
     host = { key, entryPoints: openEntryPoints(urls.entryPoints) };
   }
-  const [sandbox, code] = await Promise.all([openSandbox(host, urls), host.entryPoints.codeOf([drill])]);
-  return { sandbox, code };
-}
-
-async function openSandbox(owner: Host, urls: Urls): Promise<Sandbox> {
-  const { createSandbox } = await import("@lightcone/sandbox");
-  owner.sandbox ??= createSandbox({ url: urls.sandbox });
-  owner.sandbox.prepare(); // the document loads while the modules do
-  return owner.sandbox;
+  const [{ createSandbox }, code] = await Promise.all([
+    import("@lightcone/sandbox"),
+    host.entryPoints.codeOf([drill]),
+  ]);
+  host.sandbox ??= createSandbox({ url: urls.sandbox });
+  return { sandbox: host.sandbox, code };
 }
