@@ -63,7 +63,7 @@ export async function review(course: Course): Promise<Buffer> {
   await course.open("review/");
   await expect(page.locator(".lc-review-side")).toContainText("0 of 1 right");
   await expect(button(page, "Check")).toBeVisible();
-  return closeUp(page.locator(".lc-review"));
+  return wholeWindow(page);
 }
 
 export async function lab(course: Course): Promise<Buffer> {
