@@ -328,6 +328,8 @@ test.each([
   ["canvas.zip --gradebook export.csv --column A", 'Write one of "Week 1 (8)"'],
   ["canvas.zip --gradebook export.csv --column A --out ./export.csv", "already reads or writes it"],
   [". --feedback pages", "among the files of the class"],
+  ["none/week-1 --marks none/marks.csv", "There is no folder none/week-1"],
+  ["canvas.zip --marks none/marks.csv", "its folder does not exist"],
 ])("grade %s is refused", async (line, message) => {
   expect(await grade(line)).toEqual({ status: 2, text: expect.stringContaining(message) });
 });
