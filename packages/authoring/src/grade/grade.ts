@@ -29,9 +29,9 @@ async function gradeClass(command: GradeCommand, given: CommandContext): Promise
   const { out, marks: marksFile, feedback, gradebook, seeds } = command;
   const { cwd, print } = given;
   given.onProgress?.("Reading the files");
-  const book = await openGradebook(command, cwd);
   const files = await readClass(command, cwd);
   await checkOutputs(command, cwd);
+  const book = await openGradebook(command, cwd);
   const reader = openCourseAt(given.course, given);
   const course = loaded(await reader.course());
   const assignment = chooseAssignment(command, course, files);
