@@ -1,9 +1,9 @@
+import { latestRelease } from "@lightcone/config/releases";
 import { availableParallelism, cpus } from "node:os";
 import { parseArgs } from "node:util";
 import { checkOut } from "./checkout.ts";
 import { extraParts, parts } from "./parts.ts";
 
-const release = "5c29e7f09";
 const allParts = { ...parts, ...extraParts };
 const usage = `npm run bench -- [PART...] [OPTIONS]
 
@@ -11,7 +11,7 @@ const usage = `npm run bench -- [PART...] [OPTIONS]
                     only if named: ${Object.keys(extraParts).join(", ")}
   --only TEXT       measures only the cases with this text in their title
   --rounds N        the most measurements of each case (3)
-  --against COMMIT  the commit to compare with, or "none" (${release})
+  --against COMMIT  the commit to compare with, or "none" (${latestRelease.commit}, the latest release)
   --site PLACE      for waits, pages and notebook: the folder of a built site, or the address of a local server; nothing is built`;
 
 function refuse(message: string): never {
@@ -38,7 +38,7 @@ function readArguments() {
 
 /** A commit that the user has named must exist. The default may be missing, as in a shallow clone. */
 function findEarlier(against: string | undefined) {
-  const found = against === "none" ? null : checkOut(against ?? release);
+  const found = against === "none" ? null : checkOut(against ?? latestRelease.commit);
   if (typeof found !== "string") return found;
   if (against !== undefined) refuse(found);
   console.log(`${found} This run measures only the working tree.`);

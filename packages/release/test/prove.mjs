@@ -4,6 +4,7 @@
  * `dist` must be up to date: `npx nx run @lightcone/release:prove` does both.
  */
 import { requireGit } from "@lightcone/config/git";
+import { latestRelease, releases } from "@lightcone/config/releases";
 import assert from "node:assert/strict";
 import { cpSync, mkdtempSync, readdirSync, realpathSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -27,7 +28,7 @@ import { withHost } from "./static-host.mjs";
 import { quoted, succeeded, terminalIn } from "./terminal.mjs";
 import { proveTour } from "./tour.mjs";
 import { proveSeveral, proveTutorial } from "./tutorial.mjs";
-import { packEarlierRelease, proveUpgrade, releases } from "./upgrade.mjs";
+import { packEarlierRelease, proveUpgrade } from "./upgrade.mjs";
 
 const pnpm = "pnpm@12.30.1";
 
@@ -167,10 +168,10 @@ const parts = {
       await terminalIn(place).run(`git -C source.git fetch --depth=1 ${quoted(root)} HEAD:source`);
       await installFromGit("source");
     }),
-  upgrade: () => upgradeFrom("1.1.0"),
+  upgrade: () => upgradeFrom(latestRelease),
   "old-upgrade": async () => {
-    await upgradeFrom("1.0.0");
-    await upgradeFrom("0.1.0");
+    for (const release of releases.toReversed())
+      if (release.version !== undefined && release !== latestRelease) await upgradeFrom(release);
   },
 };
 
@@ -200,11 +201,11 @@ try {
   await closeBrowser();
 }
 
-/** @param {keyof typeof releases} version */
-async function upgradeFrom(version) {
+/** @param {import("@lightcone/config/releases").Release} release */
+async function upgradeFrom({ commit, version }) {
   const source = await tarball();
   await step(`a course of release ${version} is upgraded`, async () => {
-    const earlier = await packEarlierRelease(emptyFolder(`release-${version}`), releases[version]);
+    const earlier = await packEarlierRelease(emptyFolder(`release-${version}`), commit);
     await proveUpgrade(emptyFolder(`upgrade-${version}`), earlier, source);
   });
 }

@@ -1,5 +1,6 @@
 // @ts-check
 /** Makes a course with an earlier release, and upgrades it with the commands in the manual. */
+import { copyReleasedFiles } from "@lightcone/config/releases";
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { cpSync, readdirSync, readFileSync } from "node:fs";
@@ -10,17 +11,14 @@ import { quoted } from "./terminal.mjs";
 
 /** @typedef {import("./terminal.mjs").Terminal} Terminal */
 
-/** The commits of the releases that had a package. */
-export const releases = { "0.1.0": "adc264d5", "1.0.0": "aa3fb3c0", "1.1.0": "5c29e7f09" };
-
 /**
  * Builds a release from the history, and returns the path of its tarball.
  * @param {Terminal} terminal In an empty folder.
  * @param {string} commit
  */
 export async function packEarlierRelease(terminal, commit) {
-  await terminal.run(`git init --quiet && git -C ${quoted(root)} archive ${commit} | tar -x`);
-  await terminal.run("npm ci && npm pack");
+  copyReleasedFiles(commit, [], terminal.path());
+  await terminal.run("git init --quiet && npm ci && npm pack");
   return terminal.path(readdirSync(terminal.path()).find((name) => name.endsWith(".tgz")));
 }
 

@@ -2,6 +2,7 @@
  * Judges the mutants of an exercise if its test has changed since the latest release, or its solution since its mutants were
  * accepted. `LIGHTCONE_SLUGS=tcp,etcd` chooses lessons.
  */
+import { latestRelease } from "@lightcone/config/releases";
 import { textsOf, type LessonExercise } from "@lightcone/lessons";
 import { beforeAll, describe, expect, test } from "vitest";
 import { executeOptions } from "../../src/check/run-lesson.ts";
@@ -11,7 +12,7 @@ import { readJudged } from "../../src/exercises/exercise-recording.ts";
 import { mutantsOf } from "../../src/exercises/mutate.ts";
 import { formatMutants, judgeMutants } from "../../src/exercises/surviving-mutants.ts";
 import { course as folder } from "../../src/folders.ts";
-import { releasedLessons, releases, valueOf } from "./history.ts";
+import { releasedLessons, valueOf } from "./history.ts";
 
 const course = openCourseAt(folder);
 const isChosen = (slug: string) => process.env["LIGHTCONE_SLUGS"]?.split(",").includes(slug) ?? true;
@@ -28,7 +29,7 @@ describe("changed exercises", { tags: "deep" }, () => {
   let released: string[];
 
   beforeAll(async () => {
-    const lessons = await releasedLessons(releases.at(-1)!, isChosen);
+    const lessons = await releasedLessons(latestRelease.commit, isChosen);
     released = lessons.flatMap(({ exercises }) => exercises.map(testsOf));
   }, 3_600_000);
 

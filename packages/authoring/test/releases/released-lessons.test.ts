@@ -1,4 +1,5 @@
 /** Compares today's lessons with all releases. `LIGHTCONE_SLUGS=tcp,etcd` limits the deep tests to these lessons. */
+import { releases } from "@lightcone/config/releases";
 import {
   anchorsOf,
   findSuccessors,
@@ -10,7 +11,7 @@ import {
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { loadLesson, openCourseAt } from "../../src/course/load.ts";
 import { course as folder } from "../../src/folders.ts";
-import { releasedLessons, releases, valueOf } from "./history.ts";
+import { releasedLessons, valueOf } from "./history.ts";
 import sample from "./introduction-adc264d5.json" with { type: "json" };
 import { editsOf, openRunner, type SavedEdit } from "./saved-edits.ts";
 
@@ -77,7 +78,7 @@ describe("all releases", { tags: "deep" }, () => {
 
   beforeAll(async () => {
     const isWanted = (former: string) => chosen?.some((slug) => isSuccessor(slug, former)) ?? true;
-    for (const release of releases)
+    for (const { commit: release } of releases)
       for (const lesson of await releasedLessons(release, isWanted)) released.push({ ...lesson, release });
     expect(released.length, `No release has a lesson ${slugs.join(" or ")}`).toBeGreaterThan(0);
   }, 3_600_000);
