@@ -1,14 +1,12 @@
 /** A run as a cluster: its nodes, messages and timers at one instant, and the reader's changes to them. */
-export { type Action, editFor, endingAt, editsBefore, guest, keepsPast } from "./cluster/actions.ts";
-export { type Instant, instantAfter, instantAt, paceAt, spanOf } from "./cluster/clock.ts";
+export { type Action, editFor, endingAt, guest, keepsPast } from "./cluster/actions.ts";
+export { type Instant, instantAfter, instantAt, spanOf } from "./cluster/clock.ts";
 export { type Floor, floorOf, placeFlights, type Seat } from "./cluster/floor.ts";
-export { readOperation, suggestedOperations } from "./cluster/operations.ts";
+export { type Drops, type Link, type Member, messageKey, type Scene, sceneAt } from "./cluster/scene.ts";
 export {
-  type Drops,
-  type Link,
-  type Member,
-  messageKey,
-  type Scene,
-  sceneAt,
+  editsBefore,
+  paceAt,
+  readOperation,
   sceneSentence,
-} from "./cluster/scene.ts";
+  suggestedOperations,
+} from "./earlier-releases.ts";

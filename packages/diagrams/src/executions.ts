@@ -91,4 +91,5 @@ export { sentence } from "./words/sentence.ts";
 export { type Change, stateChange } from "./words/state-change.ts";
 export { stoppedSentence } from "./words/stopped.ts";
 export { table, type Table } from "./words/table.ts";
-export { type Field, fieldsAround, type NodeNow, worldAfter } from "./words/world.ts";
+export { type Field, fieldsAround } from "./words/world.ts";
+export { type NodeNow, worldAfter } from "./earlier-releases.ts";

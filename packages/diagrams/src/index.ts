@@ -51,7 +51,8 @@ export { readShownTransactions, type ShownTransactions } from "./shown/transacti
 export { type LevelRow, levelRows } from "./transactions/levels.ts";
 export { anomalyPicture, type AnomalyPicture } from "./transactions/picture.ts";
 export { standaloneTransactionsSvg } from "./transactions/transactions-svg.ts";
-export { transactionsSummary, transactionsView } from "./transactions/transactions-view.ts";
+export { transactionsSummary } from "./transactions/transactions-view.ts";
+export { transactionsView } from "./earlier-releases.ts";
 
 // Charts.
 export { type Chart, type ChartMistake, readChart } from "./chart/chart.ts";

@@ -49,15 +49,6 @@ export const endingAt = (edits: readonly ForkEdit[], micros: number): ForkEdit[]
   ...edits.filter(({ edit }) => edit.kind !== "until"),
 ];
 
-/** The edits up to an instant. An action after a rewind replaces the later ones, whose events may no longer exist. */
-export const editsBefore = (execution: Execution, now: Instant, edits: readonly ForkEdit[]): ForkEdit[] =>
-  edits.filter(({ at, edit }) => {
-    const on = edit.kind === "request" ? edit.line : "on" in edit ? edit.on : {};
-    return "atMs" in on
-      ? Math.round(Number(on.atMs) * 1_000) <= now.micros
-      : at <= now.event + (execution.skipped ?? 0);
-  });
-
 /**
  * Whether two runs have the same events up to an instant. A weaker model can break this, and so can the loss of a message
  * that held up others on a FIFO link.

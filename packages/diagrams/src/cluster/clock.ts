@@ -22,23 +22,3 @@ export const instantAfter = ({ execution }: Layout, event: number): Instant => (
   micros: execution.events[event]!.at,
   event,
 });
-
-/** At normal speed, a typical message travels this long, and no wait for an event is longer than that (seconds). */
-const flightSeconds = 0.9;
-const longestWaitSeconds = 2.5;
-
-/** The normal speed in virtual microseconds per second, and the time up to which it applies. */
-export function paceAt(
-  layout: Layout,
-  micros: number,
-): { readonly perSecond: number; readonly until: number } {
-  const { execution, timetable } = layout;
-  const rank = rankAt(layout, micros);
-  const [since, until] = [rank, rank + 1].map((each) => execution.events[timetable.order[each] ?? -1]?.at);
-  const wait = (until ?? endOf(execution)) - (since ?? 0);
-  const usual = (timetable.typicalDelay || 1) / flightSeconds;
-  const hurried = wait / longestWaitSeconds;
-  return hurried > usual
-    ? { perSecond: hurried, until: until ?? Infinity }
-    : { perSecond: usual, until: Infinity };
-}

@@ -5,7 +5,6 @@ import type { Layout } from "../space-time/layout.ts";
 import { latestBy } from "../space-time/moment.ts";
 import { type RoleLabel, roleLabelOf } from "../state/role-label.ts";
 import { viewAt } from "../state/view-at.ts";
-import { duration } from "../words/duration.ts";
 import { messageType, nodeName } from "../words/message.ts";
 import { brief } from "../words/visible.ts";
 import type { Instant } from "./clock.ts";
@@ -146,26 +145,3 @@ function linksAt(execution: Execution, { micros }: Instant): Link[] {
   }
   return [...links.values()];
 }
-
-/** The text alternative of a scene. */
-export function sceneSentence({ members, flights, links }: Scene): string {
-  const name = (node: number) => members[node]!.name;
-  const nodes = members.map(({ node, isClient, condition, roleLabel, timers: [next] }) => {
-    const timer = next && !isClient ? `, timer ${next.name} in ${duration(next.left)}` : "";
-    return `${name(node)}: ${condition}${roleLabel ? `, ${roleLabel.text}` : ""}${timer}.`;
-  });
-  const cut = links.filter(({ isCut }) => isCut).map(({ a, b }) => `${name(a)} and ${name(b)}`);
-  const moving = flights
-    .filter(({ isLost }) => !isLost)
-    .map(({ label, from, to }) => `${label} from ${name(from)} to ${name(to)}`);
-  return [...nodes, ...listed("Cut links", cut), ...listed("In transit", moving)].join(" ");
-}
-
-const most = 10;
-
-const listed = (title: string, items: readonly string[]) =>
-  items.length === 0
-    ? []
-    : [
-        `${title}: ${items.slice(0, most).join("; ")}${items.length > most ? `; ${items.length - most} more` : ""}.`,
-      ];

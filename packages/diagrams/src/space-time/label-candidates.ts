@@ -2,7 +2,7 @@ import { cutLabels } from "../words/cut.ts";
 import { broken, timerName } from "../words/step-words.ts";
 import type { Label, Point, RoleMark } from "./drawing.ts";
 import { place } from "./frame.ts";
-import type { Layout } from "./layout.ts";
+import { type Layout, layoutWording } from "./layout.ts";
 import { labelTexts } from "./label-texts.ts";
 import { direction, distance, moved } from "./path.ts";
 import type { Rail } from "./timers.ts";
@@ -56,9 +56,11 @@ const PROPERTY_WIDTHS = [210, 140, 70];
 
 /** The name of a partition is beside its band. */
 export function cutCandidates(
-  { execution, t }: Layout,
+  layout: Layout,
   walls: readonly { readonly cut: number; readonly line: readonly Point[] }[],
 ): LabelCandidate[] {
+  const { execution } = layout;
+  const t = layoutWording(layout);
   return walls.map(({ cut, line }) => ({
     kind: "cut",
     event: null,
@@ -70,10 +72,13 @@ export function cutCandidates(
 }
 
 export function messageCandidates(
-  { execution, types: { of, names }, t }: Layout,
+  layout: Layout,
   envelopes: readonly number[],
   lines: readonly (readonly Point[])[],
 ): LabelCandidate[] {
+  const { execution } = layout;
+  const { of, names } = layout.types;
+  const t = layoutWording(layout);
   const labels = labelTexts(execution, envelopes, t);
   const named = new Set(execution.appearance?.mustLabel);
   let previous = { sentBy: -1, message: -1 };
@@ -96,10 +101,12 @@ export function messageCandidates(
 }
 
 export function eventCandidates(
-  { execution, t }: Layout,
+  layout: Layout,
   events: readonly number[],
   points: readonly Point[],
 ): LabelCandidate[] {
+  const { execution } = layout;
+  const t = layoutWording(layout);
   const named = new Set<string>();
   return events.flatMap((event, i): LabelCandidate[] => {
     const { kind } = execution.events[event]!;

@@ -6,6 +6,7 @@ import type { Orientation } from "./drawing.ts";
 import { type Frame, frameFor } from "./frame.ts";
 import { type Spots, spotsOf } from "./spots.ts";
 import { type Timetable, timetableOf } from "./timetable.ts";
+import type { UntypedWording } from "../words/untyped-wording.ts";
 import { english, type Wording } from "../words/wording.ts";
 
 /** What a reader has hidden. */
@@ -43,8 +44,8 @@ export type Layout = {
   readonly spots: Spots;
   readonly timetable: Timetable;
   readonly types: MessageTypes;
-  /** The language of the labels. Only scenes have another one than English. */
-  readonly t: Wording;
+  /** The language of the labels. The default is English, and only scenes have another one. */
+  readonly t?: UntypedWording;
   /**
    * The visible items. Hiding a message type also hides the deliveries of its messages. Hiding a node does not hide the
    * deliveries of its messages at other nodes.
@@ -58,7 +59,7 @@ export type Layout = {
 };
 
 /** Lays out an execution in linear time. */
-export function layOut(execution: Execution, { hidden, ...options }: LayoutOptions): Layout {
+export function layOut(execution: Execution, { hidden, ...options }: LayoutOptions): Required<Layout> {
   const frame = frameFor(execution, { ...options, ...(hidden && { hidden: hidden.nodes }) });
   const types = messageTypes(execution);
   const isHidden = types.names.map((name) => hidden?.types.has(name) ?? false);
@@ -97,6 +98,9 @@ export function layOut(execution: Execution, { hidden, ...options }: LayoutOptio
     },
   };
 }
+
+/** @internal The language of a layout's labels, with typed keys. */
+export const layoutWording = ({ t }: Layout): Wording => t ?? english;
 
 /** The types of messages in order of first use, and the type of each message (by index). */
 export type MessageTypes = {

@@ -7,7 +7,7 @@ import type { RoleMark, Stretch } from "./drawing.ts";
 import { endOf } from "./end-of-run.ts";
 import { place } from "./frame.ts";
 import { intervals, numbers } from "./intervals.ts";
-import type { Layout } from "./layout.ts";
+import { type Layout, layoutWording } from "./layout.ts";
 import { momentAt, position } from "./scale.ts";
 import { english } from "../words/wording.ts";
 
@@ -47,7 +47,9 @@ const MOST = 600;
 /** A role that begins with the last event is often the point of the picture, so ribbons extend a little beyond the end. */
 const BEYOND = 14;
 
-export function rolesOf({ execution, frame, shows, t }: Layout, stretch: Stretch): RoleMark[] {
+export function rolesOf(layout: Layout, stretch: Stretch): RoleMark[] {
+  const { execution, frame, shows } = layout;
+  const t = layoutWording(layout);
   const { spans, times } = spansOf(execution);
   const seen = times.meeting(momentAt(frame.scale, stretch.from), momentAt(frame.scale, stretch.to));
   return (seen.length > MOST ? [] : seen).flatMap((span) => {

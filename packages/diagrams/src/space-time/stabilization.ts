@@ -6,13 +6,15 @@ import { endOf } from "./end-of-run.ts";
 import { type Frame, place, tenth } from "./frame.ts";
 import { position } from "./scale.ts";
 import { textWidth } from "./type-size.ts";
-import type { Layout } from "./layout.ts";
+import { type Layout, layoutWording } from "./layout.ts";
 
 /**
  * The line at the global stabilization time and the shaded area before it. The whole picture is shaded if stabilization
  * comes later.
  */
-export function stabilizationOf({ execution, frame, t }: Layout, stretch: Stretch): Stabilization | null {
+export function stabilizationOf(layout: Layout, stretch: Stretch): Stabilization | null {
+  const { execution, frame } = layout;
+  const t = layoutWording(layout);
   const { gst } = execution;
   if (gst === null || (execution.skipped !== undefined && gst < (execution.events[0]?.at ?? 0))) return null;
   const isLate = gst > endOf(execution);

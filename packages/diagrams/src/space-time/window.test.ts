@@ -2,7 +2,7 @@ import type { Execution } from "@lightcone/simulation";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { executions } from "../../test/arbitrary.ts";
-import { crowded, partitioned } from "../../test/examples.ts";
+import { crowded, election, everyFate, partitioned } from "../../test/examples.ts";
 import type { Drawing, Orientation, Stretch } from "./drawing.ts";
 import { type Hidden, type Layout, layOut } from "./layout.ts";
 import { position } from "./scale.ts";
@@ -150,4 +150,12 @@ describe("a dense drawing", () => {
     expect([far.arrows, far.timers, far.labels]).toEqual([[], [], []]);
     expect(far.events).toEqual(near.events.filter(({ kind, violates }) => kind === "crash" || violates));
   });
+});
+
+it("a layout without `t` is drawn in English", () => {
+  for (const execution of [everyFate, partitioned, election]) {
+    const layout = layOut(execution, { orientation: "horizontal", width: 760 });
+    const { t: _t, ...withoutWording } = layout;
+    expect(draw(withoutWording)).toEqual(draw(layout));
+  }
 });

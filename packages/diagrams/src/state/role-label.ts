@@ -1,7 +1,8 @@
 import type { StateView } from "@lightcone/simulation";
 import { NODE_COLORS } from "../svg/palette.ts";
 import { brief } from "../words/visible.ts";
-import { english } from "../words/wording.ts";
+import type { UntypedWording } from "../words/untyped-wording.ts";
+import { english, type Wording } from "../words/wording.ts";
 
 /** A node's role and term. */
 export type RoleLabel = {
@@ -17,8 +18,12 @@ export type RoleLabel = {
 const LEADING = /^(?:leader|leading|primary|master|coordinator|holder)\b/i;
 
 /** The role and term of a view; null if it has neither. */
-export function roleLabelOf({ role = null, term = null }: StateView, t = english): RoleLabel | null {
+export function roleLabelOf(
+  { role = null, term = null }: StateView,
+  wording?: UntypedWording,
+): RoleLabel | null {
   if (role === null && term === null) return null;
+  const t: Wording = wording ?? english;
   const words = (separator: string, last: string | number | null) =>
     brief([role, last].filter((word) => word !== null).join(separator), 40);
   return {

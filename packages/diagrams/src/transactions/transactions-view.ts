@@ -16,22 +16,7 @@ export const mostAnomalies = 30;
 export const transactionsSummary = (verdict: TransactionVerdict): string =>
   brief(verdictSummary(verdict), 1500);
 
-/**
- * A verdict on transactions as a part of a page: its summary, the picture of each anomaly, the six levels, and the
- * transactions of `history`. The page needs `reportStyleSheet` and no script.
- */
-export function transactionsView(verdict: TransactionVerdict, history: readonly HistoryEvent[] = []): Markup {
-  return html(
-    "div",
-    `lc-report lc-tone-${toneOf(verdict)}`,
-    html("p", "lc-gist", transactionsSummary(verdict)),
-    countsOf(verdict),
-    ...transactionParts(verdict),
-    history.length > 0 && transactionTable(history),
-  );
-}
-
-/** The same for a frame. The picture has the first anomaly and the names of the levels; the rest is details. */
+/** A verdict on transactions for a frame. The picture has the first anomaly and the names of the levels; the rest is details. */
 export function transactionsFigure(
   verdict: TransactionVerdict,
   history: readonly HistoryEvent[],
@@ -73,12 +58,14 @@ export function transactionsFigure(
 
 const levelHeadings = { holds: "Holds:", violated: "Ruled out:", unknown: "Unknown:" };
 
-function toneOf(verdict: TransactionVerdict): Finding["tone"] {
+export function toneOf(verdict: TransactionVerdict): Finding["tone"] {
   const has = (kind: "violated" | "unknown") => levelsThat(kind, verdict).length > 0;
   return has("violated") || verdict.anomalies.length > 0 ? "bad" : has("unknown") ? "open" : "good";
 }
 
-const countsOf = ({ counts: { transactions, committed, failed, unknown } }: TransactionVerdict): Markup =>
+export const countsOf = ({
+  counts: { transactions, committed, failed, unknown },
+}: TransactionVerdict): Markup =>
   html(
     "p",
     "lc-aside",

@@ -5,7 +5,7 @@ import { readShownTransactions } from "../shown/transactions.ts";
 import { levelRows } from "./levels.ts";
 import { anomalyPicture, type Box } from "./picture.ts";
 import { standaloneTransactionsSvg } from "./transactions-svg.ts";
-import { transactionsView } from "./transactions-view.ts";
+import { transactionsView } from "../earlier-releases.ts";
 
 const verdictOn = (text: string) => checked(text).transactions!;
 const pictureOf = (text: string) => anomalyPicture(verdictOn(text).anomalies[0]!);

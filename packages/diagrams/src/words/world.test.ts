@@ -4,7 +4,8 @@ import { layOut } from "../space-time/layout.ts";
 import { latestBy } from "../space-time/moment.ts";
 import { cutLabels, cutSentence } from "./cut.ts";
 import { handlerOf } from "./handler.ts";
-import { fieldsAround, worldAfter } from "./world.ts";
+import { worldAfter } from "../earlier-releases.ts";
+import { fieldsAround } from "./world.ts";
 
 const world = (event: number) =>
   worldAfter(everyFate, event, latestBy(layOut(everyFate, { orientation: "horizontal", width: 760 }), event));

@@ -1,7 +1,6 @@
 import type { Execution, Value } from "@lightcone/simulation";
 import { isSame } from "../same.ts";
 import { fieldName, inspect, isRecord } from "./inspect.ts";
-import { nodeName } from "./message.ts";
 
 /** A field of a node's state before and after a step; null if the state did not have the field then. */
 export type Field = {
@@ -11,41 +10,8 @@ export type Field = {
   readonly isChanged: boolean;
 };
 
-/** A node at a moment. */
-export type NodeNow = {
-  readonly node: number;
-  readonly name: string;
-  readonly condition: "not started" | "up" | "crashed";
-  /** Whether the current event belongs to this node. Only then can its fields have changed. */
-  readonly acts: boolean;
-  readonly fields: readonly Field[];
-};
-
 /** The maximum length of a value. */
 const LIMIT = 120;
-
-/** The state of every node just after an event. `latest` contains each node's last event up to then. */
-export function worldAfter(
-  execution: Execution,
-  event: number,
-  latest: readonly (number | null)[],
-): NodeNow[] {
-  return execution.nodes.map((_, node) => {
-    const last = latest[node] ?? null;
-    const name = nodeName(execution, node);
-    if (last === null) return { node, name, condition: "not started", acts: false, fields: [] };
-    const { kind, after } = execution.events[last]!;
-    const acts = last === event;
-    const state = execution.states[after];
-    return {
-      node,
-      name,
-      condition: kind === "crash" ? "crashed" : "up",
-      acts,
-      fields: acts ? fieldsAround(execution, event) : fieldsBetween(state, state),
-    };
-  });
-}
 
 /**
  * The state of an event's node before and after it, field by field, in the order of the new state with removed fields

@@ -1,7 +1,7 @@
 /** The space-time view of a scene: the past, each node's role at the tip of its line, and faintly the messages to come. A long run has pages. */
 import type { Drawing, Label, Point } from "../../space-time/drawing.ts";
 import { place } from "../../space-time/frame.ts";
-import type { Layout } from "../../space-time/layout.ts";
+import { type Layout, layoutWording } from "../../space-time/layout.ts";
 import { travelersAt } from "../../space-time/moment.ts";
 import { position } from "../../space-time/scale.ts";
 import { draw } from "../../space-time/space-time.ts";
@@ -138,7 +138,7 @@ function pageOf(layout: Layout, from: number, to: number, depth: number): Page {
     header: headerSvg(drawing, depth).children.slice(1),
     grid: [...sketchSvg({ ...empty, axis: { ...empty.axis, ticks } }).children, ...future],
     preview: group("lc-sc-preview", sketchedArrows(drawing.arrows)),
-    lines: (isTranslated(layout.t) ? withoutTooltips(lines) : lines).children,
+    lines: (isTranslated(layoutWording(layout)) ? withoutTooltips(lines) : lines).children,
   };
 }
 
