@@ -42,3 +42,16 @@ test("grading accepts a course's own words as the page does, and the question's 
   expect(drill.recheck(1, earlier, french)).toEqual({ change: "none", isAccepted: true });
   expect(drill.recheck(1, earlier).isAccepted).toBe(false);
 });
+
+test("a drill that replaces methods of another one is rechecked with its own", () => {
+  const six = drillWith(field.number({ label, key: 6 }));
+  const seven = drillWith(field.number({ label, key: 7 }));
+  const replaced = { ...six, variant: seven.variant, judge: seven.judge };
+  expect(changeBetween(seven, replaced, true)).toBe("none");
+  expect(changeBetween(six, replaced, true)).toBe("key");
+  expect(changeBetween(six, replaced, false)).toBe("unknown");
+  const earlier = { answer: { only: "7" }, fingerprint: six.variant(1).fingerprint };
+  expect({ ...six, judge: seven.judge }.recheck(1, earlier).isAccepted).toBe(true);
+  const { recheck } = six;
+  expect(recheck(1, earlier)).toEqual({ change: "none", isAccepted: false });
+});

@@ -2,6 +2,7 @@
 import type { Translation } from "@lightcone/base";
 import { type DrillCase, fingerprintOf, keyOf, questionHashOf, verdictIn } from "./case.ts";
 import type { DrillAnswer } from "./data.ts";
+import type { Drill } from "./define-drill.ts";
 import type { Field } from "./fields.ts";
 import { tidy } from "./read-typed.ts";
 
@@ -30,6 +31,20 @@ export function recheck(
     questionHash === undefined
       ? isAccepted && mistakenKeys(made).some(hadKey)
       : questionHash === questionHashOf(made);
+  return { change: isSameQuestion ? "key" : "unknown", isAccepted };
+}
+
+/** The same for a drill whose methods an author has written. Its fields are unknown, so no mistaken keys can be tried. */
+export function recheckByJudging(
+  drill: Drill,
+  seed: number,
+  { answer, fingerprint, questionHash }: EarlierAnswer,
+  translation?: Translation,
+): Rechecked {
+  const verdict = drill.judge(seed, answer, translation);
+  const isAccepted = verdict.outcome === "right";
+  if (drill.variant(seed).fingerprint === fingerprint) return { change: "none", isAccepted };
+  const isSameQuestion = questionHash !== undefined && questionHash === verdict.questionHash;
   return { change: isSameQuestion ? "key" : "unknown", isAccepted };
 }
 

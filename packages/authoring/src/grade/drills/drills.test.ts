@@ -11,7 +11,8 @@ import { loadLesson } from "../../course/load.ts";
 const { folder, read, write, lightcone } = openDrillCourse();
 afterAll(() => rmSync(folder, { recursive: true }));
 beforeEach(() => write("sums/drills/double.ts", drillSource));
-const [{ hash }] = (await loadLesson(folder, "sums")).value.drills;
+const hashOfDrill = async () => (await loadLesson(folder, "sums")).value.drills[0].hash;
+const hash = await hashOfDrill();
 const drill = new Function("defineDrill", "field", drillSource.replace(/^.*\nexport default/, "return"))(
   defineDrill,
   field,
@@ -151,6 +152,28 @@ test("an answer that makes the drill fail does not affect the other students", a
   expect((await lightcone("grade shared")).text).toMatch(
     /First.*did not run.*\s+Second.*Tries used: 1 of 4\.,.*,2\.5,5/,
   );
+});
+
+test("a handwritten drill without `recheck` passes the check, and grade judges it", async () => {
+  const handwritten = `import type { Drill } from "lightcone/checkers/drill";
+${drillSource.replace("export default", "const inner =")}
+const outer: Drill = {
+  variant: (seed) => inner.variant(seed),
+  judge: (seed, answer) => inner.judge(seed, answer),
+  survey: (count) => inner.survey(count),
+};
+export default outer;
+`;
+  write("sums/drills/double.ts", handwritten);
+  expect(await lightcone("record")).toMatchObject({ status: 0 });
+  expect(await lightcone("check")).toMatchObject({ status: 0 });
+  handIn("handwritten", "Boaster", [
+    { ...tryOf("Boaster", 1, false), isRight: true, hash: await hashOfDrill() },
+  ]);
+  handIn("handwritten", "Modest", [{ ...tryOf("Modest", 1), isRight: false }]);
+  const { text } = await lightcone("grade handwritten");
+  expect(text).not.toContain("did not run");
+  expect(text).toMatch(/Boaster.*,0,5\s+Modest.*,2\.5,5/);
 });
 
 test("a refused answer earns nothing by fitting another question", async () => {

@@ -74,15 +74,20 @@ const batchesOf = (works: readonly Work[]): Work[][] =>
 
 const triesIn = (batch: readonly Work[]) => batch.flatMap(({ tries }) => tries);
 
-/** Only judgments leave a realm, so each try becomes a check whose message is the result. */
+/**
+ * Only judgments leave a realm, so each try becomes a check whose message is the result. A drill without `recheck` borrows that of
+ * another drill, which then calls the borrower's `variant` and `judge`.
+ */
 function requestFor(batch: readonly Work[]): TestRequest {
   const { drill } = batch[0]!.subject;
   const tries = triesIn(batch);
   const source = `import { judge as judge$ } from "@lightcone/checkers/judge";
+import { defineDrill as defineDrill$ } from "@lightcone/checkers/drill";
+const recheck$ = drill$.recheck ?? defineDrill$(() => {}).recheck;
 const tries$ = JSON.parse(${JSON.stringify(JSON.stringify(tries))});
 const translation$ = ${JSON.stringify(drill.translation)};
 judge$(Object.fromEntries(tries$.map((given, place) => ["try " + place, () => {
-  const { change, isAccepted } = drill$.recheck(given.seed, given, translation$);
+  const { change, isAccepted } = recheck$.call(drill$, given.seed, given, translation$);
   return change + " " + isAccepted;
 }])));`;
   const { seed, budget } = drillRequest(drill, 1);
