@@ -14,7 +14,7 @@ export const missingAnnotations = [
  * A declaration file with overloads for calls without type arguments, from which the compiler would infer types that are too
  * narrow. A copy of a typed protocol, as in `{ ...raft }`, keeps its types, because it may have `assumes`.
  */
-export const untypedProtocols = `
+export const untypedProtocols: string = `
 import type { Effects, Protocol } from "@lightcone/simulation";
 
 type Untyped = Protocol<any, any, string>;

@@ -1,5 +1,5 @@
 /** Declarations of the globals beyond the language that cells have everywhere: in a page, in a check and during grading. */
-export const webGlobalTypes = `
+export const webGlobalTypes: string = `
 /** Makes a deep copy of plain data. A handler may change a copy of its state, and return it. */
 declare function structuredClone<Value>(value: Value): Value;
 

@@ -67,4 +67,4 @@ export const incidents = {
     fallacy: "transport cost is zero",
     run: () => open({ visits: 2, photos: 3, caches: false }),
   },
-} as const satisfies Readonly<Record<string, Incident>>;
+} satisfies Readonly<Record<string, Incident>>;

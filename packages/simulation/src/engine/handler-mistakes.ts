@@ -137,7 +137,7 @@ export const changesItsInput = (error: unknown): error is TypeError =>
   error instanceof TypeError &&
   /read.?only|not extensible|Cannot delete property|redefine property|non-configurable/.test(error.message);
 
-export const draftAdvice =
+export const draftAdvice: string =
   " To write assignments, wrap the handler in drafting from lightcone/simulation/draft.";
 
 /** The error for a handler that changes its arguments. It keeps the stack, which contains the line. */
