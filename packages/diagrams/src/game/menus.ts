@@ -2,6 +2,7 @@
 import { groupBy } from "@lightcone/base";
 import type { GoalFaults, Value } from "@lightcone/simulation";
 import { guest } from "../cluster/actions.ts";
+import { notate } from "../opponent/notation.ts";
 import { drawnServers, isLinkDrawn, undrawnFlights } from "../scene/drawn.ts";
 import type { Moment } from "../scene/moment.ts";
 import { operationWords } from "../scene/part-words.ts";
@@ -12,7 +13,7 @@ import { isRecord } from "../words/inspect.ts";
 import { messageType, nodeName } from "../words/message.ts";
 import { type Attempt, type Hand, handOf } from "./hand.ts";
 import { translatedName } from "./translated-name.ts";
-import { english, numbered, type Wording } from "../words/wording.ts";
+import { numbered } from "../words/wording.ts";
 
 /** Something in the picture that has a menu. */
 export type Thing =
@@ -20,7 +21,7 @@ export type Thing =
   | { readonly kind: "link"; readonly a: number; readonly b: number }
   | { readonly kind: "message"; readonly envelope: number };
 
-/** `name` says the same as `label` to someone who does not see whose menu it is. Solutions and saved plays contain it, so it is English. */
+/** `name` says the same as `label` to someone who does not see whose menu it is. Solutions and saved plays contain it, so it is notation. */
 export type Item = {
   readonly label: string;
   readonly name: string;
@@ -49,17 +50,21 @@ export function counts(
   return typeof named === "boolean" ? named : targets.some((target) => named.includes(target));
 }
 
-export const messageVerbs = { lose: "Lose", delay: "Delay" } as const;
+export type MessageFault = "lose" | "delay";
+
+/** Such as `Lose “Copy” from A to B`. */
+export const messageMoveName = (staging: Staging, kind: MessageFault, envelope: number): string =>
+  notate(`${kind}Message`, { message: messageName(staging, envelope, notate) });
 
 function messageItems(staging: Staging, hand: Hand, envelope: number, isOwnMenu = false): Item[] {
   const { execution, t } = staging;
   const { message } = execution.envelopes[envelope]!;
   const type = messageType(execution.messages[message]!);
-  const named = (kind: keyof typeof messageVerbs, attempt: Attempt) => ({
+  const named = (kind: MessageFault, attempt: Attempt) => ({
     label: isOwnMenu
       ? t(kind === "lose" ? "loseIt" : "delayIt")
       : t(kind === "lose" ? "loseMessage" : "delayMessage", { message: messageWords(staging, message, t) }),
-    name: `${messageVerbs[kind]} ${messageName(staging, envelope)}`,
+    name: messageMoveName(staging, kind, envelope),
     attempt,
     envelope,
   });
@@ -73,9 +78,9 @@ function messageItems(staging: Staging, hand: Hand, envelope: number, isOwnMenu 
 function cutItems(staging: Staging, hand: Hand, a: number, b: number): Item[] {
   const { execution, servers } = staging;
   const mayCut = counts(staging, "cut", execution.nodes[a]!, execution.nodes[b]!);
-  const nodes = [nodeName(execution, a), nodeName(execution, b)];
+  const ends = { from: nodeName(execution, a), to: nodeName(execution, b) };
   const named = (key: "cutLink" | "repairLink", kind: "cut" | "heal") =>
-    item(staging.t(key), hand.act({ kind, a, b }), english(`${key}Between`, { nodes }));
+    item(staging.t(key), hand.act({ kind, a, b }), notate(`${key}Between`, ends));
   if (hand.isCut(a, b)) return mayCut ? [named("repairLink", "heal")] : [];
   const canCut = mayCut && hand.allowed.lose && servers.includes(a) && servers.includes(b);
   return canCut ? [named("cutLink", "cut")] : [];
@@ -104,7 +109,7 @@ function undrawnItems(staging: Staging, moment: Moment, hand: Hand, node: number
       item(
         numbered(translatedName(staging, name) ?? name, index + 1, staging.t),
         attempt,
-        numbered(name, index + 1, english),
+        index === 0 ? name : notate("numbered", { name, number: index + 1 }),
       ),
     ),
   );
@@ -115,7 +120,7 @@ function nodeItems(staging: Staging, moment: Moment, hand: Hand, node: number): 
   if (isClient) return [];
   const may = (kind: keyof GoalFaults) => counts(staging, kind, staging.execution.nodes[node]!);
   const named = (key: "crashNode" | "restartNode" | "isolateNode" | "reconnectNode", attempt: Attempt) =>
-    item(staging.t(key, { node: name }), attempt, english(key, { node: name }));
+    item(staging.t(key, { node: name }), attempt, notate(key, { node: name }));
   const isUp = condition !== "crashed";
   const others = staging.servers.filter((other) => other !== node);
   const cut = others.filter((other) => hand.isCut(node, other));
@@ -130,8 +135,11 @@ function nodeItems(staging: Staging, moment: Moment, hand: Hand, node: number): 
   }
   items.push(...undrawnItems(staging, moment, hand, node));
   for (const operation of isUp ? usualOperations(staging) : []) {
-    const wordsIn = (t: Wording) => t("askNode", { node: name, operation: operationWords(operation, t) });
-    items.push(item(wordsIn(staging.t), hand.request(guest, node, operation), wordsIn(english)));
+    items.push({
+      label: staging.t("askNode", { node: name, operation: operationWords(operation, staging.t) }),
+      name: notate("askNode", { node: name, operation: operationWords(operation, notate) }),
+      attempt: hand.request(guest, node, operation),
+    });
   }
   return items;
 }

@@ -3,6 +3,7 @@ import type { StoredMove } from "@lightcone/simulation/parts";
 import { type Instant, instantAt } from "../cluster/clock.ts";
 import { countdownsAt } from "../cluster/countdowns.ts";
 import type { ForkEdit } from "../fork/edits.ts";
+import { notation } from "../opponent/notation.ts";
 import { type Moment, momentAt } from "../scene/moment.ts";
 import { isSettled } from "../scene/story/ending.ts";
 import { pressed } from "./buttons.ts";
@@ -48,15 +49,13 @@ export function pausesAt(position: Position, now: Instant, thing: Thing): Offer[
   );
 }
 
-export const keepRunning = "Keep running";
-
 /** The offer to let the run go on beyond its end, which costs no move; null if nothing more can happen. */
 export function waitingIn(position: Position): Offer | null {
   const { staging } = position;
   const now = instantAt(staging.layout, Infinity);
   const isBusy = !isSettled(staging) || countdownsAt(staging.layout, now).length > 0;
   if (!isBusy || ["won", "threw"].includes(outcomeOf(position))) return null;
-  return { label: staging.t("keepRunning"), name: keepRunning, now, edits: [], reason: null };
+  return { label: staging.t("keepRunning"), name: notation.keepRunning, now, edits: [], reason: null };
 }
 
 const authorsMoves = ({ original }: Position) => original.execution.appearance?.moves ?? [];

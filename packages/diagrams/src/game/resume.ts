@@ -2,11 +2,11 @@
 import { groupBy } from "@lightcone/base";
 import type { Execution } from "@lightcone/simulation";
 import type { ForkEdit } from "../fork/edits.ts";
+import { notation } from "../opponent/notation.ts";
 import type { Staging } from "../scene/staging.ts";
 import type { Turn } from "../scene/story/change.ts";
 import { messageType } from "../words/message.ts";
 import { counts } from "./menus.ts";
-import { keepRunning } from "./offers.ts";
 import { goalOf, type Played, type Position, positionOf } from "./position.ts";
 import { struckBy } from "./struck.ts";
 
@@ -26,7 +26,8 @@ export function resumed(original: Staging, { edits, without }: Faults, played: P
     edits: own,
     until,
   }));
-  if (turns.length === 0) turns.push({ name: keepRunning, now: { micros: 0, event: 0 }, edits: [], until });
+  if (turns.length === 0)
+    turns.push({ name: notation.keepRunning, now: { micros: 0, event: 0 }, edits: [], until });
   const goal = goalOf({ original });
   const isFair =
     end !== undefined &&

@@ -1,64 +1,86 @@
-/** Solutions and saved plays name their moves and messages in English. This finds the same names in a scene's language. */
+/** Turns the notation of moves into the labels of a scene. It reads the name itself, because the run may no longer have its message. */
+import { guest } from "../cluster/actions.ts";
 import { once } from "../once.ts";
-import { drawnServers } from "../scene/drawn.ts";
-import { operationWords } from "../scene/part-words.ts";
+import { notation, type NotationKey } from "../opponent/notation.ts";
 import type { Staging } from "../scene/staging.ts";
-import { messageName, messageWords } from "../scene/story/event-words.ts";
-import { isRecord } from "../words/inspect.ts";
+import type { Turn } from "../scene/story/change.ts";
 import { nodeName } from "../words/message.ts";
-import { english, isTranslated, numbered, type Wording } from "../words/wording.ts";
+import { isTranslated, numbered } from "../words/wording.ts";
 
-export const withoutQuotes = (text: string): string => text.replaceAll(/["“”]/g, "");
+/**
+ * The author's buttons keep their names. So does any other text in English; in another language, it gives null.
+ * @param turns those of the play. They have full names, so "Lose power" among them is an author's move and not a short form.
+ */
+export function translatedName(staging: Staging, name: string, turns: readonly Turn[] = []): string | null {
+  if (staging.execution.appearance?.moves?.some((move) => move.name === name)) return name;
+  const mayBeShort = !turns.some((turn) => turn.name === name);
+  return moveLabel(staging, name, mayBeShort) ?? (isTranslated(staging.t) ? null : name);
+}
 
-/** The author's buttons keep their names. Null if the name needs a translation, but the run has nothing that it names. */
-export function translatedName(staging: Staging, name: string): string | null {
+function moveLabel(staging: Staging, name: string, mayBeShort: boolean): string | null {
+  const { t } = staging;
+  const read = (key: NotationKey) => valuesIn(staging, key, name);
+  for (const key of ["keepRunning", "cutLink", "repairLink"] as const) if (read(key)) return t(key);
+  for (const key of ["crashNode", "restartNode", "isolateNode", "reconnectNode"] as const) {
+    const values = read(key);
+    if (values) return t(key, values);
+  }
+  for (const key of ["cutLinkBetween", "repairLinkBetween"] as const) {
+    const values = read(key);
+    if (values) return t(key, { nodes: [values.from, values.to] });
+  }
+  const asked = read("askNode");
+  if (asked) return t("askNode", { node: asked.node, operation: operationLabel(staging, asked.operation) });
+  const repeated = read("numbered");
+  const first = repeated && moveLabel(staging, repeated.name, false);
+  if (first) return numbered(first, Number(repeated.number), t);
+  for (const key of ["loseMessage", "delayMessage"] as const) {
+    const message = read(key)?.message;
+    if (message !== undefined && (mayBeShort || valuesIn(staging, "messageBetween", message)))
+      return t(key, { message: translatedMessage(staging, message) });
+  }
+  return null;
+}
+
+/** The quotation marks and the nodes of the name are optional. */
+export function translatedMessage(staging: Staging, name: string): string {
   const { execution, t } = staging;
-  if (t === english || execution.appearance?.moves?.some((move) => move.name === name)) return name;
-  return dictionaryOf(staging).get(withoutQuotes(name))?.(t) ?? (isTranslated(t) ? null : name);
+  const between = valuesIn(staging, "messageBetween", name);
+  const short = between?.message ?? name;
+  const text = short.replace(/^["“](.*)["”]$/s, "$1");
+  const isAuthors = execution.appearance?.labels?.includes(text);
+  const message =
+    short === notation.anAnswer && !isAuthors
+      ? t("anAnswer")
+      : t("quoted", { text: isAuthors ? text : operationLabel(staging, text) });
+  return between ? t("messageBetween", { message, from: between.from, to: between.to }) : message;
 }
 
-type Name = (t: Wording) => string;
+const operationLabel = ({ t }: Staging, text: string) =>
+  text === notation.resultNothing ? t("resultNothing") : text;
 
-const dictionaryOf = once(
-  (staging: Staging) =>
-    new Map(
-      [...namesOfFaults(staging), ...namesOfMessages(staging)].map((name) => [
-        withoutQuotes(name(english)),
-        name,
-      ]),
-    ),
-);
+/** A name has only the values of its own template. */
+type Values = Readonly<Record<"node" | "from" | "to" | "message" | "operation" | "name" | "number", string>>;
 
-function* namesOfFaults(staging: Staging): Generator<Name> {
-  const servers = drawnServers(staging).map((node) => nodeName(staging.execution, node));
-  const all = [...servers, ...staging.clients.map(({ name }) => name)];
-  for (const key of ["keepRunning", "cutLink", "repairLink"] as const) yield (t) => t(key);
-  for (const node of all) {
-    for (const key of ["crashNode", "restartNode", "isolateNode", "reconnectNode"] as const)
-      yield (t) => t(key, { node });
-    for (const other of servers) {
-      yield (t) => t("cutLinkBetween", { nodes: [node, other] });
-      yield (t) => t("repairLinkBetween", { nodes: [node, other] });
-    }
-  }
+/** The values of the placeholders, if a name fits a template. */
+function valuesIn(staging: Staging, key: NotationKey, name: string): Values | undefined {
+  const match = patternsOf(staging).get(key)!.exec(name);
+  return match === null ? undefined : ({ ...match.groups } as Values);
 }
 
-function* namesOfMessages(staging: Staging): Generator<Name> {
-  const { execution } = staging;
-  const counts = new Map<string, number>();
-  for (const [envelope, { message, to }] of execution.envelopes.entries()) {
-    const full: Name = (t) => messageName(staging, envelope, t);
-    const short: Name = (t) => messageWords(staging, message, t);
-    const number = (counts.get(full(english)) ?? 0) + 1;
-    counts.set(full(english), number);
-    for (const key of ["loseMessage", "delayMessage"] as const) {
-      yield (t) => numbered(t(key, { message: full(t) }), number, t);
-      if (number === 1) yield (t) => t(key, { message: short(t) });
-    }
-    if (number === 1) yield* [full, short];
-    const content = execution.messages[message];
-    if (isRecord(content) && "operation" in content)
-      yield (t) =>
-        t("askNode", { node: nodeName(execution, to), operation: operationWords(content["operation"], t) });
-  }
-}
+const literally = (text: string) => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
+
+/** Only the scene's own nodes fit, because both their names and the labels of messages may contain words such as "to". */
+const patternsOf = once(({ execution, clients }: Staging) => {
+  const names = execution.nodes.map((_, node) => nodeName(execution, node));
+  const node = [...names, ...clients.map(({ name }) => name), guest].map(literally).join("|");
+  const known: Partial<Record<string, string>> = { node, from: node, to: node, number: "\\d+" };
+  const patternOf = (template: string) =>
+    template
+      .split(/\{(\w+)\}/)
+      .map((piece, index) => (index % 2 === 0 ? literally(piece) : `(?<${piece}>${known[piece] ?? ".*"})`))
+      .join("");
+  return new Map(
+    Object.entries(notation).map(([key, text]) => [key, new RegExp(`^${patternOf(text)}$`, "s")]),
+  );
+});

@@ -6,7 +6,7 @@ import { horizonOf } from "../game/timing.ts";
 import { movesIn, type Turn } from "../scene/story/change.ts";
 import { dutyOf, neglectOf } from "./duty.ts";
 import { costOf, playsOf, type Reach } from "./plays.ts";
-import { describeMoves } from "./script-moves.ts";
+import { parseScript } from "./script-moves.ts";
 import { follow, type Play } from "./script.ts";
 import { type Table, tableFor } from "./table.ts";
 
@@ -108,7 +108,7 @@ export function attack(
 /** The number of moves up to which a game is searched. */
 export function depthOf(start: Position): number {
   const { moves, solution = [] } = goalOf(start) ?? {};
-  return moves ?? Math.max(USUAL_MOVES, describeMoves(solution).length);
+  return moves ?? Math.max(USUAL_MOVES, parseScript(solution, start.original).length);
 }
 
 type Ending = Exclude<Outcome, "open" | "out of moves">;

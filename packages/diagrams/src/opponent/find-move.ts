@@ -1,13 +1,12 @@
 /** Finds the step and the offer that a script names. */
 import { plainCount, withoutNodes } from "@lightcone/base";
-import { messageVerbs } from "../game/menus.ts";
-import { keepRunning, type Offer, waitingIn } from "../game/offers.ts";
+import { type Offer, waitingIn } from "../game/offers.ts";
 import type { Position } from "../game/position.ts";
 import { offersAt } from "../game/step-offers.ts";
 import { firstOpenStep, restingStep } from "../game/timing.ts";
 import { once } from "../once.ts";
+import { notate, notation } from "./notation.ts";
 import { parseMove, type TimedMove } from "./script-moves.ts";
-import { withoutQuotes } from "../game/translated-name.ts";
 import { messageName } from "../scene/story/event-words.ts";
 
 export type Choice = { readonly step: number; readonly offer: Offer };
@@ -19,13 +18,11 @@ const MOST_LISTED = 12;
  * @param chosen the step to which "Next" and "Back" have led
  */
 export function findMove(position: Position, entry: string, chosen?: number): Choice | string {
-  // The name of a button may itself look like a move with a moment.
-  const isButton = position.original.execution.appearance?.moves?.some(({ name }) => name === entry);
-  const timed: TimedMove = isButton ? { move: entry } : parseMove(entry);
+  const timed = parseMove(entry, position.original);
   const moment = findStep(position, timed) ?? chosen;
   if (typeof moment === "string") return moment;
   const step = moment ?? restingStep(position);
-  if (timed.move === keepRunning) {
+  if (timed.move === notation.keepRunning) {
     const offer = waitingIn(position);
     return offer === null ? "The run has settled." : { step, offer };
   }
@@ -95,17 +92,22 @@ export function hasHappened({ staging, story }: Position, event: number | null, 
 /** The messages of a run with their names, without the copies that the network has made. */
 export const messagesIn = once(({ execution, staging }: Position) =>
   execution.envelopes.flatMap(({ isCopy }, envelope) =>
-    isCopy ? [] : { envelope, name: messageName(staging, envelope) },
+    isCopy ? [] : { envelope, name: messageName(staging, envelope, notate) },
   ),
 );
 
 const messageMovesIn = once((position: Position) =>
   messagesIn(position).flatMap(({ envelope, name }) =>
-    Object.values(messageVerbs).map((verb) => ({ envelope, name: `${verb} ${name}` })),
+    (["loseMessage", "delayMessage"] as const).map((key) => ({
+      envelope,
+      name: notate(key, { message: name }),
+    })),
   ),
 );
 
 type Named = { readonly name: string };
+
+const withoutQuotes = (text: string) => text.replaceAll(/["“”]/g, "");
 
 /** A script may leave out quotation marks, and the nodes at the end of a name. */
 function allCalled<Item extends Named>(items: readonly Item[], text: string): Item[] {

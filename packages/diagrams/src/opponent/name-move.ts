@@ -3,6 +3,7 @@ import type { Offer } from "../game/offers.ts";
 import type { Position } from "../game/position.ts";
 import { restingStep } from "../game/timing.ts";
 import { type Choice, findMove, hasHappened, messagesIn } from "./find-move.ts";
+import { notation } from "./notation.ts";
 
 /** The simplest entry by which `findMove` finds this choice again. */
 export function nameMove(position: Position, choice: Choice): string[] {
@@ -14,7 +15,10 @@ export function nameMove(position: Position, choice: Choice): string[] {
     if (typeof found !== "string" && isSameMove(found.offer, offer)) return [entry];
   }
   // Only their order distinguishes steps that have the same time and no messages.
-  return [...Array<string>(Math.abs(distance)).fill(distance > 0 ? "Next" : "Back"), offer.name];
+  return [
+    ...Array<string>(Math.abs(distance)).fill(distance > 0 ? notation.next : notation.back),
+    offer.name,
+  ];
 }
 
 function* candidatesFor(position: Position, { step, offer }: Choice): Generator<string> {

@@ -15,7 +15,7 @@ export type Replay = {
   readonly isWon: boolean;
   readonly turns: readonly Turn[];
   readonly script: readonly string[];
-  /** The moves that this code does not offer, such as the loss of a message that it no longer sends. */
+  /** The moves that this code does not offer, in notation, such as the loss of a message that it no longer sends. */
   readonly skipped: readonly string[];
 };
 

@@ -1,10 +1,10 @@
 /** Repeats an attack against other code. It finds each move by its name, because the old edits could strike other messages. */
 import type { Meter, Run } from "@lightcone/simulation";
-import { keepRunning } from "../game/offers.ts";
 import { goalOf, outcomeOf } from "../game/position.ts";
 import type { Turn } from "../scene/story/change.ts";
+import { notation } from "./notation.ts";
 import { isReplayQuestion, type Replay } from "./replay-question.ts";
-import { describeMoves } from "./script-moves.ts";
+import { stepsMovedBy } from "./script-moves.ts";
 import { choiceFor } from "./script-of.ts";
 import { follow } from "./script.ts";
 import { type Table, tableFor } from "./table.ts";
@@ -24,7 +24,7 @@ export function answerReplay(runs: readonly Run[], question: unknown, meter: Met
     isWon: outcome === "won",
     turns: position.turns,
     script: position.turns.map(({ name }) => name),
-    skipped: skipped.filter((name) => name !== keepRunning),
+    skipped: skipped.filter((name) => name !== notation.keepRunning),
   };
 }
 
@@ -45,7 +45,7 @@ function repeatSolution(table: Table) {
   const skipped: string[] = [];
   let play = follow(table, entries);
   while (play.problem !== null) {
-    skipped.push(...describeMoves(entries.splice(play.script.length, 1)));
+    skipped.push(...entries.splice(play.script.length, 1).filter((entry) => stepsMovedBy(entry) === 0));
     play = follow(table, entries);
   }
   return { position: play.position, skipped };

@@ -1,10 +1,11 @@
-/** The notation of `goal.solution`, and how the page puts it into words. */
+/** The entries of `goal.solution`, and how the page puts them into words. */
 import type { PlayStep } from "@lightcone/simulation";
-import { translatedName } from "../game/translated-name.ts";
+import { translatedMessage, translatedName } from "../game/translated-name.ts";
 import type { Staging } from "../scene/staging.ts";
 import type { Turn } from "../scene/story/change.ts";
 import { duration } from "../words/duration.ts";
-import { english, numbered, type Wording } from "../words/wording.ts";
+import { numbered } from "../words/wording.ts";
+import { notation } from "./notation.ts";
 
 /** The parts of an entry such as "Crash A @sent Copy @nth 2". It has at most one of `sent`, `received` and `atMs`. */
 export type TimedMove = {
@@ -16,10 +17,13 @@ export type TimedMove = {
   readonly nth?: number;
 };
 
-const notation = /^(.*?)(?: @sent (.+?)| @received (.+?)| @(\d+(?:\.\d+)?) ?ms)?(?: @nth ([1-9]\d*))?$/s;
+/** This is as frozen as the names in `notation.ts`. */
+const entryPattern = /^(.*?)(?: @sent (.+?)| @received (.+?)| @(\d+(?:\.\d+)?) ?ms)?(?: @nth ([1-9]\d*))?$/s;
 
-export function parseMove(entry: string): TimedMove {
-  const [, move = "", sent, received, atMs, nth] = notation.exec(entry)!;
+export function parseMove(entry: string, { execution }: Staging): TimedMove {
+  // The name of a button may itself look like a move with a moment.
+  if (execution.appearance?.moves?.some(({ name }) => name === entry)) return { move: entry };
+  const [, move = "", sent, received, atMs, nth] = entryPattern.exec(entry)!;
   return {
     move,
     ...(sent && { sent }),
@@ -29,39 +33,42 @@ export function parseMove(entry: string): TimedMove {
   };
 }
 
-/** One text for each move, with its moment. With the staging of the play, it is in the scene's language. Its turns add lengths. */
-export function describeMoves(
-  steps: readonly PlayStep[],
-  staging?: Staging,
-  turns: readonly Turn[] = [],
-): string[] {
-  const t = staging?.t ?? english;
-  const nameOf = (name: string) => (staging && translatedName(staging, name)) ?? name;
-  const texts: string[] = [];
-  // The length of a button's fault is the author's choice, and not the opponent's.
-  const chosen = turns.filter(
-    ({ name }) => !staging?.execution.appearance?.moves?.some((move) => move.name === name),
-  );
-  let previous: TimedMove | undefined;
+/** 1 for "Next", -1 for "Back", and 0 for a move. */
+export const stepsMovedBy = (entry: string): number =>
+  entry === notation.next ? 1 : entry === notation.back ? -1 : 0;
+
+/** `distance` is the sum of the "Next" and "Back" before the move. */
+type ScriptMove = TimedMove & { readonly distance: number };
+
+export function parseScript(steps: readonly PlayStep[], staging: Staging): ScriptMove[] {
+  const moves: ScriptMove[] = [];
   let distance = 0;
-  for (const move of steps.filter((step) => typeof step === "string")) {
-    if (move === "Next" || move === "Back") {
-      distance += move === "Next" ? 1 : -1;
-      continue;
-    }
-    const timed = parseMove(move);
-    const text = describeMove(
-      timed,
-      { previousMs: previous?.atMs, forMs: lengthOf(timed, chosen) },
-      nameOf,
-      t,
-    );
-    previous = timed;
-    const times = Math.abs(distance) > 1 ? ` ×${Math.abs(distance)}` : "";
-    texts.push(distance === 0 ? text : t(distance > 0 ? "afterNext" : "afterBack", { times, move: text }));
+  for (const entry of steps.filter((step) => typeof step === "string")) {
+    distance += stepsMovedBy(entry);
+    if (stepsMovedBy(entry) !== 0) continue;
+    moves.push({ ...parseMove(entry, staging), distance });
     distance = 0;
   }
-  return texts;
+  return moves;
+}
+
+/** One text for each move, with its moment, in the labels of the scene. The turns of the play add lengths. */
+export function describeMoves(
+  steps: readonly PlayStep[],
+  staging: Staging,
+  turns: readonly Turn[] = [],
+): string[] {
+  const { execution, t } = staging;
+  // The length of a button's fault is the author's choice, and not the opponent's.
+  const chosen = turns.filter(({ name }) => !execution.appearance?.moves?.some((move) => move.name === name));
+  return parseScript(steps, staging).map((timed, index, all) => {
+    const { move, distance } = timed;
+    const label = translatedName(staging, move, turns) ?? move;
+    const timing = { previousMs: all[index - 1]?.atMs, forMs: lengthOf(timed, chosen) };
+    const text = describeMove(staging, label, timed, timing);
+    const times = Math.abs(distance) > 1 ? ` ×${Math.abs(distance)}` : "";
+    return distance === 0 ? text : t(distance > 0 ? "afterNext" : "afterBack", { times, move: text });
+  });
 }
 
 function lengthOf({ move, atMs }: TimedMove, turns: readonly Turn[]): number | undefined {
@@ -76,17 +83,18 @@ const NEGLIGIBLE_MS = 0.01;
 type Timing = { readonly previousMs: number | undefined; readonly forMs: number | undefined };
 
 function describeMove(
-  { move, sent, received, atMs, nth = 1 }: TimedMove,
+  staging: Staging,
+  label: string,
+  { sent, received, atMs, nth = 1 }: TimedMove,
   { previousMs, forMs }: Timing,
-  nameOf: (name: string) => string,
-  t: Wording,
 ): string {
-  const nthOf = (name: string) => numbered(nameOf(name), nth, t);
-  if (sent !== undefined) return t("afterSent", { move: nameOf(move), message: nthOf(sent) });
-  if (received !== undefined) return t("afterArrival", { move: nameOf(move), message: nthOf(received) });
-  if (atMs === undefined) return nthOf(move);
-  const name =
-    forMs === undefined ? nthOf(move) : t("lasting", { move: nthOf(move), time: duration(forMs * 1_000) });
+  const { t } = staging;
+  const nthMessage = (name: string) => numbered(translatedMessage(staging, name), nth, t);
+  if (sent !== undefined) return t("afterSent", { move: label, message: nthMessage(sent) });
+  if (received !== undefined) return t("afterArrival", { move: label, message: nthMessage(received) });
+  const move = numbered(label, nth, t);
+  if (atMs === undefined) return move;
+  const name = forMs === undefined ? move : t("lasting", { move, time: duration(forMs * 1_000) });
   if (Math.abs(atMs - (previousMs ?? 0)) < NEGLIGIBLE_MS)
     return t(previousMs === undefined ? "atStart" : "rightAfter", { move: name });
   return t("atTime", { move: name, time: duration(atMs * 1_000) });

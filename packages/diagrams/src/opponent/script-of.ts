@@ -1,11 +1,12 @@
 /** Finds what to press for a play that a reader has made. */
-import { keepRunning, waitingIn } from "../game/offers.ts";
+import { waitingIn } from "../game/offers.ts";
 import { outcomeOf, type Played, type Position, positionOf, startOf } from "../game/position.ts";
 import { offersAt } from "../game/step-offers.ts";
 import { firstOpenStep, restingStep, turnsAfter } from "../game/timing.ts";
 import type { Turn } from "../scene/story/change.ts";
 import type { Choice } from "./find-move.ts";
 import { effectsOf, nameMove } from "./name-move.ts";
+import { notation } from "./notation.ts";
 
 /**
  * The script of a won position, in the notation of `goal.solution`. A reader can move at instants that no script names, so it plays
@@ -33,7 +34,7 @@ export async function scriptOf(
 /** The offer that repeats a turn, or else the one with its name that is nearest in time. */
 export function choiceFor(position: Position, turn: Turn): Choice | null {
   const resting = restingStep(position);
-  if (turn.name === keepRunning) {
+  if (turn.name === notation.keepRunning) {
     const offer = waitingIn(position);
     return offer && { step: resting, offer };
   }

@@ -21,6 +21,7 @@ const model = { ...steady({ latencyMs: 10, loss: 0 }), failures: { kind: "crashS
 const goal = { text: "Leave A one vote.", moves: 2, atEnd: ({ states }) => states.A?.heard === 1 };
 const game = simulate(asking, { nodes: 3, model }).drawn({ goal });
 const table = tableFor(game);
+const { staging } = table.start;
 const faultsAfter = (run, ...script) => play(run, ...script).position.turns.map(({ edits }) => edits[0].edit);
 
 test("a move finds the step of its message, however many captions there are", () => {
@@ -36,14 +37,14 @@ test("a move finds the step of its message, however many captions there are", ()
 });
 
 test.each([
-  [["Crash B @sent Vote from C to A"], "Crash B, just after Vote from C to A is sent"],
-  [["Crash B @received Ask @nth 3"], "Crash B, just after Ask (number 3) arrives"],
+  [["Crash B @sent Vote from C to A"], "Crash B, just after “Vote” from C to A is sent"],
+  [["Crash B @received Ask @nth 3"], "Crash B, just after “Ask” (number 3) arrives"],
   [["Crash B @5ms"], "Crash B, at 5 ms"],
   [["Next", "Next", "Back", "Crash B"], "Next, then Crash B"],
   [["Next", "Next", "Crash B"], "Next ×2, then Crash B"],
 ])("%j crashes B when it has been asked", (script, words) => {
   expect(faultsAfter(game, ...script)[0].on.atMs).toBeCloseTo(10, 1);
-  expect(describeMoves([{ set: { size: 1 } }, ...script])).toEqual([words]);
+  expect(describeMoves([{ set: { size: 1 } }, ...script], staging)).toEqual([words]);
 });
 
 test("the opponent's moves have their lengths, and no microseconds", () => {
@@ -52,7 +53,7 @@ test("the opponent's moves have their lengths, and no microseconds", () => {
     now: { micros: 19_998 },
     edits: [{ edit: { kind: "pause", forMs: 200.001 } }],
   };
-  expect(describeMoves(["Cut @0ms", "Order @0.001ms", "Stall A @19.998ms"], undefined, [stall])).toEqual([
+  expect(describeMoves(["Cut @0ms", "Order @0.001ms", "Stall A @19.998ms"], staging, [stall])).toEqual([
     "Cut, at the start",
     "Order, right after that",
     "Stall A for 200 ms, at 20 ms",

@@ -1,8 +1,9 @@
-/** Plays in the notation of `goal.solution`: the texts of buttons and of the items of menus. */
+/** Plays in the notation of `goal.solution`: the texts of buttons, and the names in `notation.ts`. */
 import type { PlayStep } from "@lightcone/simulation";
 import { outcomeOf, type Position } from "../game/position.ts";
 import { restingStep } from "../game/timing.ts";
 import { findMove } from "./find-move.ts";
+import { stepsMovedBy } from "./script-moves.ts";
 import type { Table } from "./table.ts";
 
 /** A position, and what to press for it. */
@@ -27,8 +28,8 @@ export function follow(
   });
   for (const entry of steps.filter((step) => typeof step === "string")) {
     if (["won", "threw"].includes(outcomeOf(position))) break;
-    if (entry === "Next" || entry === "Back") {
-      chosen = (chosen ?? restingStep(position)) + (entry === "Next" ? 1 : -1);
+    if (stepsMovedBy(entry) !== 0) {
+      chosen = (chosen ?? restingStep(position)) + stepsMovedBy(entry);
       if (position.story.steps[chosen] === undefined) return stuck(entry, "The scene has no such step.");
     } else {
       const choice = findMove(position, entry, chosen);

@@ -1,12 +1,12 @@
 /** Lets a run go on until its timers have fired and its messages have arrived. */
 import type { Execution } from "@lightcone/simulation";
 import { guestPatienceMs } from "@lightcone/simulation/parts";
-import { keepRunning } from "../game/offers.ts";
 import { outcomeOf, type Position } from "../game/position.ts";
 import { horizonOf } from "../game/timing.ts";
 import type { Turn } from "../scene/story/change.ts";
 import { isCut } from "../space-time/end-of-run.ts";
 import { timerEnds } from "../space-time/timer-ends.ts";
+import { notation } from "./notation.ts";
 import type { Table } from "./table.ts";
 
 export type Patience = {
@@ -49,7 +49,7 @@ function isDecided(position: Position): boolean {
 }
 
 const waitingTurn = ({ endedAt }: Execution): Turn => ({
-  name: keepRunning,
+  name: notation.keepRunning,
   now: { micros: 0, event: 0 },
   edits: [],
   until: endedAt,

@@ -5,14 +5,13 @@ import { instantAt } from "../cluster/clock.ts";
 import { describeFault, type ForkEdit } from "../fork/edits.ts";
 import { pressed } from "../game/buttons.ts";
 import { handOf } from "../game/hand.ts";
-import { messageVerbs } from "../game/menus.ts";
+import { type MessageFault, messageMoveName } from "../game/menus.ts";
 import type { Position } from "../game/position.ts";
 import { struckBy } from "../game/struck.ts";
 import { momentAt } from "../scene/moment.ts";
 import { effectOf, movesIn, type Turn } from "../scene/story/change.ts";
 import { messageType } from "../words/message.ts";
 import { pendingIn } from "./settle.ts";
-import { messageName } from "../scene/story/event-words.ts";
 
 export type Strike = Omit<Turn, "until">;
 
@@ -66,7 +65,7 @@ function timesFor(position: Position, { actions }: StoredMove, hasClocks: boolea
 
 function* messageStrikes(
   position: Position,
-  kind: keyof typeof messageVerbs,
+  kind: MessageFault,
   { targets: [type], forMs = 1 }: StoredAction,
 ): Generator<Strike> {
   const { execution, staging } = position;
@@ -81,7 +80,7 @@ function* messageStrikes(
     const hand = handOf(staging, moment);
     const edits = kind === "lose" ? hand.lose(envelope) : hand.delay(envelope, forMs);
     if (typeof edits !== "string")
-      yield { name: `${messageVerbs[kind]} ${messageName(staging, envelope)}`, now: moment.now, edits };
+      yield { name: messageMoveName(staging, kind, envelope), now: moment.now, edits };
   }
 }
 

@@ -9,7 +9,6 @@ import { labelOf, partWords } from "./part-words.ts";
 import { partIn } from "../state/rows.ts";
 import { type Speech, speechOf, isOfClient } from "./speech.ts";
 import type { Staging } from "./staging.ts";
-import { english } from "../words/wording.ts";
 
 export type Present = Member & {
   readonly hasShortName: boolean;
@@ -99,8 +98,7 @@ export function momentAt(
 /** The author has not chosen the types of a standard client's messages, so they follow the language. */
 function relabeled({ execution, t }: Staging, flight: Flight): Flight {
   const { message } = execution.envelopes[flight.envelope]!;
-  if (t === english || execution.appearance?.labels?.[message] || !isOfClient(execution.messages[message]))
-    return flight;
+  if (execution.appearance?.labels?.[message] || !isOfClient(execution.messages[message])) return flight;
   return { ...flight, label: t(flight.label === "Request" ? "requestLabel" : "replyLabel") };
 }
 

@@ -1,5 +1,6 @@
 /** Parts of views, operations and messages in a few words. */
 import type { Execution, LogView, StateView, Value, ViewPart, ViewText } from "@lightcone/simulation";
+import type { Naming } from "../opponent/notation.ts";
 import { isSame } from "../same.ts";
 import { plain } from "../state/default-view.ts";
 import { gaugeWords, isGauge } from "../state/gauges.ts";
@@ -60,20 +61,20 @@ export function partWords(part: ViewPart | undefined, t: Wording): string {
   return list((part as readonly ViewText[]).slice(0, 20).map((item) => short(item, t)));
 }
 
-/** The values of an operation without their names: `write x`. Its `f` comes first. */
-export function operationWords(operation: Value | undefined, t = english): string {
+/** The values of an operation without their names: `write x`. Its `f` comes first. The names of moves contain it. */
+export function operationWords(operation: Value | undefined, t: Naming = english): string {
   if (!isRecord(operation ?? null)) return resultWords(operation ?? null, t);
   const { f, ...rest } = operation as Readonly<Record<string, Value>>;
   const values = [f, ...Object.values(rest)].filter((value) => value !== undefined && value !== null);
   return brief(values.map((value) => plain(value!)).join(" "), LONGEST);
 }
 
-export const resultWords = (result: Value, t: Wording): string =>
+export const resultWords = (result: Value, t: Naming): string =>
   result === null || result === "" || (isList(result) && result.length === 0)
     ? t("resultNothing")
     : brief(plain(result), LONGEST);
 
-/** The short label of a message: the author's, or else its type. */
+/** The short label of a message: the author's, or else its type. The names of moves contain it. */
 export function labelOf({ appearance, messages }: Execution, message: number): string {
   const worded = appearance?.labels?.[message];
   return worded ? brief(worded, 40) : messageType(messages[message] ?? null);

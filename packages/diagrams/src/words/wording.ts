@@ -10,8 +10,14 @@ import {
 
 export type Wording = Translator<typeof sceneMessages>;
 
-/** Our own words, without those that a course has replaced. Everything that is stored or matched uses them. */
+/** Our own words, without those that a course has replaced. They are only for display: moves are stored in `opponent/notation.ts`. */
 export const english: Wording = translator(sceneMessages);
+
+/** Writes the key and the values of a message in place of its text. Steps are compared in it, because solutions count them. */
+export const unworded: Wording = Object.assign(
+  (key: string, values: object = {}) => [key, ...Object.values(values)].join(" "),
+  english,
+);
 
 export const wordingFor = (translation: Translation | undefined): Wording =>
   translation?.areas[sceneMessages.name] ? translator(sceneMessages, translation) : english;

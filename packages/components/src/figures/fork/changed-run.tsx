@@ -1,4 +1,6 @@
 import { forkSentence, verdictSentences } from "@lightcone/diagrams/executions";
+import { translatedName } from "@lightcone/diagrams/game";
+import { wordedIn, wordingFor } from "@lightcone/diagrams/scene";
 import { useEffect, useRef, useState } from "react";
 import type { Changes, Play } from "../../session/play/play.ts";
 import { isBusy } from "../../session/play/reduce.ts";
@@ -58,6 +60,7 @@ const LeavingButton = ({
 function Comparison({ play, changes }: { readonly play: Play; readonly changes: Changes }) {
   const { panel, turns, playedBy, fork } = changes;
   const { name, staging } = originalScene(play).panels[panel]!;
+  const inEnglish = wordedIn(wordingFor(undefined), staging); // like the rest of Inspect
   const shownMoves = play.result?.found?.kind === "repelled" ? "The replayed moves" : "The opponent’s moves";
   return (
     <>
@@ -66,7 +69,7 @@ function Comparison({ play, changes }: { readonly play: Play; readonly changes: 
           {playedBy === "reader" ? "Your moves" : shownMoves}
           {name !== "" && ` in “${name}”`}:
         </b>{" "}
-        {turns.map((turn) => turn.name).join("; ")}.
+        {turns.map((turn) => translatedName(inEnglish, turn.name, turns)).join("; ")}.
       </p>
       <p role="status">
         {forkSentence(staging.execution, fork)} <b>{verdictSentences(staging.execution, fork).join(" ")}</b>

@@ -1,6 +1,7 @@
 /** Runs the searches of a play, keeps their results only for the code that they are about, and awards the marks. */
-import { describeMoves, type Finding, isSameSetting, searchGame } from "@lightcone/diagrams/game";
+import { type Finding, isSameSetting, parseScript, searchGame } from "@lightcone/diagrams/game";
 import { settingAfter, settingsOf } from "@lightcone/notebook/input-values";
+import type { PlayStep } from "@lightcone/simulation";
 import { isLesson, runsCells } from "../session.ts";
 import { awardMark, type Game, gameOf, hasEarnedWin, isSecondRound } from "./game.ts";
 import { type Purpose, requestSearch, searchRequestFor } from "./games.ts";
@@ -159,9 +160,9 @@ function helpFrom(game: Game, purpose: Purpose, finding: Finding): Judgment {
   if (finding.kind === "failed" || finding.kind === "survived") return { kind: finding.kind, verdict };
   if (purpose === "hint" && finding.kind === "won") {
     // Other inputs, or the edits in a notebook, leave the author's idea intact if its solution still wins.
-    const isAuthors =
-      goal.solution !== undefined &&
-      describeMoves(finding.script).join() === describeMoves(goal.solution).join();
+    const movesOf = (steps: readonly PlayStep[]) =>
+      JSON.stringify(parseScript(steps, game.stagings[finding.run]!));
+    const isAuthors = goal.solution !== undefined && movesOf(finding.script) === movesOf(goal.solution);
     const isHintTrue = isAuthors && goal.hint !== undefined && !hasOwnEdits(game);
     return isHintTrue ? writtenHint(game) : { kind: "hint", verdict };
   }

@@ -1,7 +1,9 @@
 /** Saves the reader's winning attack, and repeats it against their repair. */
 import {
+  describeMoves,
   goalOf,
   isReplayQuestion,
+  parseScript,
   readReplay,
   type ReplayQuestion,
   translatedName,
@@ -68,8 +70,12 @@ export function replayWords({ owner, skipped, run }: FailedAttack, { t, stagings
   const attack = t(owner === "reader" ? "yourAttack" : "authorsAttack");
   const count = skipped.length;
   if (count === 0) return t("replays", { attack });
-  const names = skipped.flatMap((move) => translatedName(stagings[run]!, move) ?? []);
-  const moves =
-    names.length === count ? names.map((text) => t("quoted", { text })) : t("skippedMoves", { count });
+  const staging = stagings[run]!;
+  const haveLabels = parseScript(skipped, staging).every(
+    ({ move }) => translatedName(staging, move) !== null,
+  );
+  const moves = haveLabels
+    ? describeMoves(skipped, staging).map((text) => t("quoted", { text }))
+    : t("skippedMoves", { count });
   return t("replaysWithout", { attack, moves, count });
 }

@@ -66,7 +66,7 @@ function hintFrom(play: FoundPlay, rules: Rules): string {
   const { t } = rules;
   const input = rules.inputs.find(({ name, value }) => play.setting[name] !== value);
   if (input !== undefined) return t("tryValue", { label: input.label });
-  const [first] = describeMoves(play.script, rules.stagings[play.run]);
+  const [first] = describeMoves(play.script, rules.stagings[play.run]!);
   if (first !== undefined) return t("firstMove", { move: first });
   return t(rules.inputs.length > 0 ? "needsNoChange" : "needsNoMove");
 }

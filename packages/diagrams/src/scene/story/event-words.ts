@@ -1,6 +1,7 @@
 /** Generated captions. One sentence can be about several nodes. */
 import { linksOf, type StateView, type ViewPart } from "@lightcone/simulation";
 import { timerDeedOf } from "@lightcone/simulation/parts";
+import type { Naming } from "../../opponent/notation.ts";
 import { isGauge } from "../../state/gauges.ts";
 import { markWords } from "../../state/intervals.ts";
 import { roleLabelOf } from "../../state/role-label.ts";
@@ -12,7 +13,7 @@ import { brief } from "../../words/visible.ts";
 import { differs, labelOf, operationWords, partWords } from "../part-words.ts";
 import { isOfClient, speechOf } from "../speech.ts";
 import type { Staging } from "../staging.ts";
-import { english, isTranslated, namesOrCount, type Wording } from "../../words/wording.ts";
+import { isTranslated, namesOrCount, unworded, type Wording } from "../../words/wording.ts";
 
 /** The caption of an event. Nodes that do the same at the same time share it. */
 export function eventWords(staging: Staging, events: readonly number[]): string {
@@ -52,12 +53,14 @@ const marksIn = (part: ViewPart | undefined, t: Wording): string[] =>
 
 /** The drawn parts of a view that differ from an earlier one, with their new values. */
 export function changesOf({ fields, t }: Staging, before: StateView, after: StateView): string[] {
-  const role = roleLabelOf(after)?.text;
+  const role = roleLabelOf(after, unworded)?.text;
   const changed = fields.filter((field) => differs(before, after, field));
   // A field that is gone is news only if there is no other.
   const present = changed.filter((field) => partIn(after, field) !== undefined);
   return [
-    ...(role !== undefined && role !== roleLabelOf(before)?.text ? [roleLabelOf(after, t)!.text] : []),
+    ...(role !== undefined && role !== roleLabelOf(before, unworded)?.text
+      ? [roleLabelOf(after, t)!.text]
+      : []),
     ...(present.length > 0 ? present : changed).map((field) => {
       const old = partIn(before, field);
       const part = partIn(after, field);
@@ -72,8 +75,8 @@ export function changesOf({ fields, t }: Staging, before: StateView, after: Stat
   ];
 }
 
-/** A message in a caption. A client's request is named by its operation. */
-export function messageWords({ execution }: Staging, message: number, t: Wording): string {
+/** A message in a caption, or in the name of a move. A client's request is named by its operation. */
+export function messageWords({ execution }: Staging, message: number, t: Naming): string {
   const { type, operation } = Object(execution.messages[message]) as { type?: string; operation?: never };
   if (execution.appearance?.labels?.[message] || !isOfClient(execution.messages[message]))
     return t("quoted", { text: labelOf(execution, message).replaceAll("“", "‘").replaceAll("”", "’") });
@@ -81,7 +84,7 @@ export function messageWords({ execution }: Staging, message: number, t: Wording
 }
 
 /** Such as `“Copy” from A to B`. */
-export function messageName(staging: Staging, envelope: number, t = english): string {
+export function messageName(staging: Staging, envelope: number, t: Naming): string {
   const { execution } = staging;
   const { from, to, message } = execution.envelopes[envelope]!;
   return t("messageBetween", {

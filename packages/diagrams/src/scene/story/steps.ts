@@ -11,7 +11,7 @@ import type { Staging } from "../staging.ts";
 import { effectOf, movesIn, type Turn } from "./change.ts";
 import { changesOf, deedWords, eventWords, messageName } from "./event-words.ts";
 import { translatedName } from "../../game/translated-name.ts";
-import { english, namesOrCount } from "../../words/wording.ts";
+import { namesOrCount, unworded } from "../../words/wording.ts";
 
 export type Step = Instant & {
   /** The caption. A long run has thousands of steps, so it is written when it is needed. */
@@ -117,8 +117,8 @@ function isAlike(staging: Staging, a: number, b: number): boolean {
   const { events } = staging.execution;
   if (events[a]!.at !== events[b]!.at || events.length > MANY_EVENTS) return false;
   const areServers = [a, b].every((event) => staging.servers.includes(events[event]!.node));
-  // Solutions count steps, so no translation may merge two of them.
-  const deedOf = (event: number) => deedWords({ ...staging, t: english }, event, []);
+  // Solutions count steps, so no label may merge two of them.
+  const deedOf = (event: number) => deedWords({ ...staging, t: unworded }, event, []);
   return areServers && deedOf(a) === deedOf(b);
 }
 
@@ -154,9 +154,10 @@ export const moveSteps = (staging: Staging, turns: readonly Turn[], told: readon
   });
 
 /** A turn from Inspect is named by the English descriptions of its faults. */
-function turnWords(staging: Staging, { name, edits }: Turn): string {
+function turnWords(staging: Staging, turn: Turn): string {
+  const { name, edits } = turn;
   const isOfInspect = name === edits.map(({ words }) => words).join("; ");
-  return translatedName(staging, name) ?? (isOfInspect ? staging.t("addFault") : name);
+  return translatedName(staging, name, [turn]) ?? (isOfInspect ? staging.t("addFault") : name);
 }
 
 /** A step for each partition and repair, and for each message that a fault has struck or, in a short run, that is lost. */
