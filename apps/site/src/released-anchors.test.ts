@@ -1,8 +1,9 @@
 import { createHash } from "node:crypto";
+import { releases } from "@lightcone/config/releases";
 import { anchorsOf, formerLessonsOf } from "@lightcone/lessons";
 import { cutCellsOf } from "@lightcone/lessons/successors";
-import { parseCell } from "@lightcone/notebook";
 import { expect, test } from "vitest";
+import { namesIn, partsOf, wordsIn } from "../tasks/released/parts.ts";
 import { realCourse } from "./fixtures/real-course.ts";
 import questionOptions from "./question-options.json" with { type: "json" };
 import released from "./released-anchors.json" with { type: "json" };
@@ -12,36 +13,45 @@ const course = await realCourse();
 const texts = course.parts.flatMap((part) => part.lessons).concat(course.opening);
 const successorsOf = (slug) => course.successors.get(slug) ?? texts.filter((lesson) => lesson.slug === slug);
 
-/** The ids of the parts of a lesson that links and saved work use. */
-function partsOf(lesson) {
-  const { headings, formerAnchors, cells, exercises, questions, inputs } = lesson;
-  const ids = (parts) => parts.map(({ id }) => id);
-  return {
-    headings: [...ids(headings), ...Object.keys(formerAnchors)],
-    cells: [...ids(cells), ...cutCellsOf(lesson)],
-    exercises: ids(exercises),
-    questions: [
-      ...ids(questions),
-      ...Object.keys(formerAnchors).flatMap((anchor) => /^question-(.+)/.exec(anchor)?.[1] ?? []),
-    ],
-    inputs: inputs.map(({ name }) => name),
-  };
-}
+const commits = releases.map(({ commit }) => commit);
+
+test("the lists cover every release", () => {
+  expect([released.releases, releasedNames.releases], "run npm run generate").toEqual([commits, commits]);
+});
+
+test("the lists are those that Git gives", { tags: "deep" }, async () => {
+  const { releasedLists } = await import("../tasks/released/lists.ts");
+  const advice =
+    "If the parser now gives other ids, released links break. Otherwise delete both lists, and run `npm run generate`";
+  expect(await releasedLists(commits), advice).toEqual({
+    "released-anchors.json": released,
+    "released-names.json": releasedNames,
+  });
+});
 
 test("every part of a released lesson can still be found under its old address, also if the lesson was renamed or split", () => {
-  for (const [slug, parts] of Object.entries(released)) {
+  for (const [slug, parts] of Object.entries(released.lessons)) {
     const successors = successorsOf(slug);
+    expect(successors, `No lesson has the slug or the former slug ${slug}`).not.toEqual([]);
     const today = successors.map(partsOf);
     for (const [kind, ids] of Object.entries(parts)) {
-      const missing = ids.filter((id) => !today.some((lesson) => lesson[kind].includes(id)));
+      const missing = wordsIn(ids).filter((id) => !today.some((lesson) => lesson[kind].includes(id)));
       expect({ slug, kind, missing }).toEqual({ slug, kind, missing: [] });
     }
     const anchors = successors.flatMap(anchorsOf);
     expect(anchors).toEqual(
-      expect.arrayContaining([...parts.headings, ...parts.cells.map((id) => `cell-${id}`)]),
+      expect.arrayContaining([...wordsIn(parts.headings), ...wordsIn(parts.cells).map((id) => `cell-${id}`)]),
     );
   }
 });
+
+test.each(Object.entries(released.labs))(
+  "the lab %s keeps its address and the ids of its stages",
+  (name, ids) => {
+    const stages = course.labs.find((lab) => lab.name === name)?.stages.map(({ id }) => id);
+    expect(stages).toEqual(expect.arrayContaining(wordsIn(ids)));
+  },
+);
 
 /** A hash of everything that gives a saved answer its meaning. */
 function hashOf({ kind, range, options }) {
@@ -62,22 +72,6 @@ test("the options of a question change only on purpose, because saved answers ar
   expect(Object.fromEntries([...retired, ...today]), advice).toEqual(questionOptions);
 });
 
-/** The names that each input, cell, solution and test of a lesson defines and uses. */
-function namesIn({ inputs, cells, exercises }) {
-  const read = (id, source) => {
-    const { declares, references } = parseCell(source).cell;
-    return { id, defines: declares.map(({ name }) => name), uses: references.map(({ name }) => name) };
-  };
-  return [
-    ...inputs.map(({ name }) => ({ id: null, defines: [name], uses: [] })),
-    ...cells.map(({ id, source }) => read(id, source)),
-    ...exercises.flatMap(({ id, solution, test }) => [
-      read(id, solution.text),
-      { ...read(null, test.text), defines: [] },
-    ]),
-  ];
-}
-
 /** The names that are undefined if `edit` replaces today's cell. A second definition does no harm: it stays in its cell. */
 function undefinedNames(cells, edit) {
   const replaced = cells.find(({ id }) => id === edit.id);
@@ -88,22 +82,25 @@ function undefinedNames(cells, edit) {
 }
 
 // Each line describes a released version of a cell or an answer: "id: defined names <- names of other cells".
-test.each(Object.entries(releasedNames))("a saved edit in %s leaves no name undefined", (slug, lines) => {
-  const today = successorsOf(slug).map((lesson) => ({
-    cells: namesIn(lesson),
-    former: formerLessonsOf(lesson, course.successors).find((former) => former.slug === slug),
-  }));
-  const cutCells = successorsOf(slug).flatMap(cutCellsOf);
-  const missing = lines.flatMap((line) => {
-    const [[id], defines, uses] = line.split(/:|<-/).map((part) => part.match(/\S+/g) ?? []);
-    if (cutCells.includes(id)) return []; // the page shows its edit as text
-    const lessons = today.filter(
-      ({ cells, former }) => cells.some((cell) => cell.id === id) && !former?.unrelated?.includes(id),
-    );
-    expect(lessons, id).not.toEqual([]);
-    return lessons
-      .flatMap(({ cells }) => undefinedNames(cells, { id, defines, uses }))
-      .map((name) => `${id}: ${name}`);
-  });
-  expect(missing, "Keep released names, and define new shared names in a new cell").toEqual([]);
-});
+test.each(Object.entries(releasedNames.lessons))(
+  "a saved edit in %s leaves no name undefined",
+  (slug, lines) => {
+    const today = successorsOf(slug).map((lesson) => ({
+      cells: namesIn(lesson),
+      former: formerLessonsOf(lesson, course.successors).find((former) => former.slug === slug),
+    }));
+    const cutCells = successorsOf(slug).flatMap(cutCellsOf);
+    const missing = lines.flatMap((line) => {
+      const [[id], defines, uses] = line.split(/:|<-/).map(wordsIn);
+      if (cutCells.includes(id)) return []; // the page shows its edit as text
+      const lessons = today.filter(
+        ({ cells, former }) => cells.some((cell) => cell.id === id) && !former?.unrelated?.includes(id),
+      );
+      expect(lessons, id).not.toEqual([]);
+      return lessons
+        .flatMap(({ cells }) => undefinedNames(cells, { id, defines, uses }))
+        .map((name) => `${id}: ${name}`);
+    });
+    expect(missing, "Keep released names, and define new shared names in a new cell").toEqual([]);
+  },
+);

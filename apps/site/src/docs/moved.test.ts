@@ -1,10 +1,10 @@
 import { movedGuides, successorsOfGuide } from "@lightcone/lessons/moved-guides";
 import { guideAnchors } from "@lightcone/lessons/manual";
 import { describe, expect, test } from "vitest";
+import { wordsIn } from "../../tasks/released/parts.ts";
+import released from "../released-anchors.json" with { type: "json" };
 import { formerGuides, guideTargets, movedGuide, movedGuidePages } from "./moved.ts";
 import { neededDocs } from "./needed.ts";
-import released from "./released-guides.json" with { type: "json" };
-import releasedAnchors from "./released-anchors.json" with { type: "json" };
 import { realGuides } from "./fixtures/guides.ts";
 import { docsPath } from "./sources.ts";
 
@@ -15,7 +15,7 @@ const addressesOf = (shown) => [
 ];
 
 test("every released guide is a page or leads to one", () => {
-  expect(addressesOf(guides)).toEqual(expect.arrayContaining(released.map(docsPath)));
+  expect(addressesOf(guides)).toEqual(expect.arrayContaining(Object.keys(released.guides).map(docsPath)));
 });
 
 test("every successor exists, and no redirect hides a guide", () => {
@@ -66,8 +66,8 @@ test("every released heading and cell is on the page that its address opens", ()
     const guide = guides.find((each) => docsPath(each.slug) === path);
     return [guide.slug, ...guideAnchors(guide)].includes(anchor);
   }
-  const lost = Object.entries(releasedAnchors).flatMap(([slug, anchors]) =>
-    anchors.split(" ").flatMap((anchor) => (isKept(slug, anchor) ? [] : `${slug}#${anchor}`)),
+  const lost = Object.entries(released.guides).flatMap(([slug, anchors]) =>
+    wordsIn(anchors).flatMap((anchor) => (isKept(slug, anchor) ? [] : `${slug}#${anchor}`)),
   );
   expect(lost).toEqual([]);
 });
