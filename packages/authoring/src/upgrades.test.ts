@@ -3,10 +3,12 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { deep } from "@lightcone/config/covered";
+import { latestRelease, releases } from "@lightcone/config/releases";
 import { afterAll, beforeEach, describe, expect, test } from "vitest";
 import { built } from "../test/built.ts";
 import { openCache } from "./cache/result-cache.ts";
 
+const fixtures = join(import.meta.dirname, "../test/fixtures/upgrades");
 const scratch = mkdtempSync(join(tmpdir(), "upgrades-"));
 const cwd = join(scratch, "course");
 const cache = openCache(join(scratch, "cache"), "test");
@@ -14,8 +16,7 @@ afterAll(() => rmSync(scratch, { recursive: true }));
 
 function restore(release: string) {
   rmSync(cwd, { recursive: true, force: true });
-  for (const folder of ["all-releases", release])
-    cpSync(join(import.meta.dirname, "../test/fixtures/upgrades", folder), cwd, { recursive: true });
+  for (const folder of ["all-releases", release]) cpSync(join(fixtures, folder), cwd, { recursive: true });
 }
 
 async function run(...args: string[]) {
@@ -34,48 +35,53 @@ function edit(file: string, from: string | RegExp, to: string) {
   writeFileSync(join(cwd, file), read(file).replace(from, to));
 }
 
-describe.each(deep(["e2b1c9e"], ["e2b1c9e", "03b44aab", "5c29e7f09"]))(
-  "a course that release %s recorded",
-  (release) => {
-    beforeEach(() => restore(release));
+const recorded = releases.map(({ commit }) => commit).filter((commit) => existsSync(join(fixtures, commit)));
 
-    test("passes without a new recording", async () => {
-      const words = release === "5c29e7f09" ? "✓ claims" : "note: cell `printed` has the same result";
-      expect(await run("check")).toEqual(ends(0, words));
-    });
+test("the latest release has recorded the course", () => {
+  expect(recorded, "The README of the fixtures says how to add it").toContain(latestRelease.commit);
+});
 
-    test("passes a quick check too", { tags: "deep" }, async () => {
-      expect(await run("check", "--quick")).toEqual(ends(0, "✓ claims"));
-    });
+describe.each(deep(["e2b1c9e"], recorded))("a course that release %s recorded", (release) => {
+  beforeEach(() => restore(release));
 
-    test.each([
-      ["run", /"fingerprint": "./, '"fingerprint": "x'],
-      ["packed", '"seed": 1', '"seed": 2'],
-      ["sweep", 'hits\\":5', 'hits\\":4'],
-      ["exploration", '"distinct": 4', '"distinct": 5'],
-      ["exploration", "3 nodes", "2 nodes"],
-      ["exploration", "All is well", "All is fine"],
-      ["printed", "complete: true", "complete: false"],
-      ["printed", "not exhausted", "exhausted"],
-      ["printed", "2 nodes; asynchronous", "2 nodes; synchronous"],
-      ["history", '"illegal"', '"ok"'],
-      ["judgment", "2 steps", "7 steps"],
-      ["own", "large", "small"],
-      ["own", "proper", "tidy"],
-      ["own", "listens", "talks"],
-      ["own", "bytes: 12", "bytes: 13"],
-      ["own", " events: 3,", ""],
-      ["own", "was slow", "was fast"],
-      ["omitted", /"lines": /, '"lines": 1'],
-      ["own-error", "today", "yet"],
-      ["library-error", "of 2", "of 3"],
-      ["exercises/quorum", /two quorums overlap|check 1/, "another check"],
-    ])("fails if the result of %s was not %s", { tags: "deep" }, async (id, from, to) => {
-      edit(recording(id), from, to);
-      expect(await run("check")).toEqual(ends(1, "changed (- recorded, + now)"));
-    });
-  },
-);
+  test("passes without a new recording", async () => {
+    const words = ["e2b1c9e", "03b44aab"].includes(release)
+      ? "note: cell `printed` has the same result"
+      : "✓ claims";
+    expect(await run("check")).toEqual(ends(0, words));
+  });
+
+  test("passes a quick check too", { tags: "deep" }, async () => {
+    expect(await run("check", "--quick")).toEqual(ends(0, "✓ claims"));
+  });
+
+  test.each([
+    ["run", /"fingerprint": "./, '"fingerprint": "x'],
+    ["packed", '"seed": 1', '"seed": 2'],
+    ["sweep", 'hits\\":5', 'hits\\":4'],
+    ["exploration", '"distinct": 4', '"distinct": 5'],
+    ["exploration", "3 nodes", "2 nodes"],
+    ["exploration", "All is well", "All is fine"],
+    ["printed", "complete: true", "complete: false"],
+    ["printed", "not exhausted", "exhausted"],
+    ["printed", "2 nodes; asynchronous", "2 nodes; synchronous"],
+    ["history", '"illegal"', '"ok"'],
+    ["judgment", "2 steps", "7 steps"],
+    ["own", "large", "small"],
+    ["own", "proper", "tidy"],
+    ["own", "listens", "talks"],
+    ["own", "bytes: 12", "bytes: 13"],
+    ["own", " events: 3,", ""],
+    ["own", "was slow", "was fast"],
+    ["omitted", /"lines": /, '"lines": 1'],
+    ["own-error", "today", "yet"],
+    ["library-error", "of 2", "of 3"],
+    ["exercises/quorum", /two quorums overlap|check 1/, "another check"],
+  ])("fails if the result of %s was not %s", { tags: "deep" }, async (id, from, to) => {
+    edit(recording(id), from, to);
+    expect(await run("check")).toEqual(ends(1, "changed (- recorded, + now)"));
+  });
+});
 
 describe("after a new recording", () => {
   beforeEach(async () => {

@@ -57,6 +57,10 @@ test("the id of a path survives new paths, differs from a namesake's, and contai
   expect(pathId([path, path], 1)).not.toBe(pathId([path], 0));
 });
 
+test("a path has the id that release 38eabbb42 stored in its readers' browsers", () => {
+  expect(pathId([{ title: "For engineers" }], 0)).toBe("path-92e93c");
+});
+
 describe("Continue", () => {
   const { syllabus } = ordersOf(withWeeks({ lessons: ["c", "a"], assignment: "one" }, { lessons: ["b"] }));
   const listed = [...lessons, { slug: "labs/store", title: "Store", exercises: ["put", "get"], isLab: true }];

@@ -1,5 +1,8 @@
+import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { studentNameIn } from "./student-name.ts";
+import { triesIn } from "./tries.ts";
 import { noWork, type Json, type Work } from "./work.ts";
 import { readWorkFile, writeWorkFile } from "./work-file.ts";
 
@@ -36,6 +39,17 @@ test("a file names its format and has no data that matters only in one browser",
     edits: [{ lesson: "system-models", cell: "gst", source: "1;\n“2”;" }],
   });
   expect(written).not.toContain('"id": "a"');
+});
+
+test("an export of release 38eabbb42 keeps the student's name and the tries at assigned drills", () => {
+  const path = new URL("../../../test/fixtures/upgrades/38eabbb42-saved-work.json", import.meta.url);
+  const { answers } = readWorkFile(readFileSync(path, "utf8")).file;
+  expect(studentNameIn(answers)).toBe("Student One");
+  const rows = answers.map(({ id, answer }) => [id, answer]);
+  expect(triesIn(rows, "one", { slug: "pictures", formerSlugs: [], id: "log" })).toMatchObject([
+    { number: 1, isRight: false, answer: { answer: "1" }, questionHash: expect.any(String) },
+    { number: 2, isRight: true },
+  ]);
 });
 
 test("a written file can be read, whatever its answers", () => {
