@@ -17,7 +17,7 @@ jobs:
   test:
     name: Node ${{ matrix.node }} on ${{ matrix.system }}
     runs-on: ${{ matrix.system }}
-    timeout-minutes: 60 # about three times the usual duration
+    timeout-minutes: 180 # only ends a hang; two slow cores need about an hour
     strategy:
       fail-fast: false
       matrix:

@@ -35,7 +35,7 @@ jobs:
     permissions:
       contents: write
     runs-on: ubuntu-24.04
-    timeout-minutes: 60 # about three times the usual duration
+    timeout-minutes: 180 # only ends a hang; two slow cores need about an hour
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
