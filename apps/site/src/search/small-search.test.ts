@@ -1,4 +1,4 @@
-/** The rules of the ranking, on a few entries. `search-entries.test.ts` searches the real course. */
+/** The rules of the ranking, on a few entries. `search-entries.content.test.ts` searches the real course. */
 import { expect, test } from "vitest";
 import { createSearch } from "./search-entries.ts";
 

@@ -5,7 +5,7 @@ import { run } from "./run-examples.ts";
 
 /** The examples of these pages need a browser or React. Tests of their packages run them. */
 const elsewhere: Readonly<Record<string, string>> = {
-  "packages/components/README.md": "packages/components/src/readme.test.tsx",
+  "packages/components/README.md": "packages/components/src/readme.manual.test.tsx",
   "packages/sandbox/README.md": "packages/sandbox/src/runs.browser.test.ts",
 };
 

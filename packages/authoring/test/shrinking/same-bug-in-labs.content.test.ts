@@ -1,5 +1,5 @@
 // @module-tag deep
-/** As `same-bug.test.ts`, for the labs. Both take minutes, and separate files run side by side. */
+/** As `same-bug.content.test.ts`, for the labs. Both take minutes, and separate files run side by side. */
 import { stageRequest } from "@lightcone/notebook/labs";
 import { test, vi } from "vitest";
 import { course as folder } from "../../src/folders.ts";
