@@ -5,33 +5,18 @@ import { corePackages } from "./layers.mjs";
 /** Any folder, because a test file that the pattern missed would never run. */
 export const testFiles = "**/*.test.{ts,tsx}";
 
+/** A test shows its kind in its name, as in `exam.integration.test.ts`, or lies in a folder with the name of the kind. */
+const ofKind = (/** @type {string} */ kind) => [`**/*.${kind}.test.{ts,tsx}`, `**/${kind}/${testFiles}`];
+
 /** A file belongs to the first project that has a pattern for it. */
 const patterns = {
-  browser: ["**/*.browser.test.ts"],
+  browser: ofKind("browser"),
   repository: [`packages/config/${testFiles}`],
+  smoke: ofKind("smoke"),
+  manual: ofKind("manual"),
+  content: ofKind("content"),
+  integration: ofKind("integration"),
   core: [`packages/{${corePackages.join()}}/${testFiles}`],
-  // These read a guide or a README.
-  manual: [
-    `apps/site/src/docs/${testFiles}`,
-    "apps/site/src/search/docs-search.test.ts",
-    "apps/site-e2e/pictures/pictures.test.ts",
-    `packages/authoring/test/manual/${testFiles}`,
-    `packages/cli/src/reference/${testFiles}`,
-    "packages/components/src/readme.test.tsx",
-    "packages/lessons/src/text/syntax-guide.test.ts",
-    "packages/release/src/{credits,entry-points}.test.ts",
-  ],
-  // These read the text of one of our lessons or labs, also by including it in a course of their own.
-  content: [
-    `content/${testFiles}`,
-    "apps/site/src/{edited-lessons,lesson-notebooks,released-anchors,search/search-entries}.test.ts",
-    "packages/authoring/src/check/{included,recorded-pictures,released-anchors,split-lessons}.test.ts",
-    "packages/authoring/src/{compare/own-course,contained/cheating,publish/site-recordings,upgrades}.test.ts",
-    "packages/authoring/src/labs/{degenerate-answers,shop-in-node,stage-scenes,syntax-lines}.test.ts",
-    `packages/authoring/test/releases/${testFiles}`,
-    "packages/cli/src/{courses/list-built-in,editor/editor,lab/lab,lab/student,new/copy}.test.ts",
-    "packages/lessons/src/shared-parts/shared-parts.test.ts",
-  ],
   platform: [testFiles],
 };
 

@@ -70,7 +70,12 @@ const workspace = defineConfig({
   test: {
     ...ofRun,
     projects: testProjects.map(({ name, include, exclude }) => {
-      const settings = mergeConfig(name === "core" ? computing : shared, { test: { name, exclude } });
+      // Only the quick run must be quick, so a deep test may start what it needs.
+      const isQuickUnit = !isDeep && (name === "core" || name === "platform");
+      const setupFiles = isQuickUnit ? [here("./src/unit.setup.ts")] : [];
+      const settings = mergeConfig(name === "core" ? computing : shared, {
+        test: { name, exclude, setupFiles },
+      });
       return { ...settings, test: { ...settings["test"], include } };
     }),
   },

@@ -39,7 +39,7 @@ const run = (args, env = {}) =>
 
 test("the default parts need neither a clone nor a browser", () => {
   const { status, stdout } = run([]);
-  expect(stdout.match(/[✓✗] \w+/g)).toEqual(["✓ core", "✓ platform", "✓ content"]);
+  expect(stdout.match(/[✓✗] \w+/g)).toEqual(["✓ core", "✓ platform", "✓ smoke"]);
   expect(status).toBe(0);
 });
 

@@ -55,8 +55,8 @@ function runNode(nodeArgs: readonly string[]): boolean {
 function usage({ command, parts, defaults }: Suite): string {
   return [
     `\`${command}\` runs the parts with a star, and \`${command} -- PART...\` those that you name:`,
-    ...parts.map(({ name, covers }) => `${defaults.includes(name) ? "*" : " "} ${name.padEnd(11)}${covers}`),
-    "`npm run check` runs every part that `npm test -- --help` lists.",
+    ...parts.map(({ name, covers }) => `${defaults.includes(name) ? "*" : " "} ${name.padEnd(13)}${covers}`),
+    "`npm run check` covers every part that `npm test -- --help` lists.",
     "To run the tests of one package or file, write `npx vitest run PATH`.",
     "To check one lesson, write `npx --no lightcone check --lesson SLUG`.",
   ].join("\n");

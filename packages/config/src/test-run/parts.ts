@@ -47,22 +47,34 @@ const gates: Part = {
 export const quick: Suite = {
   command: "npm test",
   isDeep: false,
-  defaults: ["core", "platform", "content"],
+  defaults: ["core", "platform", "smoke"],
   parts: [
     lint,
     typecheck,
     gates,
     {
       name: "core",
-      covers: "the simulator, the checkers, the protocols and the diagrams",
+      covers: "unit tests of the simulator, the checkers, the protocols and the diagrams",
       projects: ["lightcone"],
       targets: ["test-core"],
     },
     {
       name: "platform",
-      covers: "notebooks, components, grading and the commands",
+      covers: "unit tests of notebooks, components, grading and the commands",
       projects: ["lightcone"],
       targets: ["test-platform"],
+    },
+    {
+      name: "smoke",
+      covers: "four main lessons, and a new course through `check` and `grade`",
+      projects: ["lightcone"],
+      targets: ["main-lessons", "test-smoke"],
+    },
+    {
+      name: "integration",
+      covers: "the tests that start a process, compile a course, or read the course or the manual",
+      projects: ["lightcone"],
+      targets: ["test-integration", "test-content", "test-manual"],
     },
     {
       name: "content",
