@@ -35,6 +35,20 @@ testLint([
   ["packages/sandbox/src/*.d.ts", "export declare module A {}", "namespace"],
   [source, '/// <reference path="./a.d.ts" />', "triple-slash-reference"],
 
+  // The category `correctness` covers sources, scripts and tests. An exempt file is exempt from only one rule.
+  [source, "export const has = (a) => a === NaN;", "use-isnan"],
+  [testFile, "await Promise.all([await f(), g()]);", "no-await-in-promise-methods"],
+  ["packages/config/bin/*.mjs", 'new Error("never thrown");', "missing-throw"],
+  ["packages/simulation/src/trace/table.ts", "f(new Array(3));"],
+  ["packages/simulation/src/engine/network.ts", "export const has = (a) => a === NaN;", "use-isnan"],
+  ["packages/simulation/src/trace/*.ts", "f(new Array(3));", "no-new-array"],
+  ["packages/components/src/*.tsx", "export const A = ({ list }) => list.map((a) => <b>{a}</b>);", "jsx-key"],
+  [
+    "packages/components/src/*.tsx",
+    'import { useEffect } from "react"; export function useA(a) { useEffect(() => f(a), []); }',
+    "exhaustive-deps",
+  ],
+
   // A comment that disables a rule must be needed.
   [source, `${directive}\nexport type A = any;`],
   [source, `${directive}\nexport type A = 1;`, "Unused"],
