@@ -38,7 +38,7 @@ const notImported = {
   components: { entry: ["test/{page,*-page,grammar,pictures}.tsx", "test/sandbox-worker.ts"] },
   config: {
     entry: ["lint/plugin.mjs", "src/*.setup.ts", "src/covered-reporter.ts", "src/*/print-*.ts"],
-    ignoreDependencies: ["@nx/js", "@oxc-node/core", "typescript-native"],
+    ignoreDependencies: ["@oxc-node/core", "typescript-native"],
   },
   content: { entry: ["**/claims.ts"], ignoreDependencies: ["@lightcone/matrix", "@lightcone/services"] },
   release: {

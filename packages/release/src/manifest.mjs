@@ -58,7 +58,8 @@ export function currentManifest(text) {
  * @param {string} text
  */
 export function releasedManifest(text) {
-  const { scripts: _scripts, workspaces: _workspaces, nx: _nx, ...released } = JSON.parse(text);
+  const released = JSON.parse(text);
+  for (const key of ["scripts", "workspaces", "overrides", "nx"]) delete released[key];
   return `${JSON.stringify(released, null, 2)}\n`;
 }
 

@@ -12,7 +12,7 @@ test("package.json lists all entry points and dependencies: `npm run generate` d
 
 test("a released package has no scripts, which package managers would report, and no workspaces", () => {
   const released = JSON.parse(releasedManifest(manifest));
-  const { scripts, workspaces, nx, ...rest } = JSON.parse(manifest);
+  const { scripts, workspaces, overrides, nx, ...rest } = JSON.parse(manifest);
   expect(released).toEqual(rest);
-  expect([scripts, workspaces, nx]).not.toContain(undefined);
+  expect([scripts, workspaces, overrides, nx]).not.toContain(undefined);
 });

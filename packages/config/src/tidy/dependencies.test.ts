@@ -8,12 +8,10 @@ import { lockProblems, nodeProblems, pinProblems } from "./dependencies.ts";
 const json = (path: string, value: unknown) => ({ path, text: JSON.stringify(value) });
 
 test("reports a version other than the pinned one, with the reason for the pin", () => {
-  const files = [
-    json("packages/a/package.json", { dependencies: { typescript: "^7.0.0", "@nx/js": "23.3.0" } }),
-  ];
+  const files = [json("packages/a/package.json", { dependencies: { typescript: "^7.0.0", nx: "23.3.0" } })];
   expect(pinProblems(files)).toEqual([
     "packages/a/package.json: typescript ^7.0.0, but ^6\\.0\\.\\d+$ is pinned: 7 has no JavaScript API, which Nx and the editors need",
-    "packages/a/package.json: @nx/js 23.3.0, but ^23\\.2\\.1$ is pinned: Nx and its plugins must have the same version",
+    "packages/a/package.json: nx 23.3.0, but ^23\\.3\\.3$ is pinned: the test of the caches imports its internal modules",
   ]);
 });
 

@@ -9,7 +9,7 @@ export const pins: readonly { readonly name: RegExp; readonly version: RegExp; r
     version: /^6\.0\.\d+$/,
     why: "7 has no JavaScript API, which Nx and the editors need",
   },
-  { name: /^(nx|@nx\/.*)$/, version: /^23\.2\.1$/, why: "Nx and its plugins must have the same version" },
+  { name: /^nx$/, version: /^23\.3\.3$/, why: "the test of the caches imports its internal modules" },
   { name: /^next$/, version: /^16\.5\.3$/, why: "tested with this React" },
   { name: /^(react|react-dom)$/, version: /^19\.3\.1$/, why: "tested with this Next" },
   { name: /^monaco-editor$/, version: /^0\.58\.0$/, why: "its module paths move between versions" },
