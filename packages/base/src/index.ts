@@ -25,7 +25,9 @@ export {
   record,
 } from "./predicates.ts";
 export {
+  byzantineTimer,
   deadEndCaption,
+  isAsynchronousModel,
   isBareViolation,
   pauseMsIn,
   readServiceTimer,
@@ -33,6 +35,7 @@ export {
   replaceHandler,
   replaceSites,
   splitAtCells,
+  statusIn,
   tableVerdictIn,
   withoutExplorationRemarks,
   withoutNodes,

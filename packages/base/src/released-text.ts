@@ -42,6 +42,15 @@ export const withoutExplorationRemarks = (checked: string): string =>
     1,
   )[0]!;
 
+/** The timer at which a Byzantine node acts in the counterexample of an exploration. */
+export const byzantineTimer = "as it likes";
+
+/** Whether the description of a run's model begins with asynchronous timing. */
+export const isAsynchronousModel = (description: string): boolean => description.startsWith("asynchronous");
+
+/** The status in the name of a service's incident, such as "shop answered POST /pay with 500". */
+export const statusIn = (incident: string): number => Number(/ (\d+)$/.exec(incident)?.[1]);
+
 /** Reads a place in the code of a service, such as "line 3 of shop". The states of services contain these. */
 export function readSite(site: string): { readonly cell: string; readonly line: number } | null {
   const [, line, cell] = /^line (\d+) of (.+)$/.exec(site) ?? [];

@@ -1,4 +1,4 @@
-import { listed, plainCount } from "@lightcone/base";
+import { listed, plainCount, statusIn } from "@lightcone/base";
 import type { NodeId, Run } from "@lightcone/simulation";
 import { messageWords, ms } from "../../shrink/story/words.ts";
 import { envelopesOf, protocolOf, type Sent } from "./envelopes.ts";
@@ -192,7 +192,8 @@ function silence({ run, messages, client, since, at, supplied, views }: Scene): 
       ) &&
       !recent.some(({ from, to }) => from === node && to === client),
   );
-  const hasErrors = Object.keys(run.services?.statuses ?? {}).some((words) => / 5(?!03)\d\d$/.test(words));
+  const statuses = Object.keys(run.services?.statuses ?? {}).map(statusIn);
+  const hasErrors = statuses.some((status) => status >= 500 && status !== 503);
   const outcome = hasErrors
     ? "gave no answer that ends an operation: clients retry after any 5xx but 503"
     : "did not reply";

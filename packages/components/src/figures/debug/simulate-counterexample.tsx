@@ -1,3 +1,4 @@
+import { isAsynchronousModel } from "@lightcone/base";
 import { useContext, useState } from "react";
 import { AskRunContext } from "../context.ts";
 import { RequestedRun } from "./requested-run.tsx";
@@ -7,7 +8,7 @@ export const simulationRequest = { title: "The counterexample in the simulator" 
 /** Whether an execution is the counterexample of an exploration, which has the seed 0, in a model that the simulator repeats. */
 export function canSimulate(execution: object | null): boolean {
   const { seed, model } = (execution ?? {}) as { seed?: unknown; model?: unknown };
-  return seed === 0 && String(model).startsWith("asynchronous");
+  return seed === 0 && isAsynchronousModel(String(model));
 }
 
 type Props = { readonly execution: object | null; readonly isLive: boolean };

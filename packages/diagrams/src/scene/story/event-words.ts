@@ -1,4 +1,5 @@
 /** Generated captions. One sentence can be about several nodes. */
+import { byzantineTimer } from "@lightcone/base";
 import { linksOf, type StateView, type ViewPart } from "@lightcone/simulation";
 import { timerDeedOf } from "@lightcone/simulation/parts";
 import type { Naming } from "../../opponent/notation.ts";
@@ -120,7 +121,7 @@ function causeOf(staging: Staging, event: number, count: number): string | null 
 }
 
 function timerWords(timer: string, count: number, t: Wording): string {
-  if (timer.startsWith("as it likes")) return t("deedArbitrary", { count }); // the timer of a Byzantine node in an exploration
+  if (timer.startsWith(byzantineTimer)) return t("deedArbitrary", { count });
   if (timer.startsWith("next ")) return t("deedBegan", { count, timer: timerName(timer) });
   return /time ?out|election|patience|no answer/i.test(timer)
     ? t("deedTimedOut", { count })

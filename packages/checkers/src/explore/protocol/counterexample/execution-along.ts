@@ -1,3 +1,4 @@
+import { byzantineTimer } from "@lightcone/base";
 import type { Execution } from "@lightcone/simulation";
 import { textUnder } from "../../table/forms.ts";
 import type { Special } from "../time/scheduler.ts";
@@ -7,9 +8,6 @@ import type { World } from "../worlds/world.ts";
 import { ExecutionWriter } from "./execution-writer.ts";
 import { isSpecial, type Path } from "./path.ts";
 import { branchesOfExecution } from "./prints.ts";
-
-/** The timer name that diagrams show for a Byzantine node without handlers. */
-const byzantineTimer = "as it likes";
 
 /**
  * A path through an exploration as an execution that can be drawn. Exploration has no clock, so times only show the
