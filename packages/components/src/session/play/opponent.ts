@@ -1,7 +1,12 @@
 /** Runs the searches of a play, keeps their results only for the code that they are about, and awards the marks. */
-import { type Finding, isSameSetting, parseScript, searchGame } from "@lightcone/diagrams/game";
+import {
+  type Finding,
+  isSameSetting,
+  parseScript,
+  searchGame,
+  type StoredGoal,
+} from "@lightcone/diagrams/game";
 import { settingAfter, settingsOf } from "@lightcone/notebook/input-values";
-import type { PlayStep } from "@lightcone/simulation";
 import { isLesson, runsCells } from "../session.ts";
 import { awardMark, type Game, gameOf, hasEarnedWin, isSecondRound } from "./game.ts";
 import { type Purpose, requestSearch, searchRequestFor } from "./games.ts";
@@ -160,7 +165,7 @@ function helpFrom(game: Game, purpose: Purpose, finding: Finding): Judgment {
   if (finding.kind === "failed" || finding.kind === "survived") return { kind: finding.kind, verdict };
   if (purpose === "hint" && finding.kind === "won") {
     // Other inputs, or the edits in a notebook, leave the author's idea intact if its solution still wins.
-    const movesOf = (steps: readonly PlayStep[]) =>
+    const movesOf = (steps: StoredGoal["solution"] = []) =>
       JSON.stringify(parseScript(steps, game.stagings[finding.run]!));
     const isAuthors = goal.solution !== undefined && movesOf(finding.script) === movesOf(goal.solution);
     const isHintTrue = isAuthors && goal.hint !== undefined && !hasOwnEdits(game);
