@@ -41,6 +41,7 @@ const notImported = {
     ignoreDependencies: ["@oxc-node/core", "typescript-native"],
   },
   content: { entry: ["**/claims.ts"], ignoreDependencies: ["@lightcone/matrix", "@lightcone/services"] },
+  protocols: { entry: ["evidence/compatible-claims.ts"] },
   release: {
     entry: ["src/build.mjs", "src/installed/*", "test/prove.mjs"],
     ignoreDependencies: ["@lightcone/.+"],
@@ -57,7 +58,7 @@ const notImported = {
   "site-e2e": { ignoreDependencies: ["@lightcone/site"] },
 };
 
-const everywhere = ["**/*.{test,test-d,spec,bench}.{ts,tsx,mjs}"];
+const everywhere = ["**/*.{test,test-d,spec,bench}.{ts,tsx,mjs}", "src/compatible/*.ts"];
 
 /** @type {import("knip").KnipConfig} */
 export default {

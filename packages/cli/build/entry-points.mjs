@@ -27,7 +27,10 @@ const recommended = [
   "node",
 ];
 
-/** Released entry points that keep working, but that no manual, reference or editor offers. */
+/**
+ * Released entry points that keep working, but that no manual, reference or editor offers. Each has a frozen list of names in the folder
+ * `src/compatible` of its package, so the workspace's module with the same name is internal.
+ */
 const compatible = [
   "simulation/arithmetic",
   "simulation/continuation",
@@ -55,13 +58,14 @@ const compatible = [
 ];
 
 /**
- * The entry points with a source of their own. Every other one is the workspace's module `@lightcone/NAME`.
+ * The entry points with a source of their own. Every other recommended one is the workspace's module `@lightcone/NAME`.
  * @type {Readonly<Record<string, string>>}
  */
 const ownSources = {
   ".": "packages/cli/src/root.ts",
   authoring: "packages/cli/src/authoring.ts",
   node: "packages/cli/src/node/index.ts",
+  "protocols/claims": "packages/protocols/evidence/compatible-claims.ts", // `src` must not import evidence
 };
 
 /** @typedef {object} Module
@@ -77,10 +81,16 @@ const ownSources = {
  */
 export const entryPoints = () => [
   ...recommended.flatMap(modulesNamed).map((module) => ({ ...module, isRecommended: true })),
-  ...compatible.flatMap(modulesNamed).map((module) => ({ ...module, isRecommended: false })),
+  ...compatible.map((name) => ({ name, source: ownSources[name] ?? frozenList(name), isRecommended: false })),
 ];
 
-/** @param {string} name An item of the lists. @returns {Module[]} */
+/** @param {string} name */
+function frozenList(name) {
+  const [layer, file = "index"] = name.split("/");
+  return `packages/${layer}/src/compatible/${file}.ts`;
+}
+
+/** @param {string} name An item of `recommended`. @returns {Module[]} */
 function modulesNamed(name) {
   const source = ownSources[name];
   if (source !== undefined) return [{ name, source }];

@@ -3,7 +3,7 @@
  * `./executions` is the smaller entry
  * point for pages that show only executions.
  */
-export * from "./executions.ts";
+export * from "./compatible/executions.ts";
 
 // Explorations and sweeps.
 export type { Bar } from "./shown/bars.ts";

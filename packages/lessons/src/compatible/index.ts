@@ -1,0 +1,82 @@
+/** The released names of `lightcone/lessons`. This list is frozen: only its paths may change. */
+export { labSlug, sumOfPoints } from "@lightcone/notebook/exercises";
+export { inputId } from "@lightcone/notebook/inputs";
+export { ownerOf, type Task, tasksOf } from "../assignments/tasks.ts";
+export {
+  type BibliographyReading,
+  inListOrder,
+  readBibliography,
+  type Work,
+} from "../course/bibliography.ts";
+export {
+  type CourseLesson,
+  type CourseReading,
+  findLesson,
+  findRenamedLesson,
+  findSuccessors,
+  languageOf,
+  neighbors,
+  readCourse,
+  textsOf,
+} from "../course/course.ts";
+export { type Definition, type GlossaryReading, readGlossary } from "../course/glossary.ts";
+export { toKebabCase } from "../course/names.ts";
+export { needProblems, pathProblems } from "../course/order.ts";
+export { type ClaimsReading, readClaims, type RecordedClaim } from "../course/recorded-claims.ts";
+export {
+  anchorsOf,
+  type FormerLesson,
+  formerLessonsOf,
+  movedAnchors,
+  successorsIn,
+} from "../course/successors.ts";
+export { writtenProblemsOf } from "../course/written-problems.ts";
+export { didYouMean } from "../diagnostics/nearest.ts";
+export { isError } from "../diagnostics/problem.ts";
+export type { ExerciseFiles } from "../exercises/exercise-files.ts";
+export {
+  ancestorsOf,
+  exerciseTest,
+  piecesOf,
+  publishedCode,
+  publishedSolution,
+} from "../exercises/lesson-code.ts";
+export { type Mentioned, mentionsAsText } from "../exercises/mentions-as-text.ts";
+export type {
+  ExerciseSource,
+  LessonExercise,
+  LessonQuestion,
+  NumberRange,
+  QuestionOption,
+  RightAnswer,
+  WrongAnswer,
+} from "../exercises/types.ts";
+export { targetKey } from "../files/types.ts";
+export { isIncluded, type Reuse } from "../included/reuse.ts";
+export { plantedBugs } from "../labs/bugs.ts";
+export { labNames } from "../labs/names.ts";
+export type { Lab, LabStage } from "../labs/types.ts";
+export { type Combination, combinationsOf } from "../text/choices.ts";
+export type {
+  Assignment,
+  Course,
+  CourseOptions,
+  Element,
+  Heading,
+  LessonCell,
+  LessonDrill,
+  LessonInput,
+  LessonIR,
+  LessonLink,
+  LessonPicture,
+  LessonProblem,
+  Mention,
+  Notation,
+  Position,
+  ProseNumber,
+  Textbook,
+  Week,
+} from "../text/ir.ts";
+export { linkProblems } from "../text/links.ts";
+export { type Known, unknownMentions } from "../text/mentions.ts";
+export { type LessonReading, parseLesson } from "../text/parse-lesson.ts";

@@ -1,0 +1,29 @@
+/** The released names of `lightcone/lessons/load`. This list is frozen: only its paths may change. */
+export { loadTasks } from "../assignments/load-tasks.ts";
+export type { Bundle } from "../components/bundle.ts";
+export { type CourseList, loadCourseList } from "../course/course-list.ts";
+export { readRecording, recordingsFolder, recordingVersion } from "../course/recordings.ts";
+export type { References } from "../course/references.ts";
+export { decodeText, encodingOf } from "../decode-text.ts";
+export { courseProblems, nameProblems } from "../diagnostics/course-problems.ts";
+export type { Loaded } from "../diagnostics/problem.ts";
+export { type Asset, assetOf } from "../files/assets.ts";
+export { passiveSvg } from "../files/passive-svg.ts";
+export { examSeedFile } from "../files/publishable.ts";
+export { textCopier } from "../included/with-included.ts";
+export {
+  assignmentProblems,
+  type CourseReader,
+  labProblems,
+  type LessonTexts,
+  loadWhole,
+  openCourse,
+  type ParseMemory,
+  type WholeCourse,
+} from "../load.ts";
+export { sitePages } from "../text/addresses.ts";
+export type { TextElement } from "../text/element-names.ts";
+export { gap, type Passage, passagesOf } from "../text/passages.ts";
+export { standardColors } from "../theme/colors.ts";
+export type { PartPicture } from "../theme/part-pictures.ts";
+export type { Theme, ThemeFont } from "../theme/read-theme.ts";

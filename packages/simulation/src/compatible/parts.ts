@@ -1,0 +1,87 @@
+/** The released names of `lightcone/simulation/parts`. This list is frozen: only its paths may change. */
+export { groupDigits, nearest } from "@lightcone/base";
+export { builtInClient } from "../clients/client.ts";
+export { guestPatienceMs } from "../clients/guests.ts";
+export { type Script, scriptOf } from "../clients/scripted.ts";
+export { checkWorkload, clientNames } from "../clients/workload.ts";
+export { clockless } from "../engine/contexts.ts";
+export { culpritOf } from "../engine/exception.ts";
+export {
+  changesItsInput,
+  checkStep,
+  draftAdvice,
+  handlerMissing,
+  impure,
+  unknownNode,
+} from "../engine/handler-mistakes.ts";
+export type { ConnectionEnd } from "../engine/live/connections.ts";
+export { type LiveRun, liveRun, type NodeReports } from "../engine/live/live-run.ts";
+export {
+  reportedPrints,
+  reportPrint,
+  runningStep,
+  setExploredStep,
+  withoutPrints,
+} from "../engine/printing.ts";
+export { simulateUntil, type SoFar } from "../engine/simulate.ts";
+export { rememberFailedStep } from "../engine/stopped-runs.ts";
+export { knownMessages, readVersions, type Versions } from "../engine/versions.ts";
+export { checkModel } from "../model/system-model.ts";
+export { neighborsUnder } from "../model/topology.ts";
+export { missingAssumptions } from "../protocol/assumptions.ts";
+export { checkProtocol } from "../protocol/define-protocol.ts";
+export { asLive, isLive, resumedAtIn, type Surroundings, surroundingsOf } from "../protocol/live.ts";
+export { nameNodes } from "../protocol/node-names.ts";
+export type { AnyProtocol, Tagged } from "../protocol/protocol.ts";
+export { signaturesIn } from "../protocol/signature.ts";
+export { describeException, isSameException, type Thrown, thrownOf } from "../runs/exceptions.ts";
+export {
+  type EventAddress,
+  type OpenQuestion,
+  type Origin,
+  originOf,
+  type RunAddress,
+  withOrigin,
+} from "../runs/origin.ts";
+export {
+  capturePrints,
+  describePrints,
+  type Echo,
+  type Print,
+  type Prints,
+  printsOf,
+} from "../runs/prints.ts";
+export { sharedClasses } from "../runs/shared-classes.ts";
+export { describeCoverage, gapsIn, gapsOfSweep, undecidedIn } from "../sweep/coverage-words.ts";
+export {
+  coverageOf,
+  emptyCoverage,
+  type FaultPlan,
+  kindOfOperation,
+  mergeCoverage,
+} from "../sweep/coverage.ts";
+export { describeServices, factGapsIn } from "../sweep/facts-and-errors.ts";
+export { withHeartbeat } from "../trace/heartbeat.ts";
+export { hiddenTimerText, httpText, isIdleTimer, timerDeedOf } from "../trace/live-story.ts";
+export { failurePictureOf } from "../trace/picture-of.ts";
+export { canonicalText, Digest, flawOfArray, freezeValue, freezeValue as seal } from "../values/canonical.ts";
+export { isRecord } from "../values/is-record.ts";
+export { refuseUnknownKeys, requireNumber, truth } from "../values/mistake.ts";
+export { checkedOptions, checkRules } from "../values/options.ts";
+export {
+  orInfinity,
+  positive,
+  type Range,
+  requireRanges,
+  share,
+  shareBelowOne,
+  whole,
+  zeroOrMore,
+} from "../values/ranges.ts";
+export type { Untyped } from "../values/untyped.ts";
+export { valueAt } from "../values/value-at.ts";
+export type { Allowed } from "../views/allowed.ts";
+export type { StoredGoal } from "../views/goal.ts";
+export type { StoredAction, StoredMove } from "../views/moves.ts";
+export { readView } from "../views/read-view.ts";
+export { withAppearance } from "../views/with-appearance.ts";
