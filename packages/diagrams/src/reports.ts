@@ -19,7 +19,7 @@ export {
   wordsOf,
 } from "@lightcone/histories/examine";
 export { reportTitle, reportTotals, standaloneReportPage } from "./report/report-page.ts";
-export { reportGist, reportView, type ReportViewOptions } from "./report/report-view.ts";
+export { reportGist } from "./report/report-view.ts";
 export { readShownReport } from "./shown/report.ts";
 export { standaloneChecksPage } from "./report/checks-page.ts";
 export { standaloneProcessesPage } from "./processes/page.ts";

@@ -1,5 +1,4 @@
 export type * from "./text/ir.ts";
-export type { ExerciseFiles } from "./exercises/exercise-files.ts";
 export { mentionsAsText, type Mentioned } from "./exercises/mentions-as-text.ts";
 export { parseLesson, type LessonReading } from "./text/parse-lesson.ts";
 export {
@@ -11,7 +10,6 @@ export {
   readCourse,
   textsOf,
   type CourseLesson,
-  type CourseReading,
 } from "./course/course.ts";
 export {
   anchorsOf,
@@ -20,12 +18,9 @@ export {
   successorsIn,
   type FormerLesson,
 } from "./course/successors.ts";
-export { inListOrder, readBibliography, type BibliographyReading, type Work } from "./course/bibliography.ts";
-export { readGlossary, type Definition, type GlossaryReading } from "./course/glossary.ts";
-export { linkProblems } from "./text/links.ts";
-export { unknownMentions, type Known } from "./text/mentions.ts";
-export { readClaims, type ClaimsReading, type RecordedClaim } from "./course/recorded-claims.ts";
-export { needProblems, pathProblems } from "./course/order.ts";
+export { inListOrder, type Work } from "./course/bibliography.ts";
+export type { Definition } from "./course/glossary.ts";
+export { readClaims, type RecordedClaim } from "./course/recorded-claims.ts";
 export { toKebabCase } from "./course/names.ts";
 export { targetKey } from "./files/types.ts";
 export { didYouMean } from "./diagnostics/nearest.ts";
@@ -37,12 +32,6 @@ export { inputId } from "@lightcone/notebook/inputs";
 export { isError } from "./diagnostics/problem.ts";
 export { ownerOf, tasksOf, type Task } from "./assignments/tasks.ts";
 export { combinationsOf, type Combination } from "./text/choices.ts";
-export {
-  ancestorsOf,
-  exerciseTest,
-  piecesOf,
-  publishedCode,
-  publishedSolution,
-} from "./exercises/lesson-code.ts";
+export { exerciseTest, piecesOf, publishedCode, publishedSolution } from "./exercises/lesson-code.ts";
 export { isIncluded, type Reuse } from "./included/reuse.ts";
 export { writtenProblemsOf } from "./course/written-problems.ts";

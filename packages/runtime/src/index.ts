@@ -10,6 +10,4 @@ export { prelude, type Prelude } from "./realm/prelude.ts";
 export type { Realm } from "./realm/realm.ts";
 export { transpile, type Transpiled, type TranspileResult } from "./transpile.ts";
 export { openWarmRealm, type WarmRealm } from "./warm-realm.ts";
-// Earlier names, which released programs use.
-export { openWarmRealm as openStanding, type WarmRealm as Standing } from "./warm-realm.ts";
 export { isCourseModule } from "@lightcone/notebook/module-names";

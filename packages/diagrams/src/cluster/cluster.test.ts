@@ -11,7 +11,7 @@ import {
   keepsPast,
   readOperation,
   sceneAt,
-} from "../cluster.ts";
+} from "../compatible/cluster.ts";
 import { faultCode, type ForkEdit, layOut } from "../executions.ts";
 
 const { asynchronous, closedLoop, constant, crashRecovery, defineProtocol, effects, executionOf } =
