@@ -1,18 +1,21 @@
 // @ts-check
 /**
- * The gate against unnoticed changes of the public names and types.
+ * The gate against unnoticed changes of the public names and types, and against changes that break a promise.
  *     node packages/release/src/api/main.mjs          compares them with `api-report.txt`
- *     node packages/release/src/api/main.mjs --write  writes that file (npm run api)
+ *     node packages/release/src/api/main.mjs --write  writes that file, unless a promise is broken (npm run api)
  */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { declarationsOf, entryPoints, inPackage } from "@lightcone/cli/entry-points";
 import { writeBareDeclarations } from "../declarations.mjs";
 import { root } from "../places.mjs";
 import { changeOf } from "./change.mjs";
+import { brokenPromises } from "./promises.mjs";
 import { reportOf } from "./report.mjs";
+import { publishedSentences } from "./sentences.mjs";
 
 const file = join(root, "packages/release/api-report.txt");
+const released = readFileSync(join(root, "packages/release/released-api.txt"), "utf8");
 // API Extractor would take declarations below `node_modules` for those of another package.
 const drafts = join(root, "packages/release/dist");
 
@@ -26,10 +29,11 @@ try {
     isRecommended,
   }));
   const report = reportOf(folder, points);
-  if (process.argv.includes("--write")) writeFileSync(file, report);
-  const change = changeOf(file, report);
-  if (change !== null) {
-    console.error(change);
+  const problems = [...brokenPromises(released, report), ...publishedSentences(report)];
+  if (problems.length === 0 && process.argv.includes("--write")) writeFileSync(file, report);
+  const failure = problems.length > 0 ? problems.join("\n") : changeOf(file, report);
+  if (failure !== null) {
+    console.error(failure);
     process.exitCode = 1;
   }
 } finally {
