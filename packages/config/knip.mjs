@@ -1,6 +1,9 @@
 // The gate against dead code: files, exports and dependencies that nothing uses. Exports of entry points count as used.
 import { layers } from "./layers.mjs";
 
+/** The lists of the entry points for older programs. */
+const frozenLists = { entry: ["src/compatible/*.ts"] };
+
 /**
  * What imports do not show, by layer. `entry` has the files that are started or bundled by their path, and
  * `ignoreDependencies` the packages that are found by their name at run time.
@@ -26,6 +29,7 @@ const notImported = {
     ],
   },
   "cell-library": { ignoreDependencies: ["@lightcone/matrix"] },
+  checkers: frozenLists,
   cli: {
     entry: [
       "batch/*.ts",
@@ -41,12 +45,17 @@ const notImported = {
     ignoreDependencies: ["@oxc-node/core", "typescript-native"],
   },
   content: { entry: ["**/claims.ts"], ignoreDependencies: ["@lightcone/matrix", "@lightcone/services"] },
+  diagrams: frozenLists,
+  lessons: frozenLists,
+  notebook: frozenLists,
   protocols: { entry: ["evidence/compatible-claims.ts"] },
   release: {
     entry: ["src/build.mjs", "src/installed/*", "test/prove.mjs"],
     ignoreDependencies: ["@lightcone/.+"],
   },
+  runtime: frozenLists,
   sandbox: { entry: ["src/frame.ts", "test/*-worker.ts"] },
+  simulation: frozenLists,
   site: {
     entry: ["sandbox/worker.ts", "scripts/*.mjs"],
     ignoreDependencies: ["@fontsource/.+"],
@@ -58,7 +67,7 @@ const notImported = {
   "site-e2e": { ignoreDependencies: ["@lightcone/site"] },
 };
 
-const everywhere = ["**/*.{test,test-d,spec,bench}.{ts,tsx,mjs}", "src/compatible/*.ts"];
+const everywhere = ["**/*.{test,test-d,spec,bench}.{ts,tsx,mjs}"];
 
 /** @type {import("knip").KnipConfig} */
 export default {
