@@ -8,10 +8,6 @@ export const noSqueezedCode = defineRule({
       if (!init.elements.some((element) => element?.type === "SpreadElement"))
         context.report({ node: init, message: "Write one declaration for each variable." });
     },
-    SpreadElement({ parent, argument }) {
-      if (parent.type === "ObjectExpression" && argument.type === "ObjectExpression")
-        context.report({ node: argument, message: "List the fields instead of spreading a literal." });
-    },
     SequenceExpression(node) {
       if (node.parent.type !== "ForStatement")
         context.report({ node, message: "Write two statements instead of the comma operator." });
