@@ -46,7 +46,7 @@ const notImported = {
   },
   content: { entry: ["**/claims.ts"], ignoreDependencies: ["@lightcone/matrix", "@lightcone/services"] },
   diagrams: frozenLists,
-  lessons: frozenLists,
+  lessons: { entry: [...frozenLists.entry, "test/translations/write-released.ts"] },
   notebook: frozenLists,
   protocols: { entry: ["evidence/compatible-claims.ts"] },
   release: {

@@ -149,6 +149,7 @@ function keysAt(schema: z.ZodType, path: Path): string[] {
     else if (here instanceof z.ZodArray) here = here.element;
     else if (here instanceof z.ZodRecord) here = here.valueType;
     if (here instanceof z.ZodOptional) here = here.unwrap();
+    if (here instanceof z.ZodPipe && here.out instanceof z.ZodObject) here = here.out;
     if (here instanceof z.ZodUnion) here = here.options.find((option) => option instanceof z.ZodObject);
   }
   return here instanceof z.ZodObject ? Object.keys(here.shape) : [];

@@ -18,6 +18,7 @@ import {
   placeholdersFor,
   placeholdersIn,
 } from "./catalog.ts";
+import { isRetired, type Retired, retiredAreas, retiredKeys, retiredMessages } from "./retired.ts";
 
 function messageSchema(english: Message) {
   const error = `Write your text for "${formsOf(english).at(-1)}".`;
@@ -30,18 +31,31 @@ function messageSchema(english: Message) {
   });
 }
 
+/** An object whose retired keys are dropped. An editor accepts the keys that match a pattern, but does not offer them. */
+function objectIgnoring(retired: readonly string[], shape: z.ZodRawShape, error: string) {
+  const object = z.strictObject(shape, { error });
+  if (retired.length === 0) return object;
+  const withoutRetired = (value: unknown) =>
+    isRecord(value)
+      ? Object.fromEntries(Object.entries(value).filter(([key]) => !retired.includes(key)))
+      : value;
+  const ignored = { description: "Lightcone no longer uses this, so you can remove it." };
+  const patternProperties = { [`^(?:${retired.join("|")})$`]: ignored };
+  return z.preprocess(withoutRetired, object.meta({ patternProperties }));
+}
+
 /** @internal The package has no types of zod. Most courses lack the file, so its large schema is made on demand. */
-export function translationsSchema() {
+export function translationsSchema(retired = retiredMessages) {
   const areas = catalog.map(({ name, english }) => {
     const keys = Object.entries(english).map(([key, message]) => [key, messageSchema(message).optional()]);
     const error = `Write messages by their keys, such as \`{ "${Object.keys(english)[0]}": "..." }\`.`;
-    return [name, z.strictObject(Object.fromEntries(keys), { error }).optional()];
+    return [name, objectIgnoring(retiredKeys(retired, name), Object.fromEntries(keys), error).optional()];
   });
   const whole =
     'Write the language, the area and the key: `{ "fr": { "question": { "check": "Vérifier" } } }`.';
   const id = `Begin with a language tag, such as "de" or "pt-BR". ${whole}`;
   return entriesById(
-    z.strictObject(Object.fromEntries(areas), { error: whole }),
+    objectIgnoring(retiredAreas(retired), Object.fromEntries(areas), whole),
     { id, whole },
     isLanguageTag,
   );
@@ -53,13 +67,15 @@ type Finding = { readonly path: readonly string[]; readonly message: string; rea
 export async function readTranslations(
   folder: CourseFolder,
   course: Course,
+  retired = retiredMessages,
 ): Promise<Loaded<TranslationsFile>> {
   const file = folder.nameOf("translations.json");
   const json = await readText(folder, "translations.json");
   if (!json.ok) return json;
   if (json.value === null) return { ok: true, value: { messages: {}, warnings: [] } };
-  const read = parseTranslations(json.value, file, course);
-  if (read.ok || syntaxProblem(json.value, file) || isForLightcone(JSON.parse(json.value))) return read;
+  const read = parseTranslations(json.value, file, course, retired);
+  if (read.ok || syntaxProblem(json.value, file) || isForLightcone(JSON.parse(json.value), retired))
+    return read;
   const first = read.problems[0]!;
   const warning = asWarning({
     ...first,
@@ -69,19 +85,25 @@ export async function readTranslations(
   return { ok: true, value: { messages: {}, warnings: [warning] } };
 }
 
-/** A course may have a file of this name for its own components. Ours names our schema, or has one of our messages. */
-function isForLightcone(value: unknown): boolean {
+/** A course may have a file of this name for its own components. Ours names our schema, or has a message of any release. */
+function isForLightcone(value: unknown, retired: Retired): boolean {
   if (!isRecord(value)) return false;
   if (String(value["$schema"]).endsWith(".lightcone/translations.schema.json")) return true;
+  const isOurs = (area: string, key: string) =>
+    isRetired(retired, area, key) || catalog.some(({ name, english }) => name === area && key in english);
   return Object.values(value)
     .filter(isRecord)
-    .some((areas) =>
-      catalog.some(({ name, english }) => Object.keys(areas[name] ?? {}).some((key) => key in english)),
-    );
+    .flatMap((areas) => Object.entries(areas))
+    .some(([area, messages]) => isRecord(messages) && Object.keys(messages).some((key) => isOurs(area, key)));
 }
 
-function parseTranslations(json: string, file: string, course: Course): Loaded<TranslationsFile> {
-  const reading = readJson(json, translationsSchema(), { file, name: "the translations" });
+function parseTranslations(
+  json: string,
+  file: string,
+  course: Course,
+  retired: Retired,
+): Loaded<TranslationsFile> {
+  const reading = readJson(json, translationsSchema(retired), { file, name: "the translations" });
   if (!reading.ok) return { ok: false, problems: inFileOrder(reading.problems) };
   const messages = reading.value as OwnTranslations;
   const used = [
