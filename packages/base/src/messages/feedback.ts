@@ -3,6 +3,7 @@ export const feedbackMessages = {
   name: "feedback",
   english: {
     noneJudged: "No answer could be judged.",
+    // `grade` recognizes its earlier comments by this message, also in a course's own words. Never retire it.
     opening: "Automatic feedback:",
     total: { one: "{points} of {count} point.", other: "{points} of {count} points." },
     groupTotal: {

@@ -2,16 +2,19 @@
  * The feedback in a cell of Moodle's worksheet, which tutors write into as well. Moodle imports the cell as HTML, but exports it
  * without tags. So words delimit our part, and a checksum of its text shows whether somebody has edited it.
  */
-import { feedbackMessages, isEnglish } from "@lightcone/base";
+import { isEnglish } from "@lightcone/base";
 import { createHash } from "node:crypto";
 import { decodeEntities } from "../../exam/content.ts";
 import { inEnglish, type Wording } from "../wording.ts";
 
 const lastLine = /\((?:(?:mark )?(?<mark>[\d.]+), )?ref\. [\da-f]{6}\)/g;
 
-/** An earlier run may have used the English opening. */
+/** Every text that the message `opening` has had in our languages. Gradebooks contain them, so add to the list but remove none. */
+export const ourOpenings = ["Automatic feedback:", "Automatische Rückmeldung:", "Comentarios automáticos:"];
+
+/** An earlier run may have had another release or language. */
 function ownPart(opening: string): RegExp {
-  const start = [opening, feedbackMessages.english.opening].map(literally).join("|");
+  const start = [opening, ...ourOpenings].map(literally).join("|");
   return new RegExp(
     String.raw`(?<text>(?:${start})(?<body>(?:(?!${start})[^])*?)\((?:(?:mark )?[\d.]+, )?)ref\. (?<checksum>[\da-f]{6})\)`,
     "g",

@@ -1,6 +1,8 @@
+import { feedbackMessages, translator } from "@lightcone/base";
+import { translationFor } from "@lightcone/lessons/catalog";
 import { describe, expect, test } from "vitest";
 import { isLateFor } from "../submissions/lateness.ts";
-import { earlierMark, withFeedback } from "./comments.ts";
+import { earlierMark, ourOpenings, withFeedback } from "./comments.ts";
 import { readGradebook } from "./gradebook.ts";
 import { readSheet } from "./sheet.ts";
 
@@ -68,6 +70,24 @@ describe("comments", () => {
       /^<p>Before\.<\/p><p>After\.<\/p><p>Automatic feedback: 7 points/,
     );
   });
+
+  const openingWith = (opening) =>
+    translator(feedbackMessages, translationFor("en", { en: { feedback: { opening } } }));
+
+  test.each(["Automatic feedback:", "Automatische Rückmeldung:", "Comentarios automáticos:"])(
+    "that began with “%s” in 1.2.0 are replaced after a rewording",
+    (opening) => {
+      const earlier = withFeedback("Good.", lines, 50, openingWith(opening)).html;
+      const reworded = openingWith("From the checks:");
+      expect(withFeedback(earlier, ["7 points."], 70, reworded)).toEqual(
+        withFeedback("Good.", ["7 points."], 70, reworded),
+      );
+    },
+  );
+
+  test.each(["en", "de", "es"])("in %s have an opening that is listed in `ourOpenings`", (language) =>
+    expect(ourOpenings).toContain(translator(feedbackMessages, translationFor(language))("opening")),
+  );
 
   test("keep a tutor's paragraphs and signs as text, also in the next run", () => {
     const { html } = withFeedback("R<N & W>1\nZoë&#039;s   proof", lines, 50);
