@@ -46,7 +46,7 @@ const notImported = {
   },
   content: { entry: ["**/claims.ts"], ignoreDependencies: ["@lightcone/matrix", "@lightcone/services"] },
   diagrams: frozenLists,
-  lessons: { entry: [...frozenLists.entry, "test/translations/write-released.ts"] },
+  lessons: frozenLists,
   notebook: frozenLists,
   protocols: { entry: ["evidence/compatible-claims.ts"] },
   release: {

@@ -43,6 +43,7 @@ export {
 export { didYouMean, editDistance, nearest } from "./spelling.ts";
 export {
   type Area,
+  languageMarkOf,
   type Message,
   type MessageArguments,
   type Translation,
@@ -50,6 +51,7 @@ export {
   type Translator,
   withAreas,
 } from "./translator.ts";
+export { inOneLanguage } from "./one-language.ts";
 export { directionOf, isEnglish, listedIn, numberIn } from "./locale.ts";
 
 export { answerMessages } from "./messages/answer.ts";

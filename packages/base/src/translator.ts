@@ -8,6 +8,7 @@ import {
   type PluralForm,
   pluralFormIn,
 } from "./locale.ts";
+import { asMissing, inOneLanguage, isFallback, isWritingEnglish } from "./one-language.ts";
 
 /** Plain text with placeholders such as `{name}`, or one such text for each plural form of the value `count`. */
 export type Message =
@@ -16,10 +17,10 @@ export type Message =
 
 type Messages = Readonly<Record<string, Message>>;
 
-/** A part of the catalog. Courses use its name, keys and placeholders, so released ones are permanent. */
+/** A part of the catalog. Courses use its name, keys and placeholders, so a released key is never given another meaning. */
 export type Area = {
   readonly name: string;
-  /** Whether its messages become parts of one another. A language gets such areas only together and complete. */
+  /** Whether its messages become parts of one another. Its sentences are written in `inOneLanguage`, and marked by `languageMarkOf`. */
   readonly isComposed?: boolean;
   readonly english: Messages;
 };
@@ -57,33 +58,58 @@ export type Translator<Of extends Area> = {
   parts<Other>(key: keyof Of["english"], values?: Readonly<Record<string, unknown>>): (string | Other)[];
   /** The language of a message. Without a key, it is that of the area, which is English until one message is translated. */
   mark(key?: keyof Of["english"]): Pick<Translation, "lang" | "dir">;
-  /** Whether a message is English although the language is another one. */
-  isMissing(key: keyof Of["english"]): boolean;
+  /** Whether a message is English although the language is another one. Without a key, it is whether any message is. */
+  isMissing(key?: keyof Of["english"]): boolean;
 };
 
+const englishMark = { lang: "en", dir: "ltr" } as const;
+
 export function translator<Of extends Area>(
-  { name, english }: Of,
+  { name, english, isComposed = false }: Of,
   translation?: Translation,
 ): Translator<Of> {
   const own = translation?.areas[name];
-
-  function mark(key?: string) {
-    const isTranslated = translation && own && (key === undefined || key in own);
-    return isTranslated ? { lang: translation.lang, dir: translation.dir } : { lang: "en", dir: "ltr" };
+  const isForeign = translation !== undefined && !isEnglish(translation.lang);
+  let hasGaps: boolean | undefined;
+  function isMissing(key?: string): boolean {
+    if (key === undefined) return (hasGaps ??= Object.keys(english).some(isMissing));
+    return isForeign && own?.[key] === undefined;
   }
+
+  const hasOwn = (key?: string) =>
+    own !== undefined && (key === undefined || key in own) && !(isForeign && isWritingEnglish());
+
+  const mark = (key?: string) =>
+    hasOwn(key) ? { lang: translation!.lang, dir: translation!.dir } : englishMark;
 
   // The values follow the language of the message, so an English one never gets a German list.
   function parts(key: string, values: Readonly<Record<string, Value<never>>> = {}) {
     const { lang } = mark(key);
-    return formOf(own?.[key] ?? english[key]!, lang, values["count"] as Count)
+    const form = formOf(hasOwn(key) ? own![key]! : english[key]!, lang, values["count"] as Count);
+    return (isMissing(key) ? asMissing(form, translation!.lang) : form)
       .split(/\{(\w+)\}/)
       .flatMap((piece, place) => (place % 2 === 0 ? piece : written(values[piece]!, lang)))
       .filter((piece) => piece !== "");
   }
 
-  const text = (...given: Parameters<typeof parts>) => parts(...given).join("");
-  const isMissing = (key: string) => !isEnglish(translation?.lang) && own?.[key] === undefined;
+  function text(key: string, values?: Readonly<Record<string, Value<never>>>) {
+    // One message alone is a sentence too, which `languageMarkOf` must know.
+    if (isComposed && isMissing(key)) return inOneLanguage(() => parts(key, values).join(""));
+    return parts(key, values).join("");
+  }
+
   return Object.assign(text, { parts, mark, isMissing }) as unknown as Translator<Of>;
+}
+
+/** The language of a text from `inOneLanguage` or from a composed area. It is empty if all texts of the area have the same one. */
+export function languageMarkOf(
+  t: { mark(): Pick<Translation, "lang" | "dir">; isMissing(): boolean },
+  text: string,
+): Partial<Pick<Translation, "lang" | "dir">> {
+  const usual = t.mark();
+  if (isEnglish(usual.lang)) return {};
+  if (isFallback(text, usual.lang)) return englishMark;
+  return t.isMissing() ? usual : {};
 }
 
 function formOf(message: Message, lang: string, count: Count): string {

@@ -4,13 +4,14 @@ export { countdownsAt } from "./cluster/countdowns.ts";
 export type { Floor, Size, Target } from "./scene/floor/floor.ts";
 export { floorOf, NARROW, sizeOf } from "./scene/floor/floors.ts";
 export { labeledRun } from "./scene/labels.ts";
-export { hasClock, memberWords, type Moment, momentAt, momentWords } from "./scene/moment.ts";
+export { hasClock, type Moment, momentAt, momentWords, targetWords } from "./scene/moment.ts";
 export { paperScene } from "./scene/paper.ts";
 export { playedFor, secondsBetween } from "./scene/pace.ts";
 export {
   captionList,
   captionOf,
   floorAttributes,
+  pictureLabel,
   stepPicture,
   stillScene,
   stillSteps,

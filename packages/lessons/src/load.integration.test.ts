@@ -161,7 +161,7 @@ test.each([
   [
     "fr-CA",
     { fr: { scene: { youWin: "Gagné." } } },
-    [/`game` and `scene` stay English, because `fr-CA` lacks \d+ messages/],
+    [/some sentences of scenes stay English, because `fr-CA` lacks \d+ messages/],
   ],
   ["fr", { fr: { drill: { check: "Vérifier" } } }, []],
   ["de", { de: { scene: { youWin: "Gewonnen." } } }, []],

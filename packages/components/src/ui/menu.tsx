@@ -7,6 +7,7 @@ export type MenuItem = {
   readonly mark?: LanguageMark;
   /** A second line, such as the reason why the item is disabled. */
   readonly note?: string | null;
+  readonly noteMark?: LanguageMark;
   readonly isDisabled?: boolean;
   readonly onChoose: () => void;
 };
@@ -59,7 +60,7 @@ export function MenuList({ id, label, start, close, items }: OpenMenu & Pick<Men
           onPointerMove={() => setAt(place)}
         >
           {item.label}
-          {item.note && <small> {item.note}</small>}
+          {item.note && <small {...item.noteMark}> {item.note}</small>}
         </li>
       ))}
     </ul>

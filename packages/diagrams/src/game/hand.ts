@@ -1,4 +1,5 @@
 /** Turns a reader's actions into edits that take effect in the microsecond after a moment, or says why that is impossible. */
+import { inOneLanguage } from "@lightcone/base";
 import { type ExecutionEnvelope, partition, pause, type Value } from "@lightcone/simulation";
 import type { Allowed } from "@lightcone/simulation/parts";
 import { type Action, editFor } from "../cluster/actions.ts";
@@ -98,6 +99,8 @@ function reasonAgainstCrash(
     if (kind === "restart") others.delete(nodes[node]!);
   }
   if (others.size < f) return null;
-  const limit = t(restart ? "mayBeDown" : "mayFail", { count: f });
-  return t("tooManyFailures", { limit, nodes: [...others], count: others.size });
+  return inOneLanguage(() => {
+    const limit = t(restart ? "mayBeDown" : "mayFail", { count: f });
+    return t("tooManyFailures", { limit, nodes: [...others], count: others.size });
+  });
 }

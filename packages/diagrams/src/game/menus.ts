@@ -1,5 +1,5 @@
 /** The menus of nodes, links and messages. They have the faults that both the model and the goal allow. */
-import { groupBy } from "@lightcone/base";
+import { groupBy, inOneLanguage } from "@lightcone/base";
 import type { GoalFaults, Value } from "@lightcone/simulation";
 import { guest } from "../cluster/actions.ts";
 import { notate } from "../opponent/notation.ts";
@@ -30,7 +30,11 @@ export type Item = {
   readonly envelope?: number | undefined;
 };
 
-const item = (label: string, attempt: Attempt, name: string): Item => ({ label, name, attempt });
+const item = (label: () => string, attempt: Attempt, name: string): Item => ({
+  label: inOneLanguage(label),
+  name,
+  attempt,
+});
 
 export function itemsOf(staging: Staging, moment: Moment, thing: Thing): Item[] {
   const hand = handOf(staging, moment);
@@ -60,12 +64,12 @@ function messageItems(staging: Staging, hand: Hand, envelope: number, isOwnMenu 
   const { execution, t } = staging;
   const { message } = execution.envelopes[envelope]!;
   const type = messageType(execution.messages[message]!);
-  const named = (kind: MessageFault, attempt: Attempt) => ({
-    label: isOwnMenu
+  const labelOf = (kind: MessageFault) =>
+    isOwnMenu
       ? t(kind === "lose" ? "loseIt" : "delayIt")
-      : t(kind === "lose" ? "loseMessage" : "delayMessage", { message: messageWords(staging, message, t) }),
-    name: messageMoveName(staging, kind, envelope),
-    attempt,
+      : t(kind === "lose" ? "loseMessage" : "delayMessage", { message: messageWords(staging, message, t) });
+  const named = (kind: MessageFault, attempt: Attempt) => ({
+    ...item(() => labelOf(kind), attempt, messageMoveName(staging, kind, envelope)),
     envelope,
   });
   const items: Item[] = [];
@@ -80,7 +84,7 @@ function cutItems(staging: Staging, hand: Hand, a: number, b: number): Item[] {
   const mayCut = counts(staging, "cut", execution.nodes[a]!, execution.nodes[b]!);
   const ends = { from: nodeName(execution, a), to: nodeName(execution, b) };
   const named = (key: "cutLink" | "repairLink", kind: "cut" | "heal") =>
-    item(staging.t(key), hand.act({ kind, a, b }), notate(`${key}Between`, ends));
+    item(() => staging.t(key), hand.act({ kind, a, b }), notate(`${key}Between`, ends));
   if (hand.isCut(a, b)) return mayCut ? [named("repairLink", "heal")] : [];
   const canCut = mayCut && hand.allowed.lose && servers.includes(a) && servers.includes(b);
   return canCut ? [named("cutLink", "cut")] : [];
@@ -107,7 +111,7 @@ function undrawnItems(staging: Staging, moment: Moment, hand: Hand, node: number
   return [...groupBy([...ofLinks, ...ofMessages], ({ name }) => name).values()].flatMap((equal) =>
     equal.map(({ name, attempt }, index) =>
       item(
-        numbered(translatedName(staging, name) ?? name, index + 1, staging.t),
+        () => numbered(translatedName(staging, name) ?? name, index + 1, staging.t),
         attempt,
         index === 0 ? name : notate("numbered", { name, number: index + 1 }),
       ),
@@ -120,7 +124,7 @@ function nodeItems(staging: Staging, moment: Moment, hand: Hand, node: number): 
   if (isClient) return [];
   const may = (kind: keyof GoalFaults) => counts(staging, kind, staging.execution.nodes[node]!);
   const named = (key: "crashNode" | "restartNode" | "isolateNode" | "reconnectNode", attempt: Attempt) =>
-    item(staging.t(key, { node: name }), attempt, notate(key, { node: name }));
+    item(() => staging.t(key, { node: name }), attempt, notate(key, { node: name }));
   const isUp = condition !== "crashed";
   const others = staging.servers.filter((other) => other !== node);
   const cut = others.filter((other) => hand.isCut(node, other));
@@ -135,11 +139,9 @@ function nodeItems(staging: Staging, moment: Moment, hand: Hand, node: number): 
   }
   items.push(...undrawnItems(staging, moment, hand, node));
   for (const operation of isUp ? usualOperations(staging) : []) {
-    items.push({
-      label: staging.t("askNode", { node: name, operation: operationWords(operation, staging.t) }),
-      name: notate("askNode", { node: name, operation: operationWords(operation, notate) }),
-      attempt: hand.request(guest, node, operation),
-    });
+    const label = () => staging.t("askNode", { node: name, operation: operationWords(operation, staging.t) });
+    const notated = notate("askNode", { node: name, operation: operationWords(operation, notate) });
+    items.push(item(label, hand.request(guest, node, operation), notated));
   }
   return items;
 }

@@ -1,4 +1,5 @@
 /** The entries of `goal.solution`, and how the page puts them into words. */
+import { inOneLanguage } from "@lightcone/base";
 import type { PlayStep } from "@lightcone/simulation";
 import { translatedMessage, translatedName } from "../game/translated-name.ts";
 import type { Staging } from "../scene/staging.ts";
@@ -61,14 +62,16 @@ export function describeMoves(
   const { execution, t } = staging;
   // The length of a button's fault is the author's choice, and not the opponent's.
   const chosen = turns.filter(({ name }) => !execution.appearance?.moves?.some((move) => move.name === name));
-  return parseScript(steps, staging).map((timed, index, all) => {
-    const { move, distance } = timed;
-    const label = translatedName(staging, move, turns) ?? move;
-    const timing = { previousMs: all[index - 1]?.atMs, forMs: lengthOf(timed, chosen) };
-    const text = describeMove(staging, label, timed, timing);
-    const times = Math.abs(distance) > 1 ? ` ×${Math.abs(distance)}` : "";
-    return distance === 0 ? text : t(distance > 0 ? "afterNext" : "afterBack", { times, move: text });
-  });
+  return parseScript(steps, staging).map((timed, index, all) =>
+    inOneLanguage(() => {
+      const { move, distance } = timed;
+      const label = translatedName(staging, move, turns) ?? move;
+      const timing = { previousMs: all[index - 1]?.atMs, forMs: lengthOf(timed, chosen) };
+      const text = describeMove(staging, label, timed, timing);
+      const times = Math.abs(distance) > 1 ? ` ×${Math.abs(distance)}` : "";
+      return distance === 0 ? text : t(distance > 0 ? "afterNext" : "afterBack", { times, move: text });
+    }),
+  );
 }
 
 function lengthOf({ move, atMs }: TimedMove, turns: readonly Turn[]): number | undefined {

@@ -1,9 +1,12 @@
 /** Everything that a scene draws at one instant. */
+import { inOneLanguage } from "@lightcone/base";
 import type { StateView } from "@lightcone/simulation";
 import { type Instant, spanOf } from "../cluster/clock.ts";
 import { type Flight, type Link, type Member, sceneAt } from "../cluster/scene.ts";
+import type { Thing } from "../game/menus.ts";
 import { latestBy } from "../space-time/moment.ts";
 import { isClock } from "../state/gauges.ts";
+import { roleLabelOf } from "../state/role-label.ts";
 import { viewAt } from "../state/view-at.ts";
 import { labelOf, partWords } from "./part-words.ts";
 import { partIn } from "../state/rows.ts";
@@ -99,7 +102,13 @@ export function momentAt(
 function relabeled({ execution, t }: Staging, flight: Flight): Flight {
   const { message } = execution.envelopes[flight.envelope]!;
   if (execution.appearance?.labels?.[message] || !isOfClient(execution.messages[message])) return flight;
-  return { ...flight, label: t(flight.label === "Request" ? "requestLabel" : "replyLabel") };
+  return {
+    ...flight,
+    // A sentence that quotes the label may need it in English.
+    get label() {
+      return t(flight.label === "Request" ? "requestLabel" : "replyLabel");
+    },
+  };
 }
 
 /** Whether a node has a clock, which changes between the events. */
@@ -149,14 +158,17 @@ export function memberWords({ fields, t }: Staging, { name, condition, roleLabel
   const parts = fields.filter((field) => partIn(view, field) !== undefined);
   const facts = [
     condition !== "up" && t(condition === "not started" ? "notStarted" : condition),
-    roleLabel?.text,
+    roleLabel && roleLabelOf(view, t)?.text,
     ...parts.map((field) => `${field}: ${partWords(partIn(view, field), t)}`),
   ].filter(Boolean);
   return facts.length === 0 ? name : `${name}: ${facts.join("; ")}`;
 }
 
 /** The text alternative of a moment. */
-export function momentWords(staging: Staging, { members, flights, links }: Moment): string {
+export const momentWords = (staging: Staging, moment: Moment): string =>
+  inOneLanguage(() => describeMoment(staging, moment));
+
+function describeMoment(staging: Staging, { members, flights, links }: Moment): string {
   const name = (node: number) => members[node]!.name;
   const { t } = staging;
   const bubble = ({ mood, text }: Speech, isWrong: boolean) =>
@@ -180,4 +192,21 @@ export function momentWords(staging: Staging, { members, flights, links }: Momen
     .flatMap((sentences) => sentences.slice(0, MOST))
     .map((sentence) => `${sentence}.`)
     .join(" ");
+}
+
+/** The name of a node, a link or a message that has a menu. */
+export const targetWords = (staging: Staging, moment: Moment, thing: Thing): string =>
+  inOneLanguage(() => describeTarget(staging, moment, thing));
+
+function describeTarget(staging: Staging, { members, flights, links }: Moment, thing: Thing): string {
+  const { t } = staging;
+  if (thing.kind === "node") return t("nodeTarget", { node: memberWords(staging, members[thing.node]!) });
+  const name = (node: number) => members[node]!.name;
+  if (thing.kind === "link") {
+    const isCut = links.some(({ a, b, isCut: is }) => is && a === thing.a && b === thing.b);
+    return t(isCut ? "cutLinkTarget" : "linkTarget", { nodes: [name(thing.a), name(thing.b)] });
+  }
+  const { from, to } = staging.execution.envelopes[thing.envelope]!;
+  const label = flights.find(({ envelope }) => envelope === thing.envelope)?.label ?? "";
+  return t("messageTarget", { label, from: name(from), to: name(to) });
 }

@@ -1,4 +1,5 @@
 /** A scene on paper, where nothing moves: a space-time diagram of each run, with the numbers of the captions. */
+import { languageMarkOf } from "@lightcone/base";
 import { type Execution, linksOf } from "@lightcone/simulation";
 import { html, type Markup } from "../markup/markup.ts";
 import type { Drawing } from "../space-time/drawing.ts";
@@ -35,12 +36,13 @@ export function paperScene(panels: readonly Panel[], story: SharedStory, failing
     return [stepPicture(panels, story, story.decisive, failing), captionList(story, t)];
   const diagrams = panels.map(({ name, staging }, panel) => {
     const { omitted } = excerpts[panel]!;
+    const note = t("omittedMessages", { count: omitted });
     return html(
       "div",
       "lc-sc-panel",
       name !== "" && html("p", {}, name),
       diagramOf(staging, excerpts[panel]!, moments, panels.length),
-      omitted > 0 && html("small", {}, t("omittedMessages", { count: omitted })),
+      omitted > 0 && html("small", languageMarkOf(t, note), note),
     );
   });
   // Logs, trees, rings and clocks are the subject of their captions, so paper has them too.

@@ -1,4 +1,5 @@
 /** Parts of views, operations and messages in a few words. */
+import { inOneLanguage } from "@lightcone/base";
 import type { Execution, LogView, StateView, Value, ViewPart, ViewText } from "@lightcone/simulation";
 import type { Naming } from "../opponent/notation.ts";
 import { isSame } from "../same.ts";
@@ -29,8 +30,10 @@ export function entryOf(entry: LogView["entries"][number] | undefined, t = engli
 export const differs = (a: StateView, b: StateView, field: string): boolean =>
   !isSame((partIn(a, field) ?? null) as Value, (partIn(b, field) ?? null) as Value);
 
-export function partWords(part: ViewPart | undefined, t: Wording): string {
-  if (typeof part !== "object" || part === null) return short(part, t);
+export const partWords = (part: ViewPart | undefined, t: Wording): string =>
+  typeof part !== "object" || part === null ? short(part, t) : inOneLanguage(() => describePart(part, t));
+
+function describePart(part: Extract<ViewPart, object>, t: Wording): string {
   if (isGauge(part)) return gaugeWords(part, t);
   if ("decided" in part) return short(part.decided, t);
   if ("entries" in part && !Array.isArray(part)) {

@@ -1,15 +1,16 @@
 /** The pictures of a scene that need no script: one moment of each run, and the captions. */
+import { languageMarkOf } from "@lightcone/base";
 import type { Execution } from "@lightcone/simulation";
 import { html, type Markup } from "../markup/markup.ts";
 import { element, type SvgElement } from "../svg/element.ts";
 import type { Floor } from "./floor/floor.ts";
 import { floorOf, sizeOf, stillWidths } from "./floor/floors.ts";
-import { momentAt, momentWords } from "./moment.ts";
-import { stagedFor, stagingOf } from "./staging.ts";
+import { type Moment, momentAt, momentWords } from "./moment.ts";
+import { stagedFor, type Staging, stagingOf } from "./staging.ts";
 import { type Panel, panelAt, type SharedStep, type SharedStory, sharedStory } from "./story/shared-story.ts";
 import type { Step } from "./story/steps.ts";
 import { storyOf } from "./story/story.ts";
-import { english } from "../words/wording.ts";
+import { english, type Wording } from "../words/wording.ts";
 
 /** The attributes of a floor's `svg` element. */
 export const floorAttributes = ({ width, height }: Floor) => ({
@@ -18,6 +19,13 @@ export const floorAttributes = ({ width, height }: Floor) => ({
   width,
   height,
 });
+
+/** The attributes that describe a moment's drawing to a screen reader. */
+export function pictureLabel(staging: Staging, moment: Moment) {
+  const words = momentWords(staging, moment);
+  const { lang } = languageMarkOf(staging.t, words);
+  return { role: "img", "aria-label": words, ...(lang !== undefined && { lang }) };
+}
 
 /** The drawings of one step, for wide and for narrow frames. The style sheet shows the one that fits. */
 export function stepPicture(
@@ -45,7 +53,7 @@ export function stepPanels(
     const { now, emphasis } = panelAt(story, { step, micros: story.steps[step]!.micros }, staging, panel);
     const moment = momentAt(staging, now, { ...emphasis, failing });
     const floor = floorOf(staging, size);
-    const label = { role: "img", "aria-label": momentWords(staging, moment) };
+    const label = pictureLabel(staging, moment);
     const svg: SvgElement = element("svg", { ...floorAttributes(floor), ...label }, [
       floor.back(moment),
       floor.front(moment).marks,
@@ -60,14 +68,24 @@ export function stepPanels(
   return html("div", { class: `lc-sc-panels lc-sc-${kind}`, "data-columns": size.columns }, ...all);
 }
 
+/** A caption and the space after it. It is marked if its language may differ from that of the scene. */
+function markedCaption(text: string, t: Wording): (Markup | string)[] {
+  const mark = languageMarkOf(t, text);
+  return mark.lang === undefined ? [`${text} `] : [html("span", mark, text), " "];
+}
+
 /** The caption of a step, with its emphasized sentence. */
-export const captionOf = ({ words, stress }: Step): (Markup | string)[] => [
-  `${words()} `,
+export const captionOf = ({ words, stress }: Step, t = english): (Markup | string)[] => [
+  ...markedCaption(words(), t),
   ...(stress
     ? [
         html(
           "b",
-          { class: `lc-sc-${stress.tone}-news`, ...(stress.isUntranslated && { lang: "en" }) },
+          {
+            class: `lc-sc-${stress.tone}-news`,
+            ...languageMarkOf(t, stress.text),
+            ...(stress.isUntranslated && { lang: "en" }),
+          },
           stress.text,
         ),
       ]
@@ -97,11 +115,16 @@ export function captionList(story: SharedStory, t = english): Markup {
   const opening = story.steps[0]!.stress;
   const task = opening?.tone === "plain" ? opening.text : null;
   const items = steps.map((step, place) => {
-    const label = place === 0 && task !== null && html("b", "lc-sc-task", `${t("yourTask", { task })} `);
-    const caption = step.stress?.text === task ? [`${step.words()} `] : captionOf(step);
+    const label = place === 0 && task !== null && taskLabel(task, t);
+    const caption = step.stress?.text === task ? markedCaption(step.words(), t) : captionOf(step, t);
     return html("li", {}, label, ...caption);
   });
   return html("ol", { class: "lc-sc-captions", start: steps[0]!.number }, ...items);
+}
+
+function taskLabel(task: string, t: Wording): Markup {
+  const text = t("yourTask", { task });
+  return html("b", { class: "lc-sc-task", ...languageMarkOf(t, text) }, `${text} `);
 }
 
 export type StillOptions = {

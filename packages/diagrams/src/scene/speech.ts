@@ -1,4 +1,5 @@
 /** What clients have asked and what they were told. */
+import { inOneLanguage } from "@lightcone/base";
 import { type Execution, linksOf, type Value } from "@lightcone/simulation";
 import { once } from "../once.ts";
 import { isRecord } from "../words/inspect.ts";
@@ -16,10 +17,33 @@ export type Speech = {
   readonly text: string;
   readonly caption: string | null;
   /** The reply to a standard request, without that request. */
-  readonly answer?: string;
+  readonly answer: string | undefined;
   /** The server that the client talks to. */
   readonly server: number;
 };
+
+type SpeechWords = {
+  readonly text: () => string;
+  readonly caption: (() => string) | null;
+  readonly answer?: () => string;
+};
+
+/** The words are written when they are read, because a longer sentence that quotes them may need them in English. */
+const spoken = (
+  facts: Pick<Speech, "event" | "mood" | "server">,
+  { text, caption, answer }: SpeechWords,
+): Speech => ({
+  ...facts,
+  get text() {
+    return inOneLanguage(text);
+  },
+  get caption() {
+    return caption && inOneLanguage(caption);
+  },
+  get answer() {
+    return answer?.();
+  },
+});
 
 type Fields = Readonly<Record<string, Value | undefined>>;
 
@@ -48,7 +72,7 @@ export function speechOf(execution: Execution, client: number, t = english): rea
   return all.get(client)!;
 }
 
-type Asked = { readonly words: string; readonly isRead: boolean; readonly server: number };
+type Asked = { readonly words: () => string; readonly isRead: boolean; readonly server: number };
 
 function listen(execution: Execution, client: number, t: Wording): Speech[] {
   const { events, envelopes, messages, appearance } = execution;
@@ -62,37 +86,34 @@ function listen(execution: Execution, client: number, t: Wording): Speech[] {
     const label = labelOf(execution, message);
     if (!isOfClient(messages[message])) {
       const given = appearance?.labels?.[message] ? null : fieldsOf(messages[message])["result"];
-      const text = given == null ? label : `${label} ${resultWords(given, t)}`;
-      return speeches.push({
-        event,
-        server,
-        mood: isRefusal(fieldsOf(messages[message])) ? "refused" : "told",
-        text,
-        caption: t("told", { server: speaker, client: name, text }),
-      });
+      const text = () => (given == null ? label : `${label} ${resultWords(given, t)}`);
+      const mood = isRefusal(fieldsOf(messages[message])) ? "refused" : "told";
+      const caption = () => t("told", { server: speaker, client: name, text: text() });
+      return speeches.push(spoken({ event, server, mood }, { text, caption }));
     }
     const { id, outcome, result = null } = fieldsOf(messages[message]);
     const asked = open.get(id);
     if (asked === undefined || "redirectTo" in fieldsOf(result)) return undefined;
     open.delete(id);
     const mood = outcome === "ok" ? "told" : outcome === "fail" ? "refused" : "gave up";
-    const usual = {
-      told: result === null && !asked.isRead ? t("resultDone") : resultWords(result, t),
-      refused: t("resultRefused"),
-      "gave up": t("resultUnknown"),
+    const answer = {
+      told: () => (result === null && !asked.isRead ? t("resultDone") : resultWords(result, t)),
+      refused: () => t("resultRefused"),
+      "gave up": () => t("resultUnknown"),
     }[mood];
     const isWorded = Boolean(appearance?.labels?.[message]);
-    const text = isWorded ? label : `${asked.words}: ${usual}`;
-    const caption = isWorded
-      ? t("told", { server: speaker, client: name, text })
-      : t("answered", { server: speaker, client: name, request: asked.words, answer: usual });
-    return speeches.push({ event, server, mood, text, caption, answer: usual });
+    const text = () => (isWorded ? label : `${asked.words()}: ${answer()}`);
+    const caption = () =>
+      isWorded
+        ? t("told", { server: speaker, client: name, text: label })
+        : t("answered", { server: speaker, client: name, request: asked.words(), answer: answer() });
+    return speeches.push(spoken({ event, server, mood }, { text, caption, answer }));
   };
 
   const ask = (event: number, { to: server, message }: Execution["envelopes"][number]) => {
     const { id, operation } = fieldsOf(messages[message]);
     const isStandard = isOfClient(messages[message]);
-    const words =
+    const words = () =>
       operation !== undefined && !appearance?.labels?.[message]
         ? operationWords(operation, t)
         : labelOf(execution, message);
@@ -100,20 +121,17 @@ function listen(execution: Execution, client: number, t: Wording): Speech[] {
     if (isStandard) open.set(id, { words, server, isRead: /^(read|get)/.test(operationWords(operation)) });
     const caption = isRepeat
       ? null
-      : t("asked", { client: name, server: nodeName(execution, server), text: words });
+      : () => t("asked", { client: name, server: nodeName(execution, server), text: words() });
     // An answer stays in the bubble if the next request leaves at once.
     if (speeches.at(-1)?.event !== event)
-      speeches.push({ event, server, mood: "waits", text: words, caption });
+      speeches.push(spoken({ event, server, mood: "waits" }, { text: words, caption }));
   };
 
-  const giveUp = (event: number, words: string, server: number) =>
-    speeches.push({
-      event,
-      server,
-      mood: "gave up",
-      text: t(words.endsWith("?") ? "unansweredQuestion" : "unanswered", { request: words }),
-      caption: t("gaveUp", { client: name, request: words }),
-    });
+  const giveUp = (event: number, words: () => string, server: number) => {
+    const text = () => t(words().endsWith("?") ? "unansweredQuestion" : "unanswered", { request: words() });
+    const caption = () => t("gaveUp", { client: name, request: words() });
+    speeches.push(spoken({ event, server, mood: "gave up" }, { text, caption }));
+  };
 
   for (const event of byNode[client] ?? []) {
     const { envelope, timer } = events[event]!;
@@ -129,7 +147,7 @@ function listen(execution: Execution, client: number, t: Wording): Speech[] {
   const last = speeches.at(-1);
   const end = byNode[client]?.at(-1);
   if (last?.mood === "waits" && isFinalTimeout(execution, last.event, end!))
-    giveUp(end!, last.text, last.server);
+    giveUp(end!, () => last.text, last.server);
   return speeches;
 }
 

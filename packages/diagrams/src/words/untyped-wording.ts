@@ -4,7 +4,7 @@ type Methods = {
   text(key: string, values?: object): string;
   parts<Other>(key: string, values?: Readonly<Record<string, unknown>>): (string | Other)[];
   mark(key?: string): Pick<Translation, "lang" | "dir">;
-  isMissing(key: string): boolean;
+  isMissing(key?: string): boolean;
 };
 
 /**

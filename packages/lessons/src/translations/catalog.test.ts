@@ -30,10 +30,9 @@ test("a page gets only the areas that its scripts use", () => {
   expect(areas.exam).toBeUndefined();
 });
 
-test("sentences that are made of several messages stay English until all of those are translated", () => {
-  const { scene, game } = translationFor("es").areas;
-  const areasOf = (tag, own) => Object.keys(translationFor(tag, { [tag]: own }).areas);
-  expect(areasOf("gl", { scene, game })).toEqual(["game", "scene"]);
-  expect(areasOf("gl", { scene, game: { oneMove: "1" }, player: { next: ">" } })).toEqual(["player"]);
-  expect(areasOf("en", { scene: { youWin: "Well done." } })).toEqual(["scene"]);
+test("one message gives a language both areas of scenes, whose sentences share their parts", () => {
+  const areasOf = (tag, own) => translationFor(tag, { [tag]: own }).areas;
+  expect(areasOf("gl", { game: { oneMove: "1" } })).toEqual({ game: { oneMove: "1" }, scene: {} });
+  expect(areasOf("gl", { player: { next: ">" } })).toEqual({ player: { next: ">" } });
+  expect(areasOf("en", { scene: { youWin: "Well done." } })).toEqual({ scene: { youWin: "Well done." } });
 });

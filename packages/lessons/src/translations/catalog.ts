@@ -80,7 +80,7 @@ function mergedAreas(lang: string, own: OwnTranslations) {
   }));
 }
 
-/** The messages that a language still needs before it gets the composed areas, such as "scene.youWin". */
+/** The messages that a language lacks in the composed areas, such as "scene.youWin". */
 export function missingComposed(lang: string, own: OwnTranslations): string[] {
   if (isEnglish(lang)) return [];
   return mergedAreas(lang, own)
@@ -92,9 +92,12 @@ export function missingComposed(lang: string, own: OwnTranslations): string[] {
 
 /** Undefined for our own English. */
 export function translationFor(lang = "en", own: OwnTranslations = {}): Translation | undefined {
-  const wouldMix = missingComposed(lang, own).length > 0;
-  const areas = mergedAreas(lang, own)
-    .filter(({ isComposed, messages }) => Object.keys(messages).length > 0 && !(isComposed && wouldMix))
+  const merged = mergedAreas(lang, own);
+  const begun = merged.filter(({ messages }) => Object.keys(messages).length > 0);
+  // A sentence may take its parts from all composed areas, so they get their language together.
+  const hasComposed = !isEnglish(lang) && begun.some(({ isComposed }) => isComposed);
+  const areas = merged
+    .filter((area) => begun.includes(area) || (area.isComposed && hasComposed))
     .map(({ name, messages }) => [name, messages]);
   if (isEnglish(lang) && areas.length === 0) return undefined;
   return { lang, dir: directionOf(lang), areas: Object.fromEntries(areas) };

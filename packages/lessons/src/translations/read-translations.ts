@@ -127,8 +127,8 @@ function incompleteAreas(own: OwnTranslations, language: string): Finding[] {
   const missing = missingComposed(language, own);
   if (path === undefined || missing.length === 0) return [];
   const quoted = (names: readonly string[]) => listed(names.map((name) => `\`${name}\``));
-  const message = `the areas ${quoted(composed)} stay English, because \`${language}\` lacks ${counted(missing.length, "message")} in them`;
-  const hint = `Their messages form sentences together, so translate them all. Continue with ${quoted(missing.slice(0, 5))}.`;
+  const message = `some sentences of scenes stay English, because \`${language}\` lacks ${counted(missing.length, "message")} in the areas ${quoted(composed)}`;
+  const hint = `A sentence is translated when all of its messages are. Continue with ${quoted(missing.slice(0, 5))}.`;
   return [{ path, message, hint }];
 }
 

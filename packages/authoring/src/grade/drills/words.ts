@@ -1,5 +1,5 @@
 /** The results of drills in words. None of them gives a key away. */
-import { groupBy } from "@lightcone/base";
+import { groupBy, inOneLanguage } from "@lightcone/base";
 import { solvedVariants, type DrillTerms } from "@lightcone/notebook/exercises";
 import { inEnglish } from "../wording.ts";
 import type { JudgedTry } from "./judge-drill.ts";
@@ -13,8 +13,10 @@ export const drillSummary = (terms: DrillTerms, tries: readonly JudgedTry[], t =
   });
 
 export function tryLine({ number, answer, isRight, isRepaired }: JudgedTry, t = inEnglish): string {
-  const entries = Object.values(answer).map((entry) => [entry].flat().join(", ") || t("none"));
-  const line = t(isRepaired ? "repairedTry" : "try", { number, answer: entries.join("; ") });
+  const line = inOneLanguage(() => {
+    const entries = Object.values(answer).map((entry) => [entry].flat().join(", ") || t("none"));
+    return t(isRepaired ? "repairedTry" : "try", { number, answer: entries.join("; ") });
+  });
   return `${isRight ? "✓" : "✗"} ${line}`;
 }
 

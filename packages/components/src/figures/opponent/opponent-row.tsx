@@ -1,5 +1,5 @@
 /** The row below a game: a hint, a search or its verdict, the invitation to the second round, and help with that. */
-import { playerMessages } from "@lightcone/base";
+import { languageMarkOf, playerMessages } from "@lightcone/base";
 import { type DOMAttributes, useState } from "react";
 import { cellAnchor, exerciseAnchor } from "../../ui/page/anchors.ts";
 import { useNotebook } from "../../ui/page/context.ts";
@@ -70,12 +70,12 @@ export function OpponentRow(props: RowProps) {
       >
         <div {...game.t.mark()}>
           <div aria-live="polite" aria-atomic="true">
-            {verdict && <Sentences {...verdict} />}
+            {verdict && <Sentences {...verdict} t={game.t} />}
           </div>
           {verdict?.details !== undefined && (
             <details className="lc-search-details">
               <summary>{t.node("searchDetails")}</summary>
-              <p>{verdict.details}</p>
+              <p {...languageMarkOf(game.t, verdict.details)}>{verdict.details}</p>
             </details>
           )}
           {status !== "" && (
@@ -134,16 +134,20 @@ function actionOf({ play: { result }, player, game, purpose }: RowProps) {
   return { key: "attack" as const, attacks: true, run: () => startSearch(player, game, "attack") };
 }
 
-const Sentences = ({ headline, tone, text = "", isReport }: Verdict) => (
+const Sentences = ({ headline, tone, text = "", isReport, t }: Verdict & Pick<Game, "t">) => (
   <p>
-    <b data-tone={tone}>{headline}</b> <span lang={isReport && "en"}>{text.slice(0, 600)}</span>
+    <b data-tone={tone} {...languageMarkOf(t, headline)}>
+      {headline}
+    </b>{" "}
+    <span {...(isReport ? { lang: "en" } : languageMarkOf(t, text))}>{text.slice(0, 600)}</span>
   </p>
 );
 
 /** The heading of a scene throughout its second round. */
 export const RoundTask = ({ game }: Pick<RowProps, "game">) => (
   <p className="lc-round-task" {...game.t.mark()}>
-    <span>{game.t("secondRound")}</span> {withFormulas(game.goal.repair?.text.slice(0, 600) ?? "")}
+    <span {...languageMarkOf(game.t, game.t("secondRound"))}>{game.t("secondRound")}</span>{" "}
+    {withFormulas(game.goal.repair?.text.slice(0, 600) ?? "")}
   </p>
 );
 

@@ -1,4 +1,4 @@
-import { playerMessages } from "@lightcone/base";
+import { languageMarkOf, playerMessages } from "@lightcone/base";
 import type { Staging } from "@lightcone/diagrams/scene";
 import { describeMoves } from "@lightcone/diagrams/game";
 import type { ShownPlay } from "../../session/play/play.ts";
@@ -20,7 +20,11 @@ export function ShownMoves({ play: { script, turns }, staging, micros }: ShownMo
     turns.length > 0 && (
       <ol className="lc-shown-moves" aria-label={t("shownMoves")}>
         {describeMoves(script, staging, turns).map((press, place) => (
-          <li key={place} aria-current={place === current ? "step" : undefined}>
+          <li
+            key={place}
+            {...languageMarkOf(staging.t, press)}
+            aria-current={place === current ? "step" : undefined}
+          >
             {withFormulas(press)}
           </li>
         ))}

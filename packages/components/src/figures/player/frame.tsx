@@ -5,6 +5,7 @@ import {
   captionOf,
   type Panel,
   type SharedStory,
+  type Staging,
   type Step,
   stepPicture,
 } from "@lightcone/diagrams/scene";
@@ -12,7 +13,8 @@ import type { ReactNode } from "react";
 import { captionNodeOf, nodeOf } from "../nodes.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
 
-export const captionNodes = (step: Step): ReactNode => captionOf(step).map(captionNodeOf);
+export const captionNodes = (step: Step, t?: Staging["t"]): ReactNode =>
+  captionOf(step, t).map(captionNodeOf);
 
 /** The length of a usual generated caption. */
 const USUAL =

@@ -1,5 +1,5 @@
 /** The player: the one view of a play, as a scene or in Inspect. Loaded when the reader first uses the page, or when a scene is to play. */
-import { playerMessages, sceneMessages } from "@lightcone/base";
+import { languageMarkOf, playerMessages, sceneMessages } from "@lightcone/base";
 import { paperScene } from "@lightcone/diagrams/scene";
 import { memo, type ReactNode, type RefObject, useContext, useMemo, useState } from "react";
 import { AuthoringContext } from "../../ui/page/authoring.ts";
@@ -72,7 +72,8 @@ const CheckedScene = (props: LiveSceneProps) =>
 function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: LiveSceneProps) {
   const { play, player, game, searchPurpose } = usePlay(picture, name);
   const t = useMessages(playerMessages);
-  const language = useMessages(sceneMessages).mark();
+  const wording = useMessages(sceneMessages);
+  const language = wording.mark();
   const { changes, view, notice } = play;
   const scene = sceneOf(play);
   const story = useMemo(() => toldStory(play), [play]);
@@ -132,6 +133,7 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
   const inspector = view.isInspecting ? inspection.now() : null;
   const [details, setDetails] = useState<HTMLElement | null>(null);
   const weakening = changes && weakeningWords(changes.fork.weakening, play);
+  const selection = captionOfSelection(play);
   const otherRun = otherRunKey(play);
   const marked = cursor.selected ?? {
     panel: step.panel,
@@ -168,7 +170,11 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
           }
         >
           {play.refusal === null ? (
-            (captionOfSelection(play) ?? captionNodes(step))
+            selection === null ? (
+              captionNodes(step, wording)
+            ) : (
+              wording.marked(selection)
+            )
           ) : (
             <RefusalText refusal={play.refusal} />
           )}
@@ -190,7 +196,11 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
               onPress={press}
             />
           )}
-          {weakening && <p className="lc-scene-aside">{weakening}</p>}
+          {weakening && (
+            <p className="lc-scene-aside" {...languageMarkOf(wording, weakening)}>
+              {weakening}
+            </p>
+          )}
         </div>
         <Bar
           step={destinationOf(cursor)}
@@ -222,7 +232,7 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
       </div>
       <div aria-live="polite">
         {typeof notice === "string" ? (
-          <p className="lc-scene-note" {...language}>
+          <p className="lc-scene-note" {...language} {...languageMarkOf(wording, notice)}>
             {notice}
           </p>
         ) : (

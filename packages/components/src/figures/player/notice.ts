@@ -1,4 +1,5 @@
 /** What a scene says about the reader's last change. */
+import { inOneLanguage } from "@lightcone/base";
 import type { Weakening } from "@lightcone/diagrams/executions";
 import type { Play } from "../../session/play/play.ts";
 import { gameWording } from "../../session/play/wording.ts";
@@ -6,13 +7,14 @@ import { gameWording } from "../../session/play/wording.ts";
 /** The assumptions that a changed run has given up; null if it keeps to the model. */
 export function weakeningWords({ failures, loss, duplication }: Weakening, play: Play): string | null {
   const t = gameWording(play);
-  const givenUp = [
-    failures && t("nodesFail"),
-    loss && t("messagesGetLost"),
-    duplication && t("messagesRepeat"),
-  ].flatMap((words) => words || []);
+  const givenUp = (
+    [failures && "nodesFail", loss && "messagesGetLost", duplication && "messagesRepeat"] as const
+  ).flatMap((key) => key || []);
   if (givenUp.length === 0) return null;
-  return t("beyondModel", { faults: givenUp.reduce((first, second) => t("twoFaults", { first, second })) });
+  return inOneLanguage(() => {
+    const faults = givenUp.map((key) => t(key)).reduce((first, second) => t("twoFaults", { first, second }));
+    return t("beyondModel", { faults });
+  });
 }
 
 /** Qualifies the sentence of a failed check while the picture shows another run. */

@@ -5,7 +5,7 @@ import {
   hasClock,
   type Moment,
   momentAt,
-  momentWords,
+  pictureLabel,
   type Size,
   sizeOf,
   type Staging,
@@ -103,7 +103,7 @@ type BackProps = Pick<PanelProps, "staging" | "moment" | "stateKey"> & { readonl
 /** The nodes have a drawing of their own, so that the browser does not paint them again while only messages move. */
 const Back = memo(
   function Back({ floor, staging, moment }: BackProps) {
-    const label = { role: "img", "aria-label": momentWords(staging, moment) };
+    const label = pictureLabel(staging, moment);
     return nodeOf({
       tag: "svg",
       attributes: { ...floorAttributes(floor), ...label },

@@ -1,13 +1,15 @@
-import { playerMessages, sceneMessages } from "@lightcone/base";
+import { languageMarkOf, playerMessages, sceneMessages } from "@lightcone/base";
 import type { PlayRefusal } from "../../session/play/play.ts";
 import { useMessages } from "../../ui/page/language.tsx";
 
 /** The reason of a refusal, without the simulator's advice on how to change the code. */
 export function RefusalText({ refusal }: { readonly refusal: PlayRefusal }) {
   const t = useMessages(playerMessages);
-  const language = useMessages(sceneMessages).mark();
+  const wording = useMessages(sceneMessages);
   const { isOfKeptFaults, isTranslated, code } = refusal;
-  const reason = <span {...(isTranslated ? language : t.english)}>{refusal.reason ?? refusal.message}</span>;
+  const text = refusal.reason ?? refusal.message;
+  const mark = isTranslated ? { ...wording.mark(), ...languageMarkOf(wording, text) } : t.english;
+  const reason = <span {...mark}>{text}</span>;
   if (!isOfKeptFaults && code === "stalled")
     return (
       <>

@@ -28,7 +28,7 @@ export function StillScene({ picture }: { readonly picture: Picture }) {
         data-plays={runsOn || undefined}
       >
         <Caption story={story} isOpenEnded={isGame}>
-          {captionNodes(steps[opening]!)}
+          {captionNodes(steps[opening]!, panels[0]!.staging.t)}
         </Caption>
         {nodeOf(stepPicture(panels, story, opening, failing))}
         <Bar

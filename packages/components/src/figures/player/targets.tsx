@@ -1,5 +1,6 @@
+import { languageMarkOf } from "@lightcone/base";
 import type { Offer, Thing } from "@lightcone/diagrams/game";
-import { memberWords, type Moment, type Size, type Staging, type Target } from "@lightcone/diagrams/scene";
+import { type Moment, type Size, type Staging, type Target, targetWords } from "@lightcone/diagrams/scene";
 import {
   type FocusEvent,
   type KeyboardEvent,
@@ -114,13 +115,15 @@ export function Targets({
   const onBlur = ({ currentTarget, relatedTarget }: FocusEvent) => {
     if (open !== null && !currentTarget.contains(relatedTarget)) show(null);
   };
+  const { t } = staging;
+  const labelOf = (text: string) => ({ "aria-label": text, lang: languageMarkOf(t, text).lang });
   const touches = open === null ? [] : menuOf(open.thing);
   return (
     <div
       ref={root}
       className="lc-scene-targets"
       role="toolbar"
-      aria-label={staging.t("targets")}
+      {...labelOf(t("targets"))}
       onPointerDown={onPointerDown}
       onClick={() => {
         if (caught.current !== undefined) show(caught.current);
@@ -142,7 +145,7 @@ export function Targets({
             data-thing={key}
             data-kind={thing.kind}
             tabIndex={key === stopKey ? 0 : -1}
-            aria-label={nameOf(staging, moment, thing)}
+            {...labelOf(targetWords(staging, moment, thing))}
             aria-haspopup="menu"
             aria-expanded={isOpen}
             style={{
@@ -160,16 +163,19 @@ export function Targets({
         <div
           key={keyOf(open.thing)}
           className="lc-menu lc-scene-menu"
+          lang={languageMarkOf(t, targetWords(staging, moment, open.thing)).lang}
           style={placeBeside(open, touches.length, size)}
         >
           <MenuList
             id={id}
-            label={nameOf(staging, moment, open.thing)}
+            label={targetWords(staging, moment, open.thing)}
             start={0}
             close={close}
             items={touches.map(({ label, name, reason }) => ({
               label,
+              mark: languageMarkOf(t, label),
               note: reason,
+              noteMark: languageMarkOf(t, reason ?? ""),
               isDisabled: reason !== null,
               onChoose: () => onChoose(open.thing, name),
             }))}
@@ -178,19 +184,6 @@ export function Targets({
       )}
     </div>
   );
-}
-
-function nameOf(staging: Staging, { members, flights, links }: Moment, thing: Thing): string {
-  const { t } = staging;
-  if (thing.kind === "node") return t("nodeTarget", { node: memberWords(staging, members[thing.node]!) });
-  const name = (node: number) => members[node]!.name;
-  if (thing.kind === "link") {
-    const isCut = links.some(({ a, b, isCut: is }) => is && a === thing.a && b === thing.b);
-    return t(isCut ? "cutLinkTarget" : "linkTarget", { nodes: [name(thing.a), name(thing.b)] });
-  }
-  const { from, to } = staging.execution.envelopes[thing.envelope]!;
-  const label = flights.find(({ envelope }) => envelope === thing.envelope)?.label ?? "";
-  return t("messageTarget", { label, from: name(from), to: name(to) });
 }
 
 /** Below the target if the menu fits there, and otherwise above it. */

@@ -161,7 +161,7 @@ function Plan({ plan, theirs, onTheirs }: PlanProps) {
   const { disputes } = plan;
   return (
     <>
-      <p>{additionsText(plan, t)}</p>
+      <p>{t.marked(additionsText(plan, t))}</p>
       {disputes.length > 0 && <p>{t.node("disputes", { count: { grouped: disputes.length } })}</p>}
       {disputes.map((dispute, place) => (
         <DisputeChoice

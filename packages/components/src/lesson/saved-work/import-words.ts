@@ -1,5 +1,5 @@
 /** Describes the work in an imported file. */
-import type { restoreMessages, Translator } from "@lightcone/base";
+import { inOneLanguage, type restoreMessages, type Translator } from "@lightcone/base";
 import { inputNameOf } from "@lightcone/notebook/inputs";
 import type { ImportPlan } from "../../session/saved-work/import-work.ts";
 import { shelfSlug } from "../../session/saved-work/shelf-slug.ts";
@@ -8,7 +8,10 @@ import type { Answer, Version } from "../../session/saved-work/work.ts";
 
 type Words = Translator<typeof restoreMessages>;
 
-export function additionsText({ counts, newName, disputes }: ImportPlan, t: Words): string {
+export const additionsText = (plan: ImportPlan, t: Words): string =>
+  inOneLanguage(() => describeAdditions(plan, t));
+
+function describeAdditions({ counts, newName, disputes }: ImportPlan, t: Words): string {
   const items = (["edits", "answers", "progress", "games", "readings"] as const)
     .filter((kind) => counts[kind] > 0)
     .map((kind) => t(kind, { count: { grouped: counts[kind] } }));

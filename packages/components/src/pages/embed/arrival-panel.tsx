@@ -1,5 +1,5 @@
 /** Tells the reader that work has arrived with a link, or asks which version to use. */
-import { embedMessages, type Translation } from "@lightcone/base";
+import { embedMessages, inOneLanguage, languageMarkOf, type Translation } from "@lightcone/base";
 import { useState } from "react";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
@@ -97,11 +97,14 @@ function Panel({ first, onClose }: { readonly first: Outcome; readonly onClose: 
 
 function Differences({ code, inputs }: Conflicts) {
   const t = useMessages(embedMessages);
+  const values = inOneLanguage(() => inputs.map((input) => t("input", input)).join(" "));
   return (
     <>
       <p>
         {t.node("choose")}{" "}
-        <span {...t.mark("input")}>{inputs.map((input) => t("input", input)).join(" ")}</span>
+        <span {...t.mark("input")} {...languageMarkOf(t, values)}>
+          {values}
+        </span>
       </p>
       {code !== null && (
         <>

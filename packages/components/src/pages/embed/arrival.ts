@@ -38,7 +38,16 @@ export function arrivalOf(
   const replaced = allowed.flatMap(({ name, value, input }) => {
     const saved = valueOf(input, state.answers[inputId(name)]);
     if (!isInputChanged(state, inputId(name)) || saved === value) return [];
-    return [{ label: input.label, saved: valueText(input, saved, t), carried: valueText(input, value, t) }];
+    // The sentence that quotes the values may need them in English.
+    return {
+      label: input.label,
+      get saved() {
+        return valueText(input, saved, t);
+      },
+      get carried() {
+        return valueText(input, value, t);
+      },
+    };
   });
   const isReplaced = source !== null && isEdited(cell) && cell.source !== source;
   const code = isReplaced ? { saved: cell.source, carried: source } : null;

@@ -1,4 +1,5 @@
 /** Decides what an attack means for the reader's edits. */
+import { inOneLanguage } from "@lightcone/base";
 import { doubtAbout, type Finding } from "@lightcone/diagrams/game";
 import { isLesson } from "../session.ts";
 import type { Game } from "./game.ts";
@@ -33,7 +34,10 @@ export async function judgeAttack(
   // A reader can move at moments that the search does not try.
   if (found.kind !== "repelled")
     return { kind: "play", verdict: verdictOn(found, "attack", game), found, isRealTry };
-  const details = [verdict.text, verdict.details].join(" ");
+  const details = inOneLanguage(() => {
+    const { text, details: tried } = verdictOn(finding, "attack", game);
+    return [text, tried].join(" ");
+  });
   return { ...survived, found, verdict: { ...verdict, text: replayWords(found, game), details } };
 }
 

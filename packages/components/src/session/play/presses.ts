@@ -1,4 +1,5 @@
 /** What each press does to a play. A press that needs the sandbox leaves a request, which `requests.ts` completes. */
+import { inOneLanguage } from "@lightcone/base";
 import type { ForkEdit } from "@lightcone/diagrams/executions";
 import { keepsModel, type Offer, turnsAfter, waitingIn } from "@lightcone/diagrams/game";
 import { afterButton, atStep } from "./cursor.ts";
@@ -15,14 +16,14 @@ export function applyPress(before: Play, press: Press): Play {
   const { story, positions, isGame } = sceneOf(play);
   switch (press.kind) {
     case "button":
-      return applyMove(play, press, 0, buttonsOf(play)[press.index]);
+      return applyMove(play, press, 0, () => buttonsOf(play)[press.index]);
     case "menu": {
-      const item = menuOf(play, press.panel, press.target).find(({ name }) => name === press.name);
+      const item = () => menuOf(play, press.panel, press.target).find(({ name }) => name === press.name);
       return applyMove(play, press, press.panel, item);
     }
     case "go on": {
       const panel = play.changes?.panel ?? 0;
-      return applyMove(play, press, panel, waitingIn(positions[panel]!));
+      return applyMove(play, press, panel, () => waitingIn(positions[panel]!));
     }
     case "fault":
       return addFault(play, press.panel, press.edit);
@@ -52,9 +53,12 @@ export function applyPress(before: Play, press: Press): Play {
 const switchNotice = ({ changes, picture }: Play, panel: number) =>
   changes !== null && changes.panel !== panel ? gameWording({ picture })("switchedRun") : null;
 
-function applyMove(play: Play, press: Press, panel: number, move: Offer | null | undefined): Play {
+const objectionWords = ({ label, reason }: Offer) => `${label}: ${reason}`;
+
+function applyMove(play: Play, press: Press, panel: number, findMove: () => Offer | null | undefined): Play {
+  const move = findMove();
   if (!move || isPlayedByOpponent(play)) return { ...play, notice: gameWording(play)("noLongerPossible") };
-  if (move.reason !== null) return { ...play, notice: `${move.label}: ${move.reason}` };
+  if (move.reason !== null) return { ...play, notice: inOneLanguage(() => objectionWords(findMove()!)) };
   const scene = sceneOf(play);
   const position = scene.positions[panel]!;
   const { now } = move;

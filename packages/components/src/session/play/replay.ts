@@ -1,4 +1,5 @@
 /** Saves the reader's winning attack, and repeats it against their repair. */
+import { inOneLanguage } from "@lightcone/base";
 import {
   describeMoves,
   goalOf,
@@ -66,7 +67,10 @@ export async function replayAttack(play: Play, game: Game, signal: AbortSignal):
   return null;
 }
 
-export function replayWords({ owner, skipped, run }: FailedAttack, { t, stagings }: Game): string {
+export const replayWords = (attack: FailedAttack, game: Game): string =>
+  inOneLanguage(() => describeReplay(attack, game));
+
+function describeReplay({ owner, skipped, run }: FailedAttack, { t, stagings }: Game): string {
   const attack = t(owner === "reader" ? "yourAttack" : "authorsAttack");
   const count = skipped.length;
   if (count === 0) return t("replays", { attack });

@@ -1,4 +1,5 @@
 /** What the page concludes from a search, and how it says that. All functions are pure. */
+import { inOneLanguage } from "@lightcone/base";
 import { duration } from "@lightcone/diagrams/executions";
 import {
   describeMoves,
@@ -29,6 +30,17 @@ export type Verdict = {
 type Rules = Pick<Game, "goal" | "inputs" | "stagings" | "t">;
 
 export function verdictOn(finding: Finding, purpose: Purpose, rules: Rules): Verdict {
+  const write = () => writeVerdict(finding, purpose, rules);
+  const verdict = write();
+  return {
+    ...verdict,
+    headline: inOneLanguage(() => write().headline),
+    ...(verdict.text !== undefined && { text: inOneLanguage(() => write().text!) }),
+    ...(verdict.details !== undefined && { details: inOneLanguage(() => write().details!) }),
+  };
+}
+
+function writeVerdict(finding: Finding, purpose: Purpose, rules: Rules): Verdict {
   const { t } = rules;
   if (finding.kind === "survived")
     return {

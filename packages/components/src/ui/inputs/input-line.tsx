@@ -1,4 +1,4 @@
-import { cellMessages } from "@lightcone/base";
+import { cellMessages, inOneLanguage } from "@lightcone/base";
 import type { LessonInput } from "@lightcone/lessons";
 import { type InputValue, inputId } from "@lightcone/notebook/inputs";
 import { type ReactNode, useId } from "react";
@@ -24,6 +24,9 @@ export function InputLine({ id, input, value, onReset, children }: InputLineProp
   const t = useMessages(cellMessages);
   const isAlive = useIsHydrated();
   const language = useTextLanguage();
+  const reset = inOneLanguage(() =>
+    t("resetInput", { label: input.label, value: valueText(input, input.value, t) }),
+  );
   return (
     <div className={`lc-input lc-input-${input.kind}`}>
       <label htmlFor={id} {...language}>
@@ -37,10 +40,7 @@ export function InputLine({ id, input, value, onReset, children }: InputLineProp
       <button
         type="button"
         className="lc-button lc-input-reset"
-        {...t.label("resetInput", {
-          label: input.label,
-          value: valueText(input, input.value, t.isMissing("resetInput") ? undefined : t),
-        })}
+        {...t.markedLabel(reset)}
         disabled={!isAlive}
         data-idle={value === input.value}
         onClick={() => {

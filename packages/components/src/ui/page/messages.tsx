@@ -2,6 +2,7 @@
 import {
   type Area,
   isEnglish,
+  languageMarkOf,
   type MessageArguments,
   type Translation,
   translator,
@@ -35,6 +36,10 @@ export type Messages<Of extends Area> = Translator<Of> & {
     wrap: Wrap,
     ...values: MessageArguments<Of["english"][Key], ReactElement>
   ): ReactNode;
+  /** A text from `inOneLanguage` or from a composed area as content, with the attributes of `languageMarkOf`. */
+  marked(text: string): ReactNode;
+  /** Such a text as the name of an element. */
+  markedLabel(text: string): { readonly "aria-label": string; readonly lang?: string };
   /** The attributes for a part that is always English, such as a checker's report. */
   readonly english: LanguageMark;
 };
@@ -67,8 +72,25 @@ export function messagesOf<Of extends Area>(area: Of, translation: Translation |
     return needsMarks ? <span {...t.mark(key)}>{content}</span> : content;
   }
 
+  function marked(text: string) {
+    const mark = languageMarkOf(t, text);
+    return mark.lang === undefined ? text : <span {...mark}>{text}</span>;
+  }
+  const markedLabel = (text: string) => ({
+    "aria-label": text,
+    ...(needsMarks && { lang: languageMarkOf(t, text).lang ?? t.mark().lang }),
+  });
+
   const english = needsMarks ? { lang: "en", dir: "ltr" } : {};
-  return Object.assign(t, { node, label, item, rich, english }) as unknown as Messages<Of>;
+  return Object.assign(t, {
+    node,
+    label,
+    item,
+    rich,
+    marked,
+    markedLabel,
+    english,
+  }) as unknown as Messages<Of>;
 }
 
 type Wrap = (content: ReactNode) => ReactNode;

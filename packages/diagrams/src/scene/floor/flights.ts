@@ -1,4 +1,5 @@
 /** Messages on their way, as labels where there is room and as dots elsewhere. */
+import { inOneLanguage } from "@lightcone/base";
 import type { Flight } from "../../cluster/scene.ts";
 import type { Point } from "../../space-time/drawing.ts";
 import { classes } from "../../state/rows.ts";
@@ -138,9 +139,10 @@ function wordsOf(
   { flight, route }: Traveler,
   frame: Box,
 ): string {
-  const { from, to, label, isLost } = flight;
-  const name = fitted(label, Math.min(200, 0.6 * frame.width), "small");
-  if (isLost) return `✗ ${t("lostLabel", { message: name })}`;
+  const { from, to, isLost } = flight;
+  const fittedLabel = () => fitted(flight.label, Math.min(200, 0.6 * frame.width), "small");
+  if (isLost) return `✗ ${inOneLanguage(() => t("lostLabel", { message: fittedLabel() }))}`;
+  const name = fittedLabel();
   if (isLoop(flight)) return `↻ ${name}`;
   // Between several rows, a direction would not say who gets a message.
   const isAmongRows =

@@ -1,4 +1,5 @@
 /** Aligned logs. A committed entry is filled, and one that has replaced another is marked. */
+import { inOneLanguage } from "@lightcone/base";
 import type { LogView, StateView } from "@lightcone/simulation";
 import { once } from "../../once.ts";
 import { kindOf } from "../../state/figures.ts";
@@ -94,11 +95,13 @@ export const logStrip: StripOf = (staging, members, room) => {
       return indices.map((index, place) => {
         const entry = entryAt(log, index);
         const isCompacted = index < (log.first ?? 1);
+        const old = () => entryAt(logIn(before), index);
+        const was = () => t("formerEntry", { entry: old()!.text });
         return drawEntry(cellAt(box, place), t, {
           entry: isCompacted ? { text: t("snapshot"), term: null } : entry,
-          old: isCompacted ? null : entryAt(logIn(before), index),
+          was: !isCompacted && isReplaced(old(), entry) ? inOneLanguage(was) : null,
           isCommitted: index <= (log.committed ?? -1),
-          isNew: !isCompacted && entry !== null && entryAt(logIn(before), index) === null,
+          isNew: !isCompacted && entry !== null && old() === null,
         });
       });
     },
@@ -111,15 +114,15 @@ const isReplaced = (old: Entry | null, entry: Entry | null) => old !== null && o
 
 type Cell = {
   readonly entry: Entry | null;
-  readonly old: Entry | null;
+  /** The note about the entry that this one has replaced. */
+  readonly was: string | null;
   readonly isCommitted: boolean;
   readonly isNew: boolean;
 };
 
-function drawEntry(box: Box, t: Wording, { entry, old, isCommitted, isNew }: Cell): SvgElement {
+function drawEntry(box: Box, t: Wording, { entry, was, isCommitted, isNew }: Cell): SvgElement {
   const { x, y } = middleOf(box);
   const room = box.width - 5;
-  const was = isReplaced(old, entry) ? t("formerEntry", { entry: old!.text }) : null;
   const halo =
     (was !== null || isNew) &&
     rectangle(grown(box, 4), was === null ? "lc-sc-changed" : "lc-sc-replaced", 10);

@@ -1,3 +1,4 @@
+import { inOneLanguage } from "@lightcone/base";
 import type { SvgElement } from "../../svg/element.ts";
 import { write } from "./marks.ts";
 import type { Wording } from "../../words/wording.ts";
@@ -10,15 +11,16 @@ export function omittedNote(
   height: number,
   t: Wording,
 ): SvgElement[] {
-  const kinds = [
-    nodes > 0 && t("moreNodes", { count: nodes }),
-    idle > 0 && t("idleNodes", { count: idle }),
-    clients > 0 && t("clients", { count: clients }),
-  ].filter(Boolean);
-  if (kinds.length === 0) return [];
+  if (nodes <= 0 && idle <= 0 && clients <= 0) return [];
+  const kinds = () =>
+    [
+      nodes > 0 && t("moreNodes", { count: nodes }),
+      idle > 0 && t("idleNodes", { count: idle }),
+      clients > 0 && t("clients", { count: clients }),
+    ].filter(Boolean);
   return [
     write(
-      t("notDrawn", { kinds: kinds.join(", ") }),
+      inOneLanguage(() => t("notDrawn", { kinds: kinds().join(", ") })),
       { x: 12, y: height - 7.5 },
       "small",
       "lc-sc-left lc-sc-quiet lc-sc-clear",

@@ -1,5 +1,5 @@
 /** The last step of a run that the reader has changed. Its sentences come from the run's final state. */
-import { deadEndCaption } from "@lightcone/base";
+import { deadEndCaption, inOneLanguage } from "@lightcone/base";
 import { type Execution, noExceptions } from "@lightcone/simulation";
 import { guestPatienceMs, type StoredGoal } from "@lightcone/simulation/parts";
 import { instantAfter, instantAt, spanOf } from "../../cluster/clock.ts";
@@ -68,7 +68,8 @@ export function closingStep(staging: Staging, steps: readonly Step[], change: Ch
     const missed = change.isOutsideRules ? undefined : judged.missed;
     const outcome = () => (missed === undefined ? playWords(staging, change) : brief(missed, 400));
     const words = () => outcome() + horizonWords(staging, change);
-    return { ...end, words, stress: { text: statusWords(judged, change, staging.t), tone: "plain" } };
+    const status = inOneLanguage(() => statusWords(judged, change, staging.t));
+    return { ...end, words, stress: { text: status, tone: "plain" } };
   }
   if (moves !== undefined)
     return { ...end, words: () => playWords(staging, change), ...(verdict && { stress: verdict }) };

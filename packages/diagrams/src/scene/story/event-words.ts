@@ -1,5 +1,5 @@
 /** Generated captions. One sentence can be about several nodes. */
-import { byzantineTimer } from "@lightcone/base";
+import { byzantineTimer, inOneLanguage } from "@lightcone/base";
 import { linksOf, type StateView, type ViewPart } from "@lightcone/simulation";
 import { timerDeedOf } from "@lightcone/simulation/parts";
 import type { Naming } from "../../opponent/notation.ts";
@@ -17,16 +17,20 @@ import type { Staging } from "../staging.ts";
 import { isTranslated, namesOrCount, unworded, type Wording } from "../../words/wording.ts";
 
 /** The caption of an event. Nodes that do the same at the same time share it. */
-export function eventWords(staging: Staging, events: readonly number[]): string {
+export const eventWords = (staging: Staging, events: readonly number[]): string =>
+  inOneLanguage(() => captionOfEvents(staging, events));
+
+function captionOfEvents(staging: Staging, events: readonly number[]): string {
   const { execution, servers, t } = staging;
   const event = events.at(-1)!;
   const { node } = execution.events[event]!;
   if (!servers.includes(node)) {
     const speech = speechOf(execution, node, t).find((one) => one.event === event);
-    const repeated =
-      speech &&
-      t("triedAgain", { client: nodeName(execution, node), server: nodeName(execution, speech.server) });
-    if (speech) return speech.caption ?? repeated!;
+    if (speech)
+      return (
+        speech.caption ??
+        t("triedAgain", { client: nodeName(execution, node), server: nodeName(execution, speech.server) })
+      );
   }
   const names = [...new Set(events.map((one) => nodeName(execution, execution.events[one]!.node)))];
   return deedWords(staging, event, names);

@@ -1,4 +1,5 @@
 /** One story for runs that share a frame and a clock. */
+import { inOneLanguage } from "@lightcone/base";
 import { type Instant, instantAt } from "../../cluster/clock.ts";
 import type { Emphasis } from "../moment.ts";
 import type { Staging } from "../staging.ts";
@@ -24,7 +25,7 @@ export function sharedStory(panels: readonly Panel[], title: string | null): Sha
   const named = panels.flatMap((panel, place) =>
     stepsOf(panel, place)
       .slice(1)
-      .map((step) => ({ ...step, words: () => `${panel.name}: ${step.words()}` })),
+      .map((step) => ({ ...step, words: () => inOneLanguage(() => `${panel.name}: ${step.words()}`) })),
   );
   named.sort((a, b) => a.micros - b.micros);
   // The outcome of a change is the last caption, also if another run takes longer.

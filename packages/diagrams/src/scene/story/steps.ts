@@ -181,7 +181,9 @@ export function networkSteps(staging: Staging): Step[] {
   const ofCuts = [...together.values()].flatMap((group) => {
     const { from, to, both, since, until } = group[0]!;
     if (group.length > 1) {
-      const pairs = group.map((each) => `${side(each.from)}–${side(each.to)}`);
+      const pairs = group.map((each) =>
+        [each.from, each.to].map(([node]) => nodeName(execution, node!)).join("–"),
+      );
       const isMany = pairs.length > 6;
       const links = { count: pairs.length, links: pairs };
       const repair =
@@ -191,16 +193,16 @@ export function networkSteps(staging: Staging): Step[] {
       return [between(since, () => t(isMany ? "manyLinksCut" : "linksCut", links)), ...repair];
     }
     const isLink = isOneLink(group[0]!);
-    const sides = { from: side(from), to: side(to) };
-    const link = { nodes: [sides.from, sides.to] };
+    const sides = () => ({ from: side(from), to: side(to) });
+    const link = () => ({ nodes: [side(from), side(to)] });
     const replaces = cuts.some((other) => other.until === since);
     const cut = () =>
       !both
-        ? t("oneWayCut", sides)
+        ? t("oneWayCut", sides())
         : isLink
-          ? t("linkCut", link)
-          : t(replaces ? "cutMoved" : "networkCut", sides);
-    const repair = () => (isLink ? t("linkRepaired", link) : t("canReach", sides));
+          ? t("linkCut", link())
+          : t(replaces ? "cutMoved" : "networkCut", sides());
+    const repair = () => (isLink ? t("linkRepaired", link()) : t("canReach", sides()));
     const isReplaced = cuts.some((other) => other.since === until);
     return [between(since, cut), ...(until === null || isReplaced ? [] : [between(until, repair)])];
   });

@@ -1,4 +1,5 @@
 /** The steps of a scene: the moments at which it stops, each with a caption. */
+import { inOneLanguage } from "@lightcone/base";
 import { causesOf } from "@lightcone/checkers/causes";
 import type { Verdict } from "@lightcone/histories";
 import { noExceptions } from "@lightcone/simulation";
@@ -19,7 +20,7 @@ import {
   visibleSteps,
   writtenStep,
 } from "./steps.ts";
-import { namesOrCount } from "../../words/wording.ts";
+import { isTranslated, namesOrCount } from "../../words/wording.ts";
 
 export type Story = {
   /** At least one. */
@@ -43,8 +44,11 @@ export type StoryOptions = {
 
 export function storyOf(staging: Staging, options: StoryOptions = {}): Story {
   const story = plainStory(staging, options);
-  return { ...story, steps: completed(staging, story.steps) };
+  const steps = completed(staging, story.steps);
+  return { ...story, steps: isTranslated(staging.t) ? steps.map(withOneLanguage) : steps };
 }
+
+const withOneLanguage = (step: Step): Step => ({ ...step, words: () => inOneLanguage(step.words) });
 
 function plainStory(
   staging: Staging,
@@ -130,11 +134,11 @@ function firstStep(staging: Staging, title: string | null): Step {
     (event) => execution.events[event]!.kind !== "start" || execution.events[event]!.at > start,
   );
   const event = order[Math.max(later === -1 ? order.length : later, execution.carried ?? 0, 1) - 1]!;
-  const nodes = namesOrCount(
-    servers.map((node) => nodeName(execution, node)),
-    5,
-    staging.t,
-  );
+  const names = servers.map((node) => nodeName(execution, node));
+  const begins = () =>
+    execution.skipped
+      ? staging.t("beginsLate")
+      : staging.t("begins", { nodes: namesOrCount(names, 5, staging.t) });
   const goal = execution.appearance?.goal?.text;
   const { opening, narration } = execution.appearance ?? {};
   const told =
@@ -145,8 +149,7 @@ function firstStep(staging: Staging, title: string | null): Step {
     event,
     subject: null,
     isWritten: text !== null || goal !== undefined,
-    words: () =>
-      text ?? (goal ? "" : execution.skipped ? staging.t("beginsLate") : staging.t("begins", { nodes })),
+    words: () => text ?? (goal ? "" : begins()),
     ...(goal !== undefined && { stress: { text: brief(goal, 200), tone: "plain" } }),
   };
 }
@@ -228,9 +231,16 @@ function withVerdicts(staging: Staging, given: readonly Step[], isWanted: boolea
     failure.property === noExceptions
       ? exceptionWords(staging, failure.event)
       : verdictWords(staging, failure.property, step);
+  // The caption of a win includes the verdict, so its language is still open.
+  const stressOf = (step: Step): NonNullable<Step["stress"]> => ({
+    get text() {
+      return wordsFor(step);
+    },
+    tone: "bad",
+  });
   return steps.map((step, place) =>
     first !== -1 && (place === first || (place > first && !step.isWritten))
-      ? { ...step, stress: { text: wordsFor(step), tone: "bad" } }
+      ? { ...step, stress: stressOf(step) }
       : step,
   );
 }

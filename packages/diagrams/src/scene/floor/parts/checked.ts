@@ -1,7 +1,9 @@
+import { inOneLanguage } from "@lightcone/base";
 import type { CheckedView } from "@lightcone/simulation";
 import { isWrong } from "../../../state/gauges.ts";
 import { short } from "../../../state/rows.ts";
 import type { SvgElement } from "../../../svg/element.ts";
+import type { Wording } from "../../../words/wording.ts";
 import { middleOf, widthOf, wrapped } from "../marks.ts";
 import { fact } from "../node-head.ts";
 import { lineIn, type Slot, textLine, valueIn } from "./slot.ts";
@@ -13,21 +15,27 @@ export function drawChecked(part: CheckedView, slot: Slot): SvgElement[] {
   if (slot.lines > 2 && slot.label === "") return wrappedValues(part, slot);
   if (part.shouldBe === undefined) return textLine(slot, [value]);
   if (!isWrong(part)) return textLine(slot, [`✓ ${value}`], "lc-sc-good");
-  const right = { value: short(part.shouldBe, t) };
+  const both = (key: Correction) =>
+    inOneLanguage(() => `✗ ${short(part.value, t)}, ${correction(key, part, t)}`);
   const fits = (text: string) => widthOf(text, "small") <= slot.box.width;
   if (slot.lines === 1) {
-    const both = `✗ ${value}, ${t("insteadOf", right)}`;
+    const briefly = both("insteadOf");
     // The right value matters more than the name of the field.
-    return fits(both) && !fits(`${slot.field}   ${both}`)
-      ? valueIn(both, slot.box, slot.isChanged, "lc-sc-bad")
-      : textLine(slot, [`✗ ${value}, ${t("shouldBe", right)}`, both, `✗ ${value}`], "lc-sc-bad");
+    return fits(briefly) && !fits(`${slot.field}   ${briefly}`)
+      ? valueIn(briefly, slot.box, slot.isChanged, "lc-sc-bad")
+      : textLine(slot, [both("shouldBe"), briefly, `✗ ${value}`], "lc-sc-bad");
   }
-  const hasRoom = fits(t("shouldBe", right));
+  const hasRoom = fits(correction("shouldBe", part, t));
   return [
     ...textLine(slot, [`✗ ${value}`], "lc-sc-bad"),
-    ...valueIn(t(hasRoom ? "shouldBe" : "insteadOf", right), lineIn(slot, 1), false, ""),
+    ...valueIn(correction(hasRoom ? "shouldBe" : "insteadOf", part, t), lineIn(slot, 1), false, ""),
   ];
 }
+
+type Correction = "shouldBe" | "insteadOf";
+
+const correction = (key: Correction, { shouldBe }: CheckedView, t: Wording): string =>
+  inOneLanguage(() => t(key, { value: short(shouldBe, t) }));
 
 /** Long values below the name of their field. */
 function wrappedValues(part: CheckedView, slot: Slot): SvgElement[] {
@@ -37,7 +45,7 @@ function wrappedValues(part: CheckedView, slot: Slot): SvgElement[] {
     part.shouldBe === undefined ? ["", "bold"] : isWrong(part) ? ["✗ ", "bad"] : ["✓ ", "good"];
   const own = wrapped(mark + short(part.value, t), box.width, "small");
   const right = isWrong(part)
-    ? wrapped(t("shouldBe", { value: short(part.shouldBe, t) }), box.width, "small", lines - own.length)
+    ? wrapped(correction("shouldBe", part, t), box.width, "small", lines - own.length)
     : [];
   return [...own, ...right].flatMap((text, place) => {
     const isOwn = place < own.length;

@@ -1,0 +1,4 @@
+// The test of languages needs the scenes of one package and the pseudo-language of another.
+/* eslint-disable lightcone/boundaries -- test code has no entry point */
+export { gameExecution, wordedScenes } from "../../diagrams/test/worded-scenes.ts";
+export { pseudoAreas } from "../../lessons/test/translations/pseudo-language.ts";
