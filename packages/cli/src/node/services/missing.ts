@@ -31,10 +31,13 @@ const ofOtherPlatforms = ["window", "document", "localStorage", "sessionStorage"
 
 /** For a name that Node lacks too. In the user's own files, it is usually a typo. */
 function throwUndefined(name: string, place: string | null): never {
-  const error = new ReferenceError(`${name} is not defined`);
-  if (place !== null && isOwn(place) && !ofOtherPlatforms.includes(name)) runningIfAny()?.stop(error);
+  const message = `${name} is not defined`;
+  if (place !== null && isOwn(place) && !ofOtherPlatforms.includes(name)) {
+    const advice = `An undefined name ends the run, even inside try. Declare it, or test for it with typeof ${name}`;
+    runningIfAny()?.stop(new ReferenceError(`${message}. ${advice}`));
+  }
   note(`found no ${name}${at(place)}`);
-  throw error;
+  throw new ReferenceError(message);
 }
 
 /** For a name or a member that only Node has. The service may have defined it by now. */
