@@ -146,6 +146,36 @@ describe("a fact", () => {
     expect(judged(counting(true), {}, properties)).toEqual(passes("✓")),
   );
 
+  test.each([
+    { eventually: { "all are up again": { withinMs: 1000, holds: (nodes) => nodes.every(({ up }) => up) } } },
+    { always: { few: (nodes) => nodes.filter((node) => !node.up).length <= 1 } },
+    { always: { few: (nodes) => nodes.map((node) => ({ ...node })).filter(({ up }) => !up).length <= 1 } },
+  ])("need not be read by a property that reads `up` %#", (properties) => {
+    expect(judged(counting(true), { faults: reboot("A") }, properties)).toEqual(passes("✓"));
+    const { protocol, nodes } = servicesIn(counting(true), properties);
+    expect(gapsOfSweep(sweep(protocol, { nodes, model }, { from: 1, count: 2 }))).toEqual([]);
+  });
+
+  test("does not hide that a property about `up` is violated, or selects no node", () => {
+    const allUp = (name) => ({
+      always: { up: (nodes) => nodes.every((node) => node.id !== name || node.up) },
+    });
+    const scenario = { faults: reboot("A") };
+    expect(judged(counting(true), scenario, allUp("A"))).toEqual(fails("“up” is violated"));
+    expect(judged(counting(true), scenario, allUp("a"))).toEqual(fails("the state of no node"));
+  });
+
+  test("need not be read in every run of a sweep", () => {
+    const summaryOf = (holds, from) => {
+      const { protocol, nodes } = servicesIn(counting(true), { always: { holds } });
+      return sweep(protocol, { nodes, model }, { from, count: 1 });
+    };
+    const blind = summaryOf((nodes) => nodes.length > 0, 1);
+    const seeing = summaryOf(([a]) => a.up, 2);
+    expect(gapsOfSweep(blind)).toHaveLength(1);
+    expect([merge(blind, seeing), merge(seeing, blind)].flatMap(gapsOfSweep)).toEqual([]);
+  });
+
   test("cannot be read from the node in place of its state", () => {
     const careless = { always: { once: ([a]) => (a.starts ?? 0) <= 1 } };
     expect(judged(counting(true), {}, careless)).toEqual(fails("read node.state.starts, not node.starts"));

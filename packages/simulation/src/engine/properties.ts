@@ -44,6 +44,9 @@ export class Properties {
   private readonly waitingFor: Set<number>;
   /** The nodes that have a state. A fault can strike a node before its start, and null is a state like any other. */
   private readonly hasState: boolean[] = [];
+  /** What the views show. The views themselves may note each read, so only properties read them. */
+  private readonly isUp: boolean[];
+  private readonly states: unknown[];
   private always: Named<Always<never>>[];
   private sometimes: Named<Always<never>>[];
   private eventually: Goal[];
@@ -53,6 +56,8 @@ export class Properties {
   constructor(properties: PropertiesOf<never>, nodes: readonly NodeId[], watched: readonly boolean[]) {
     const ids = nodes.filter((_, place) => watched[place]);
     this.nodes = ids.map((id) => ({ id, up: true, state: null as never }));
+    this.isUp = ids.map(() => true);
+    this.states = ids.map(() => null);
     this.places = nodes.map((id, place) => (watched[place] ? ids.indexOf(id) : null));
     this.waitingFor = new Set(ids.keys());
     this.always = named(properties.always);
@@ -93,20 +98,22 @@ export class Properties {
   observe(event: number, now: number, place: number, up: boolean, state: unknown, view: EventView): void {
     const index = this.places[place] ?? null;
     if (index === null) return;
-    const before = this.nodes[index]!;
+    const before = this.states[index];
     const isFirst = this.waitingFor.size > 0 && this.waitingFor.delete(index);
     const hadState = this.hasState[index];
     if (view.kind === "start" || view.kind === "restart") this.hasState[index] = true;
     const previous = this.nodes;
-    const hasChanged = !Object.is(before.state, state) || before.up !== up || isFirst;
+    const hasChanged = !Object.is(before, state) || this.isUp[index] !== up || isFirst;
     if (hasChanged) {
       const nodes = previous.slice(); // much faster than `with`
-      nodes[index] = { id: before.id, up, state: state as never };
+      nodes[index] = { id: previous[index]!.id, up, state: state as never };
+      this.isUp[index] = up;
+      this.states[index] = state;
       this.onView?.(nodes[index]);
       this.nodes = nodes;
     }
     if (this.waitingFor.size > 0) return;
-    if (hadState) this.checkStep(event, view, before.state, state as never);
+    if (hadState) this.checkStep(event, view, before as never, state as never);
     this.checkMonitors(event, view);
     if (this.eventually.length > 0) this.checkDeadlines(event, now, isFirst ? this.nodes : previous);
     if (hasChanged) this.checkStates(event, now);

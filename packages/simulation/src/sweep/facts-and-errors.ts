@@ -11,7 +11,7 @@ export type ServiceCoverage = {
   readonly reported: readonly string[];
   /** The facts that properties read and crashes erased. */
   readonly erased: readonly string[];
-  /** The facts of runs whose properties judged only the nodes, but looked into no state. */
+  /** The reported facts, if the properties judged only the nodes, but no run read more of a node than its id. */
   readonly ignored?: readonly string[];
   /** The errors that handlers threw or logged, and the answers with a status of 400 or more. Each has at most 200 kinds. */
   readonly errors: Named<Incident>;
@@ -26,10 +26,13 @@ export const mergeServiceCoverage = (a = empty, b = empty): ServiceCoverage => (
   read: union(a.read, b.read),
   reported: union(a.reported, b.reported),
   erased: union(a.erased, b.erased),
-  ...((a.ignored || b.ignored) && { ignored: union(a.ignored ?? [], b.ignored ?? []) }),
+  ...((a.ignored || b.ignored) &&
+    ![a, b].some(hasJudged) && { ignored: union(a.ignored ?? [], b.ignored ?? []) }),
   errors: mergeIncidents(a.errors, b.errors),
   statuses: mergeIncidents(a.statuses, b.statuses),
 });
+
+const hasJudged = ({ reported, ignored }: ServiceCoverage): boolean => reported.length > 0 && !ignored;
 
 const union = (a: readonly string[], b: readonly string[]): string[] => [...new Set([...a, ...b])].sort();
 

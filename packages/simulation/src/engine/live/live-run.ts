@@ -1,6 +1,7 @@
 /** What a run keeps for live programs beyond their states. Nothing here changes the run's fingerprint, except connections. */
 import { Mistake } from "../../values/mistake.ts";
 import { type Surroundings, resumedAtIn } from "../../protocol/live.ts";
+import type { NodeView } from "../../protocol/property-types.ts";
 import type { NodeId } from "../../protocol/protocol.ts";
 import { type Incident, type ServiceCoverage, mergeServiceCoverage } from "../../sweep/facts-and-errors.ts";
 import { runningWorld } from "../printing.ts";
@@ -41,15 +42,16 @@ export class LiveRun {
     get: (state, name) => Reflect.get(state, this.#noteRead(name)),
     has: (state, name) => Reflect.has(state, this.#noteRead(name)),
     ownKeys: (state) => {
-      this.#hasSeenNames = true;
+      this.#hasSeenNode = true;
       return Reflect.ownKeys(state);
     },
     getOwnPropertyDescriptor: (state, name) => {
-      this.#hasSeenNames = true;
+      this.#hasSeenNode = true;
       return Reflect.getOwnPropertyDescriptor(state, name);
     },
   };
-  #hasSeenNames = false;
+  /** Whether a property has judged a node without reading a fact, for example by `up`. */
+  #hasSeenNode = false;
 
   constructor(world: World) {
     const { crashes } = world.surroundings;
@@ -57,7 +59,11 @@ export class LiveRun {
     this.#world = world;
     this.surroundings = world.surroundings;
     this.connections = stopsProcesses ? (Object.freeze(new Connections(world)) as Connections) : null;
-    world.properties.onView = (node) => this.#guard(node);
+    for (const node of world.properties.nodes) this.#watchView(node);
+    world.properties.onView = (node) => {
+      this.#guard(node);
+      this.#watchView(node);
+    };
     Object.freeze(this); // the code under test must not replace what properties see
   }
 
@@ -87,6 +93,20 @@ export class LiveRun {
           throw new Mistake(`A node has its facts in its state: read node.state.${fact}, not node.${fact}.`);
         },
       });
+    }
+  }
+
+  /** Notes that a property reads `up`, or the state of a node that is not a service. Getters are costly, so it stops after the first read. */
+  #watchView(node: NodeView<unknown>): void {
+    if (this.#hasLooked || !this.#world.properties.judgesOnlyNodes) return;
+    const isService = this.#watched.some((watched) => watched?.seen === node.state);
+    for (const field of isService ? (["up"] as const) : (["up", "state"] as const)) {
+      const value = node[field];
+      const get = () => {
+        this.#hasSeenNode = true;
+        return value;
+      };
+      Object.defineProperty(node, field, { get });
     }
   }
 
@@ -131,10 +151,12 @@ export class LiveRun {
     });
   }
 
+  get #hasLooked(): boolean {
+    return this.#read.size > 0 || this.#hasSeenNode || !this.#world.notesReads;
+  }
+
   get #ignoresFacts(): boolean {
-    const { notesReads, properties } = this.#world;
-    const hasLooked = this.#read.size > 0 || this.#hasSeenNames || !notesReads;
-    return properties.judgesOnlyNodes && this.#reported.size > 0 && !hasLooked;
+    return this.#world.properties.judgesOnlyNodes && this.#reported.size > 0 && !this.#hasLooked;
   }
 
   #noteRead(name: string | symbol): string | symbol {
