@@ -1,6 +1,7 @@
 import type { LessonProblem, Notation } from "../text/ir.ts";
 import { nearest } from "../diagnostics/nearest.ts";
 import { meantBy, openAnswerFolder, readAnswers } from "./answer-folder.ts";
+import { asideWarnings } from "./hint-problems.ts";
 import type { LessonExercise } from "./types.ts";
 
 /** The texts in the folders `exercises`, `drills` and `repairs` of a lesson, by their paths from the lesson: `exercises/vote-once/start.ts`. */
@@ -64,6 +65,12 @@ export function readExerciseFolder(
     problems,
   };
 }
+
+/** The warnings about the hints and explanations of the lesson in `file`. */
+export const warningsInFiles = (files: ExerciseFiles, file: string): LessonProblem[] =>
+  Object.entries(files)
+    .filter(([path]) => /\/(?:hints|explanation)\.md$/.test(path))
+    .flatMap(([path, text]) => asideWarnings(text, file.replace(/[^/]+$/, "") + path));
 
 /** The folders without an exercise in the lesson. */
 export function strayFolders(files: ExerciseFiles, ids: readonly string[], file: string): LessonProblem[] {

@@ -1,5 +1,6 @@
 import { visit } from "unist-util-visit";
 import { decoded } from "../text/addresses.ts";
+import { mixedParenthesesWarnings } from "../text/escaped-parentheses.ts";
 import { formulaProblems } from "../text/formulas.ts";
 import type { LessonProblem, Notation } from "../text/ir.ts";
 import { markdownProblems } from "../diagnostics/markdown-problems.ts";
@@ -17,6 +18,20 @@ export function hintProblems(text: string, file: string, notation?: Notation): L
 /** The same for the explanation of a solution. */
 export const explanationProblems = (text: string, file: string, notation?: Notation): LessonProblem[] =>
   asideProblems("explanations", text, file, notation);
+
+/** The warnings about a Markdown file beside a lesson or in a lab. The page reads each hint by itself. */
+export function asideWarnings(text: string, file: string): LessonProblem[] {
+  const pieces = file.endsWith("/hints.md") ? text.split(/^---[ \t]*$/m) : [text];
+  const warnings: LessonProblem[] = [];
+  let linesBefore = 0;
+  for (const piece of pieces) {
+    if (piece.includes("\\("))
+      for (const warning of mixedParenthesesWarnings(markdown.parse(piece), file))
+        warnings.push({ ...warning, line: warning.line + linesBefore });
+    linesBefore += piece.split("\n").length - 1;
+  }
+  return warnings;
+}
 
 function asideProblems(
   kind: "hints" | "explanations",

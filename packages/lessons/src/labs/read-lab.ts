@@ -1,7 +1,7 @@
 import { filesNeededBy, readModule, type FileProblem } from "@lightcone/notebook/labs";
 import type { CourseFolder } from "../course/course-folder.ts";
 import { readTexts } from "../course/course-texts.ts";
-import { hintProblems } from "../exercises/hint-problems.ts";
+import { asideWarnings, hintProblems } from "../exercises/hint-problems.ts";
 import { markdown } from "../exercises/markdown-html.ts";
 import type { LessonProblem } from "../text/ir.ts";
 import { withoutComments } from "../markdown/private-text.ts";
@@ -40,7 +40,9 @@ export function readLab(name: string, folder: string, files: Files): Loaded<Lab>
     const text = /<!--|%%/.test(written) ? withoutComments(markdown.parse(written), written) : written;
     const published = withoutPrivateNotes(text, file);
     warnings.push(...(published.ok ? published.value.warnings : published.problems).map(asLabWarning));
-    return { file, text: published.ok ? published.value.text : text };
+    const source = { file, text: published.ok ? published.value.text : text };
+    warnings.push(...asideWarnings(source.text, file));
+    return source;
   };
   const stages = stageFolders(files);
   const problems = layoutProblems(files, stages).map((each) => ({ ...each, file: folder + each.file }));

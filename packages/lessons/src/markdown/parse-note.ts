@@ -2,6 +2,7 @@
 import { ownAnchors } from "../text/addresses.ts";
 import { picturesAmong } from "../files/pictures.ts";
 import { readAddresses } from "../files/written-addresses.ts";
+import { mixedParenthesesWarnings } from "../text/escaped-parentheses.ts";
 import type { LessonProblem } from "../text/ir.ts";
 import type { LessonReading, LessonSource } from "../text/parse-lesson.ts";
 import { inFileOrder, isError, type Warn } from "../diagnostics/problem.ts";
@@ -48,7 +49,7 @@ function readNote(
     file,
     problems,
     (written) => {
-      problems.push(...tableBarWarnings(written, file));
+      problems.push(...tableBarWarnings(written, file), ...mixedParenthesesWarnings(written, file));
       return prepareFormulas(written, (node, error) => showAsCode(node, error, warn), "markdown");
     },
     translation,

@@ -1,10 +1,11 @@
 import type { Translation } from "@lightcone/base";
 import rehypeRaw from "rehype-raw";
 import rehypeSanitize from "rehype-sanitize";
-import remarkRehype from "remark-rehype";
+import remarkRehype, { defaultHandlers } from "remark-rehype";
 import { unified } from "unified";
 import { visit } from "unist-util-visit";
 import type { Warn } from "../diagnostics/problem.ts";
+import { isSeparator } from "../text/escaped-citations.ts";
 import type { Tree } from "../text/tree.ts";
 import { fromHtml, type Content, type Html, type HtmlElement } from "./from-html.ts";
 import { schema } from "./tags.ts";
@@ -12,7 +13,7 @@ import { footnoteWords } from "../text/own-words.ts";
 
 /**
  * The tree of a note with elements in place of its pieces of HTML. A tag may begin in one block and end in another, so the whole
- * note passes through an HTML parser. Code and formulas wait outside it.
+ * note passes through an HTML parser. Code, formulas and the separators in escaped citations wait outside it.
  */
 export function withSafeHtml(tree: Tree, warn: Warn, translation?: Translation): Tree {
   const kept: Content[] = [];
@@ -29,7 +30,12 @@ export function withSafeHtml(tree: Tree, warn: Warn, translation?: Translation):
       allowDangerousHtml: true,
       footnoteLabelTagName: "div",
       ...footnoteWords(translation),
-      handlers: { code: keepAs("pre"), math: keepAs("pre"), inlineMath: keepAs("span") },
+      handlers: {
+        code: keepAs("pre"),
+        math: keepAs("pre"),
+        inlineMath: keepAs("span"),
+        text: (state, node) => (isSeparator(node) ? keepAs("span") : defaultHandlers.text)(state, node),
+      },
     })
     .use(rehypeRaw)
     .use(() => (raw: Html) => visit(raw, "element", (element) => prepare(element, warn)))

@@ -56,13 +56,11 @@ test.each([
   ["escaped parentheses after a letter", "O\\(n^2\\)", "O(n^2)"],
   ["escaped numerals", "So \\(i\\), \\(ii\\), \\(iii\\)", "(i), (ii), (iii)"],
   ["an escaped path", "See \\(in logs\\node1\\)", "(in logs\\node1)"],
-  ["escaped words later in the file", "So \\(n = 3\\), $x$\n\n> \\(see\n> below\\)", /\(n = 3\), <span/],
   [
     "escaped words in code",
     "So \\(n\\) `\\(see below\\)`\n\n```text\n\\(see below\\)\n```",
     ">n</annotation>",
   ],
-  ["a name among formulas", "After \\(GST\\), \\(n\\) wait \\(\\Delta\\).", />n<\/annotation>.*Δ/],
   ["formulas that touch words", "km\\(^{2}\\) 设\\(n^2\\)", /<msup>.*<msup>/],
   ["a displayed formula beside escaped words", "\\(see below\\)\n\\[ x = y \\]", display],
   ["escaped brackets around a formula", "So \\(or $\\alpha$\\)", /\(or <span.*α.*\)<\/p>/],

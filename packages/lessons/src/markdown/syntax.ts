@@ -3,6 +3,7 @@ import remarkGfm from "remark-gfm";
 import remarkMath from "remark-math";
 import remarkParse from "remark-parse";
 import { unified, type Processor } from "unified";
+import { escapedCitations } from "../text/escaped-citations.ts";
 import { texDelimiters, type Construct } from "../text/tex-delimiters.ts";
 import type { Tree } from "../text/tree.ts";
 
@@ -15,6 +16,7 @@ export const parseGitHubMarkdown = (text: string): Tree =>
     .use(remarkMath)
     .use(withPlainDollars, text)
     .use(texDelimiters)
+    .use(escapedCitations)
     .parse(text);
 
 /**

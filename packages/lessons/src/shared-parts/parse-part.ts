@@ -7,6 +7,7 @@ import { readNoteHead } from "../markdown/note-head.ts";
 import { parseNoteText } from "../markdown/note-text.ts";
 import { readCells } from "../text/cells.ts";
 import { readElsewhere } from "../text/element-names.ts";
+import { mixedParenthesesWarnings } from "../text/escaped-parentheses.ts";
 import type { LessonCell, LessonProblem } from "../text/ir.ts";
 import type { LessonSource } from "../text/parse-lesson.ts";
 import { prepareFile } from "../text/prepare-mdx.ts";
@@ -51,7 +52,7 @@ export function parsePart(
   }
 }
 
-/** The warnings of a part are errors of its lesson. Some say that the page would show comments or answers. */
+/** Most warnings of a part are errors of its lesson. Some say that the page would show comments or answers. */
 const asError = ({ severity: _, ...error }: LessonProblem): LessonProblem => error;
 
 const draft = {
@@ -65,7 +66,10 @@ function parseMarkdownPart(
   problems: LessonProblem[],
 ): ParsedPart {
   const found: LessonProblem[] = [];
-  const { tree, body, cells } = parseNoteText(text, file, found, (written) => addPrefix(written, prefix));
+  const { tree, body, cells } = parseNoteText(text, file, found, (written) => {
+    problems.push(...mixedParenthesesWarnings(written, file));
+    addPrefix(written, prefix);
+  });
   problems.push(...found.map(asError), ...cellProblems(cells, file));
   return { tree, text, body };
 }
@@ -83,7 +87,7 @@ function parseMdxPart(
     : [...inFences, ...cellProblems(cells, file), ...codeProblems(tree, file)];
   problems.push(...refusals);
   if (refusals.length > 0) return null;
-  problems.push(...prepareFile(tree, { text, file, elements }));
+  problems.push(...prepareFile(tree, { text, file, elements }), ...mixedParenthesesWarnings(tree, file));
   addPrefix(tree, prefix);
   return { tree, text };
 }

@@ -57,6 +57,30 @@ describe.each(["md", "mdx"])("in a .%s file", (extension) => {
     expect(read("Ask [\\@admins] about [@a].").mentions).toMatchObject([{ id: "a" }]);
   });
 
+  test.each([
+    ["See [@a], and write [\\@a] for the text.", "See #, and write [@a] for the text."],
+    ["Write [\\@a] or \\[@a], and see [@a].", "Write [@a] or [@a], and see #."],
+    ["[@a] [\\@a] [@a] [see -\\@a, p. 3] [@a]", "# [@a] # [see -@a, p. 3] #"],
+    ["> Write [\\@a]\n> or [see\n> \\@a], and\n> see [@a].", "Write [@a]\nor [see\n@a], and\nsee #."],
+    ["See [@a],\r\nwrite [\\@a],\r\nsee [@a].", "See #,\nwrite [@a],\nsee #."],
+    ["&amp; &#64; &#91; \\* \\[1\\] :tada: [\\@a] [@a]", "& @ [ * [1] 🎉 [@a] #"],
+    ["Write `[\\@a]` and *[\\@a]*, and see [@a].", "Write [\\@a] and [@a], and see #."],
+    ["At www.example.org, [\\@a] is not [@a].", "At www.example.org, [@a] is not #."],
+    ["- [x] Write \\[@a], see [@a]", "Write [@a], see #"],
+    ["| [\\@a] | [@a] |\n| - | - |", "[@a]#"],
+    ["[@a; \\@a] [\\@a, *passim*] [\\@typo] [@a]", "[@a; @a] [@a, passim] [@typo] #"],
+  ])("in %j, only the escaped brackets stay text", (text, expected) => {
+    const { tree, warnings } = read(text);
+    // A citation has no text in the tree except its parentheses.
+    expect(textOf(tree!).replaceAll("()", "#").trim()).toBe(expected);
+    expect(warnings).toEqual([]);
+    expect(inQuestion(text).split("Gray 1978")).toHaveLength(expected.split("#").length);
+  });
+
+  test("a warning after an escape has its place", () => {
+    expect(read("Write [\\@a],\nnot [\\@a] or [@typo].").warnings).toMatchObject([{ line: 7, column: 15 }]);
+  });
+
   test("code in tags keeps its brackets", () => {
     expect(read("Type <kbd>[@a]</kbd> or <code>[@a]</code>.").mentions).toEqual([]);
   });

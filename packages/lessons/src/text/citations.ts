@@ -10,6 +10,7 @@ import {
 } from "../bibliography/citation-syntax.ts";
 import { asWarning, startOf } from "../diagnostics/problem.ts";
 import type { MdxElement } from "./elements.ts";
+import { isSeparator } from "./escaped-citations.ts";
 import type { LessonIR, LessonProblem } from "./ir.ts";
 import { readMentions } from "./mentions.ts";
 import { proseNumbers } from "./prose-numbers.ts";
@@ -18,25 +19,20 @@ import type { TreeNode } from "./tree.ts";
 type Text = Extract<TreeNode, { type: "text" }>;
 type Inline = Extract<TreeNode, { type: "mdxJsxTextElement" }>;
 
-/** `keys` are those of `LessonSource`, and `texts` has the lesson and its shared parts by their files. */
-export function withCitations(
-  lesson: LessonIR,
-  keys: readonly string[] | undefined,
-  texts: ReadonlyMap<string, string>,
-): LessonIR {
+/** `keys` are those of `LessonSource`. */
+export function withCitations(lesson: LessonIR, keys: readonly string[] | undefined): LessonIR {
   const { file } = lesson;
   const tree = lesson.tree!;
   const warnings: LessonProblem[] = [];
   const verbatim = new Set<TreeNode>();
   let isChanged = false;
 
-  function fromText(node: Text, known: readonly string[]): TreeNode[] {
-    const source = sourceOf(node, texts.get(startOf(node).file ?? file) ?? "");
+  function fromText(node: Text, known: readonly string[], next: TreeNode | undefined): TreeNode[] {
     const pieces: TreeNode[] = [];
     let end = 0;
     for (const { 0: written, index } of node.value.matchAll(brackets)) {
       const citation = readBrackets(written);
-      if (citation === null || isEscaped(idsIn(citation)[0]!, source)) continue;
+      if (citation === null) continue;
       const place = sliceOf(node, index, index + written.length);
       const unknown = idsIn(citation).find((id) => !known.includes(id));
       if (unknown === undefined) {
@@ -52,7 +48,7 @@ export function withCitations(
     const rest = sliceOf(node, end);
     // Formatting ends a text node, and with it the part of the brackets that we can see.
     const cut = keysIn(/\[[^[\]]*$/.exec(rest.value)?.[0] ?? "").find((id) => known.includes(id));
-    if (cut !== undefined && !isEscaped(cut, source))
+    if (cut !== undefined && !isSeparator(next))
       warn(rest, `the citation of \`${cut}\` is not plain text`, "Remove its formatting");
     return end === 0 ? [] : [...pieces, rest];
   }
@@ -68,7 +64,11 @@ export function withCitations(
     if (isVerbatim(node) || verbatim.has(parent)) verbatim.add(node);
     if ("attributes" in node && node.name === "Cite") pieces = fromElement(node, keys ?? []);
     else if (keys && node.type === "text" && node.value.includes("@") && !verbatim.has(node))
-      pieces = fromText({ ...node, position: node.position ?? parent.position }, keys);
+      pieces = fromText(
+        { ...node, position: node.position ?? parent.position },
+        keys,
+        parent.children[place + 1],
+      );
     if (pieces.length === 0) return;
     isChanged = true;
     (parent.children as TreeNode[]).splice(place, 1, ...pieces);
@@ -87,16 +87,6 @@ export const isVerbatim = (node: TreeNode): boolean =>
   /^(?:a|code|pre|kbd|samp|tt|svg|h\d|Term)$/.test(
     ("attributes" in node ? node.name : (node.data as { hName?: string } | undefined)?.hName) ?? "",
   );
-
-/** The lines of a node as they were written. */
-const sourceOf = ({ position }: Text, text: string): string =>
-  text
-    .split("\n")
-    .slice((position?.start.line ?? 1) - 1, position?.end.line)
-    .join("\n");
-
-const isEscaped = (id: string, source: string): boolean =>
-  (source.match(/\\@[^\s[\]]*|\\\[[^[\]]*/g) ?? []).flatMap(keysIn).includes(id);
 
 function sliceOf(node: Text, from: number, to?: number): Text {
   const lines = node.value.slice(0, from).split("\n");

@@ -4,7 +4,8 @@ import type { LessonProblem, Notation } from "./ir.ts";
 import { isPrice, price, type Words } from "../diagnostics/markdown-marks.ts";
 import { didYouMean } from "../diagnostics/nearest.ts";
 import { startOf } from "../diagnostics/problem.ts";
-import { adaptFormula, formulasIn, optionsWith, prepareFormulas, type Formula } from "./notation.ts";
+import { isGuess } from "./escaped-parentheses.ts";
+import { errorIn, formulasIn, optionsWith, prepareFormulas, type Formula } from "./notation.ts";
 import { forKatex, labelsIn } from "./tex.ts";
 import type { Tree, TreeNode } from "./tree.ts";
 
@@ -34,14 +35,8 @@ export function formulaProblems(tree: Tree, file: string, notation?: Notation): 
   const options = optionsWith(notation?.macros);
   return formulas.flatMap((node) => {
     if (isMeantAsPrice(node)) return { file, ...startOf(node), ...price };
-    const adapted = { ...node };
-    const mode = adaptFormula(adapted, notation?.labels);
-    try {
-      katex.renderToString(adapted.value, { ...options, ...mode, macros: { ...options.macros } });
-      return [];
-    } catch (error) {
-      return { file, ...explain(node, error, notation?.labels ?? []) };
-    }
+    const error = isGuess(node) ? null : errorIn(node, options, notation?.labels);
+    return error === null ? [] : { file, ...explain(node, error, notation?.labels ?? []) };
   });
 }
 

@@ -1,7 +1,7 @@
 /** Macros and numbered equations hold for a whole lesson, as with GitHub's MathJax. This module adapts them to KaTeX. */
 import katex, { type KatexOptions } from "katex";
 import { visit } from "unist-util-visit";
-import { parenthesesOf } from "./escaped-parentheses.ts";
+import { isGuess, parenthesesOf, showAsText } from "./escaped-parentheses.ts";
 import type { Notation } from "./ir.ts";
 import { forKatex, labelsIn } from "./tex.ts";
 import type { Tree, TreeNode } from "./tree.ts";
@@ -74,6 +74,18 @@ const dataOf = (value: string, displayMode: boolean) => ({
   hChildren: [{ type: "text" as const, value }],
 });
 
+/** Tries one formula of a text that has no definitions of its own, and leaves it unchanged. Null if KaTeX can set it. */
+export function errorIn(node: Formula, options: Options, labels?: Notation["labels"]): unknown {
+  const adapted = { ...node };
+  const mode = adaptFormula(adapted, labels);
+  try {
+    katex.renderToString(adapted.value, { ...options, ...mode, macros: { ...options.macros } });
+    return null;
+  } catch (error) {
+    return error;
+  }
+}
+
 /** Adapts and tries all formulas of a lesson in their order. `fail` gets those that KaTeX cannot set, as they were written. */
 export function prepareFormulas(
   tree: Tree,
@@ -94,7 +106,8 @@ export function prepareFormulas(
       if (node.type === "math" && html.includes('aria-hidden="true"></span>')) hide(node);
     } catch (error) {
       node.value = written;
-      fail(node, error);
+      if (isGuess(node)) showAsText(node);
+      else fail(node, error);
     }
   }
   const parentheses = parenthesesOf(tree);

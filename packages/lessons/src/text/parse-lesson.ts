@@ -4,12 +4,13 @@ import { readCells } from "./cells.ts";
 import { choiceProblems } from "./choices.ts";
 import { withSharedData } from "../components/data-reads.ts";
 import { readComponents } from "../components/read-components.ts";
-import type { ExerciseFiles } from "../exercises/exercise-files.ts";
+import { type ExerciseFiles, warningsInFiles } from "../exercises/exercise-files.ts";
 import { readExercises } from "../exercises/read-exercises.ts";
 import { readRepairs } from "../exercises/read-repairs.ts";
 import { picturesAmong } from "../files/pictures.ts";
 import { readAddresses } from "../files/written-addresses.ts";
 import { formerAnchorProblems } from "../diagnostics/former-anchors.ts";
+import { mixedParenthesesWarnings } from "./escaped-parentheses.ts";
 import { splitFrontMatter } from "./front-matter.ts";
 import { readHeadings, withShownTexts } from "./headings.ts";
 import { placeInputs } from "./input-places.ts";
@@ -31,7 +32,7 @@ import { proseNumbers } from "./prose-numbers.ts";
 import { quotes } from "./quotes.ts";
 import { readingMinutes } from "./reading-time.ts";
 import { insertSharedParts } from "../shared-parts/insert-parts.ts";
-import { type SharedParts, textsByFile } from "../shared-parts/types.ts";
+import type { SharedParts } from "../shared-parts/types.ts";
 import { anchorsOf } from "../course/successors.ts";
 import { isOpenTag } from "../diagnostics/syntax-problem.ts";
 import { parseTree } from "./tree.ts";
@@ -77,14 +78,13 @@ export function parseLesson(text: string, source: LessonSource): LessonReading {
   );
   // Omitted text may be the cause of an error, such as a link to one of its headings.
   if (!reading.ok) return { ok: false, problems: [...reading.problems, ...published.value.warnings] };
-  const lesson = finished(reading.lesson, normal, source);
+  const lesson = finished(reading.lesson, source);
   const warnings = inFileOrder([...published.value.warnings, ...(lesson.warnings ?? [])]);
   return { ok: true, lesson: warnings.length > 0 ? { ...lesson, warnings } : lesson };
 }
 
-function finished(lesson: LessonIR, text: string, source: LessonSource): LessonIR {
-  const texts = textsByFile(source.sharedParts).set(source.file, text);
-  const cited = withCitations(lesson, source.citedKeys, texts);
+function finished(lesson: LessonIR, source: LessonSource): LessonIR {
+  const cited = withCitations(lesson, source.citedKeys);
   return withTranslation(withLabels(cited), source.translation);
 }
 
@@ -137,7 +137,7 @@ function parseMdx(text: string, source: LessonSource): LessonReading {
 /** @internal Reads a lesson whose tree another parser has made. */
 export function readParsedLesson(parsed: ParsedText, source: LessonSource): LessonReading {
   const reading = readMdx(parsed, source);
-  return reading.ok ? { ok: true, lesson: finished(reading.lesson, parsed.text, source) } : reading;
+  return reading.ok ? { ok: true, lesson: finished(reading.lesson, source) } : reading;
 }
 
 function readMdx(parsed: ParsedText, source: LessonSource): LessonReading {
@@ -179,7 +179,12 @@ function readMdx(parsed: ParsedText, source: LessonSource): LessonReading {
   if (frontMatter === null || problems.length > 0) return { ok: false, problems: inFileOrder(problems) };
   const addresses = readAddresses(tree, file, true);
   const anchors = innerAnchors(tree);
-  const warnings = [...shared.problems, ...tableBarWarnings(tree, file)];
+  const warnings = [
+    ...shared.problems,
+    ...tableBarWarnings(tree, file),
+    ...mixedParenthesesWarnings(tree, file),
+    ...warningsInFiles(files, file),
+  ];
   const lesson: LessonIR = {
     slug,
     file,

@@ -1,12 +1,15 @@
 /** LaTeX's `\(...\)` and `\[...\]`. Markdown also escapes brackets in this way, so only content that looks like a formula counts. */
 import type { Data, Processor } from "unified";
+import { visit } from "unist-util-visit";
 import {
   hasTexCommand,
-  meaningOf,
+  markAsGuess,
   parenthesesOf,
+  voteOn,
   type Pair,
   type Parentheses,
 } from "./escaped-parentheses.ts";
+import type { Tree, TreeNode } from "./tree.ts";
 
 type Extension = NonNullable<Data["micromarkExtensions"]>[number];
 export type Construct = Exclude<NonNullable<Extension["text"]>[string], undefined | unknown[]>;
@@ -35,7 +38,7 @@ export function texDelimiters(this: Processor): void {
   const reading: Reading = { parentheses: undefined, pairs: [] };
   const inline: Construct = {
     tokenize(...given) {
-      return inText(reading, characterOf(this.previous), ...given);
+      return inText(reading, { before: characterOf(this.previous), start: this.now() }, ...given);
     },
   };
   (this.data().micromarkExtensions ??= []).push({
@@ -47,13 +50,26 @@ export function texDelimiters(this: Processor): void {
   this.parser = (text, file) => {
     reading.parentheses = parenthesesOf(file);
     reading.pairs = [];
-    const first = parse(text, file);
-    if (reading.parentheses !== undefined) return first;
-    reading.parentheses = meaningOf(reading.pairs);
-    if (reading.parentheses === undefined) return first;
-    const tree = reading.parentheses === "text" ? parse(text, file) : first;
-    return { ...tree, data: { parentheses: reading.parentheses } };
+    const first = parse(text, file) as Tree;
+    // The whole file has been checked, so a piece with a broken formula can only be part of a guess.
+    if (reading.parentheses === "formulas") formulasAfter("\\(", first, text).forEach(markAsGuess);
+    if (reading.parentheses !== undefined || reading.pairs.length === 0) return first;
+    const vote = voteOn(reading.pairs, formulasAfter("\\[", first, text).length);
+    if (vote.parentheses === undefined) return first;
+    if (vote.isGuess) formulasAfter("\\(", first, text).forEach(markAsGuess);
+    reading.parentheses = vote.parentheses;
+    const tree = vote.parentheses === "text" ? parse(text, file) : first;
+    return { ...tree, data: vote };
   };
+}
+
+/** The formulas that were written with this opening. */
+function formulasAfter(opening: string, tree: Tree, text: string): TreeNode[] {
+  const formulas: TreeNode[] = [];
+  visit(tree, ["math", "inlineMath"], (node) => {
+    if (text.startsWith(opening, node.position!.start.offset)) formulas.push(node);
+  });
+  return formulas;
 }
 
 /** A formula would publish a comment. */
@@ -71,12 +87,16 @@ function looksLikeFormula(tex: string, opening: string, before: string, after: s
   const beginsLine = /^\n?$/.test(before);
   const hasOperator = /[^\\][=<>+_^]/.test(tex) && !/\p{L}{4}/u.test(tex);
   if (opening === "[") return beginsLine && hasOperator && after !== " ";
-  const isProse = /\p{L}{3}|\p{L}{2} \p{L}{2}|\p{L}\.|^\d{4}$|\\[^{},;]/u.test(tex);
+  const isProse = /\p{L}{3}|\d\p{Lu}{2}|\p{L}{2} \p{L}{2}|\p{L}\.|^\d{4}$|\\[^{},;]/u.test(tex);
   const isItemNumber = beginsLine && /^\d+$/.test(tex);
   return hasOperator || !(isProse || isItemNumber || /\p{L}/u.test(before)); // as in node(s)
 }
 
-function inText(reading: Reading, before: string, ...[effects, ok, nok]: Parameters<Tokenizer>): State {
+function inText(
+  reading: Reading,
+  place: Pick<Pair, "before" | "start">,
+  ...[effects, ok, nok]: Parameters<Tokenizer>
+): State {
   let opening = "";
   let tex = "";
 
@@ -108,8 +128,9 @@ function inText(reading: Reading, before: string, ...[effects, ok, nok]: Paramet
     return take(code, content);
   };
   const end: State = (code) => {
-    if (opening === "(") reading.pairs.push({ content: tex, before });
-    if (!looksLikeFormula(tex, opening, before, characterOf(code))) return nok(code);
+    const isFormula = looksLikeFormula(tex, opening, place.before, characterOf(code));
+    if (opening === "(") reading.pairs.push({ ...place, content: tex, looksLikeFormula: isFormula });
+    if (!isFormula) return nok(code);
     effects.exit(token("mathText"));
     return ok(code);
   };

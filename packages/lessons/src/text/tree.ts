@@ -4,6 +4,7 @@ import remarkMdx from "remark-mdx";
 import remarkParse from "remark-parse";
 import { unified } from "unified";
 import { visit } from "unist-util-visit";
+import { escapedCitations } from "./escaped-citations.ts";
 import type { Parentheses } from "./escaped-parentheses.ts";
 import { formulaSyntax } from "./formula-syntax.ts";
 import type { LessonProblem } from "./ir.ts";
@@ -17,8 +18,8 @@ function withoutHtml(this: { data(): object }) {
 
 const markdown = unified().use(withoutHtml).use(remarkParse).use(remarkGfm).use(remarkMath);
 const mdx = unified().use(remarkParse).use(remarkMdx).use(remarkGfm).use(remarkMath);
-const lessonMarkdown = markdown().use(formulaSyntax);
-const lessonMdx = mdx().use(formulaSyntax);
+const lessonMarkdown = markdown().use(formulaSyntax).use(escapedCitations);
+const lessonMdx = mdx().use(formulaSyntax).use(escapedCitations);
 
 /** The syntax tree of a lesson's text. */
 export type Tree = ReturnType<typeof markdown.parse>;
