@@ -78,7 +78,7 @@ describe.each(["md", "mdx"])("in a .%s file", (extension) => {
   });
 
   test("a warning after an escape has its place", () => {
-    expect(read("Write [\\@a],\nnot [\\@a] or [@typo].").warnings).toMatchObject([{ line: 7, column: 15 }]);
+    expect(read("Write [\\@a],\nnot [\\@a] or [@typo].").warnings).toMatchObject([{ line: 7, column: 14 }]);
   });
 
   test("code in tags keeps its brackets", () => {

@@ -3,7 +3,7 @@
  * inside such brackets, and adds an empty one, which keeps the two halves apart.
  */
 import type { Data, Processor } from "unified";
-import { SKIP, visit } from "unist-util-visit";
+import { visit } from "unist-util-visit";
 import type { Tree, TreeNode } from "./tree.ts";
 
 type Extension = Exclude<NonNullable<Data["fromMarkdownExtensions"]>[number], unknown[]>;
@@ -33,9 +33,10 @@ const extension: Extension = {
       const node = "children" in parent ? parent.children.at(-1) : undefined;
       if (node?.type !== "text") return;
       const known = escapes.get(node) ?? { offset: node.position!.start.offset!, cuts: [] };
-      const { line, column, offset } = character === "@" ? token.start : token.end;
-      const index = node.value.length - (character === "@" ? 1 : 0);
-      known.cuts.push({ character, index, point: { line, column, offset } });
+      const back = character === "@" ? 1 : 0;
+      const { line, column, offset } = token.end;
+      const point = { line, column: column - back, offset: offset - back };
+      known.cuts.push({ character, index: node.value.length - back, point });
       escapes.set(node, known);
     },
   },
@@ -44,19 +45,15 @@ const extension: Extension = {
 
 function separateAll(tree: Tree): void {
   visit(tree, (node) => {
-    if (!("children" in node)) return SKIP;
-    const children: readonly TreeNode[] = node.children;
+    const children: readonly TreeNode[] = "children" in node ? node.children : [];
     if (children.some((child) => escapes.has(child)))
-      Object.assign(node, {
-        children: children.flatMap((child) => (child.type === "text" ? piecesOf(child) : child)),
-      });
-    return undefined;
+      Object.assign(node, { children: children.flatMap(piecesOf) });
   });
 }
 
-function piecesOf(node: Text): Text[] {
+function piecesOf(node: TreeNode): TreeNode[] {
   const known = escapes.get(node);
-  if (known === undefined) return [node];
+  if (known === undefined || node.type !== "text") return [node];
   const { start, end } = node.position!;
   const cuts = known.cuts
     .map((cut) => ({ ...cut, index: cut.index - (start.offset! - known.offset) }))
