@@ -3,16 +3,17 @@ import { judgeRequest } from "../src/exercises/judge-request.ts";
 import { packageVersions } from "../src/exercises/package-versions.ts";
 import { loadLesson } from "../src/course/load.ts";
 
-/** The receipt that the page gives for an answer to the first exercise of a lesson, if the answer has this verdict. */
+/** The receipt that the page gives for an answer to an exercise of a lesson, by default the first, if the answer has this verdict. */
 export async function receiptFor(
   root: string,
   slug: string,
   answer: string,
   verdict: string,
+  id?: string,
 ): Promise<Receipt2> {
   const loaded = await loadLesson(root, slug);
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
-  const [exercise] = loaded.value.exercises;
+  const exercise = loaded.value.exercises.find((one) => id === undefined || one.id === id);
   const { chain, seed, budget } = judgeRequest(loaded.value, exercise!, answer);
   return {
     format: "lightcone-receipt",

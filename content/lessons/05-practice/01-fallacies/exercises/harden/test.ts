@@ -1,5 +1,5 @@
 import { fails, judge } from "@lightcone/checkers/judge";
-import { open, report } from "@lightcone/protocols/shop";
+import { careful, open, report } from "@lightcone/protocols/shop";
 import { crash, duplicate, type Fault } from "@lightcone/simulation";
 
 // Deleting one of these settings leaves it as in the starter. The other two are optional, as in right-defaults.ts.
@@ -9,6 +9,20 @@ const _settings = {
   timeoutMs: settings.timeoutMs ?? 1_000,
   remembersMs: settings.remembersMs ?? 0,
 };
+
+const _used = { ...careful, ..._settings };
+const _missing = (["tries", "timeoutMs", "remembersMs", "validMs", "looksUpAgain"] as const)
+  .filter((name) => !Object.is(settings[name], _used[name]))
+  .map((name) => `${name}: ${_used[name]}`);
+
+/** A failure that names the values that are not the answer's own. */
+const _fails = (says: string, details: Parameters<typeof fails>[1]) =>
+  fails(
+    _missing.length === 0
+      ? says
+      : `${says} Your answer leaves out settings, so the test used { ${_missing.join(", ")} }.`,
+    details,
+  );
 
 const _days = (count: number, faults: (day: number) => readonly Fault[]) =>
   Array.from({ length: count }, (_, i) =>
@@ -28,14 +42,18 @@ const _wellTimed = _days(5, () => [
   }),
 ]);
 
-const _chargedTwice = (days: typeof _bad) => days.find(({ violations }) => violations.length > 0) ?? true;
+const _chargedTwice = (days: typeof _bad) => {
+  const day = days.find(({ violations }) => violations.length > 0);
+  if (day === undefined || _missing.length === 0) return day ?? true;
+  return _fails(`“${day.violations[0]!.property}” is violated.`, { shows: day });
+};
 /** A charge is a message, so it takes at least 10 ms to arrive. */
 const _isEverValid = (settings.validMs ?? Infinity) >= 10;
 const _sellsAll = (days: typeof _bad, reason: string) => {
   const bad = days.filter((day) => report(day).sold < 5).length;
   return (
     bad === 0 ||
-    fails(`On ${bad} of ${days.length} days, some orders are not sold.`, {
+    _fails(`On ${bad} of ${days.length} days, some orders are not sold.`, {
       reason: _isEverValid ? reason : "too old",
     })
   );
@@ -52,7 +70,7 @@ judge({
   "95 of 100 orders take at most 400 ms": () => {
     const times = _bad.flatMap((day) => report(day).timesMs).sort((a, b) => a - b);
     const slow = times[Math.floor(0.95 * times.length)] ?? Infinity;
-    return slow <= 400 || fails(`The slowest of these 95 takes ${Math.round(slow)} ms.`, { reason: "slow" });
+    return slow <= 400 || _fails(`The slowest of these 95 takes ${Math.round(slow)} ms.`, { reason: "slow" });
   },
 
   "payment remembers an order for at most 5 seconds": () =>

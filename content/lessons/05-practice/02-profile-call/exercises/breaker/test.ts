@@ -14,15 +14,21 @@ const _opensAfter = (share: number, calls: number, day: number): number | null =
 };
 const _days = Array.from({ length: 200 }, (_, i) => i + 1);
 
+/** The library treats a missing number like an infinite one. */
+const _missing = (["failures", "window"] as const)
+  .filter((name) => breaker[name] === undefined)
+  .map((name) => ` Your breaker has no ${name}, so the test used ${name}: Infinity.`)
+  .join("");
+
 judge({
   "it stays closed on a good day": () => {
     const opened = _days.filter((day) => _opensAfter(0.02, 1_000, day) !== null).length;
-    return opened < 2 || `It opens on ${opened} of 200 good days.`;
+    return opened < 2 || `It opens on ${opened} of 200 good days.${_missing}`;
   },
 
   "it opens within 12 calls when a service breaks down": () => {
     const slowest = Math.max(..._days.map((day) => _opensAfter(0.8, 1_000, day) ?? Infinity));
     if (breaker.failures > breaker.window) return fails("It never opens.", { reason: "never" });
-    return slowest <= 12 || `In the slowest case, it takes ${slowest} calls.`;
+    return slowest <= 12 || `In the slowest case, it takes ${slowest} calls.${_missing}`;
   },
 });

@@ -1,5 +1,5 @@
 import { fails, judge } from "@lightcone/checkers/judge";
-import { type Front, type Options, profileCall, underLoad } from "@lightcone/protocols/profile-call";
+import { type Front, type Options, profileCall, shop, underLoad } from "@lightcone/protocols/profile-call";
 import { simulate } from "@lightcone/simulation";
 
 const _services: Options["services"] = ["user", "preferences", "history"].map((name) => ({
@@ -29,6 +29,20 @@ const _options = {
   tries: program.tries ?? 1,
   ..._rest,
 };
+
+const _used = { ...shop, ..._options };
+const _missing = (["order", "deadlineMs", "timeoutMs", "tries", "hedgeMs"] as const)
+  .filter((name) => !Object.is(program[name], _used[name]))
+  .map((name) => `${name}: ${JSON.stringify(_used[name])}`);
+
+/** A failure that names the values that are not the answer's own. */
+const _fails = (says: string, reason: string | null = null) =>
+  fails(
+    _missing.length === 0
+      ? says
+      : `${says} Your program leaves out settings, so the test used { ${_missing.join(", ")} }.`,
+    { reason },
+  );
 
 /** Two runs of 300 pages each, with one page per second. */
 const _runs = [1, 2].map((seed) =>
@@ -68,24 +82,24 @@ judge({
 
   "99 of 100 pages take less than 200 ms": () => {
     const ms = _times[Math.floor(0.99 * _times.length)]!;
-    return ms < 200 || `The slowest page of 100 takes ${Math.round(ms)} ms.`;
+    return ms < 200 || _fails(`The slowest page of 100 takes ${Math.round(ms)} ms.`);
   },
 
   "99 of 100 pages succeed": () => {
     const share = _ended.filter(({ isOk }) => isOk).length / _ended.length;
-    return share >= 0.99 || fails(`Only ${(100 * share).toFixed(1)} of 100 succeed.`, { reason: _whyNone() });
+    return share >= 0.99 || _fails(`Only ${(100 * share).toFixed(1)} of 100 succeed.`, _whyNone());
   },
 
   "no page takes longer than 250 ms": () => {
     const longest = _times.at(-1)!;
-    if (longest > 250) return `One page takes ${Math.round(longest)} ms.`;
+    if (longest > 250) return _fails(`One page takes ${Math.round(longest)} ms.`);
     const worst = Math.max(..._endedIn([_worst]).map(({ ms }) => ms));
-    return worst <= 250 || `A page takes ${Math.round(worst)} ms if every call is slow.`;
+    return worst <= 250 || _fails(`A page takes ${Math.round(worst)} ms if every call is slow.`);
   },
 
   "retries and hedged requests add at most 5% to the calls": () => {
     const more = _sent.reduce((sum, { retries, hedges }) => sum + retries + hedges, 0) / (3 * _ended.length);
-    return more <= 0.05 || `They add ${(100 * more).toFixed(1)} %.`;
+    return more <= 0.05 || _fails(`They add ${(100 * more).toFixed(1)} %.`);
   },
 
   "the order is sequential or parallel": () =>

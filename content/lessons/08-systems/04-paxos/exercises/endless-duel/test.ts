@@ -2,6 +2,9 @@ import { fails, judge } from "@lightcone/checkers/judge";
 import { singleDecree } from "@lightcone/protocols/paxos";
 import { simulate } from "@lightcone/simulation";
 
+/** The protocol's default is also the starter's value. */
+const _missing = duel.headStartMs === undefined ? ` Your duel has no headStartMs, so the test used 15.` : "";
+
 const _run = simulate(
   singleDecree({
     values: { A: "x", B: "y" },
@@ -26,10 +29,12 @@ judge({
     const { nodes } = _run.worldAt(_run.metrics.events - 1);
     const winner = nodes.find(({ state }) => state!.chosen !== null)?.state!.chosen;
     if (winner === undefined) return true;
-    return fails(`${String(winner)} is chosen.`, { reason: _isUndisturbed ? "at once" : "in the end" });
+    return fails(`${String(winner)} is chosen.${_missing}`, {
+      reason: _isUndisturbed ? "at once" : "in the end",
+    });
   },
 
   "both proposers reach their second phase at least twenty times": () =>
     ["A", "B"].every((node) => _secondPhases(node) >= 20) ||
-    `A reaches it in ${_secondPhases("A")} of its ballots, and B in ${_secondPhases("B")}.`,
+    `A reaches it in ${_secondPhases("A")} of its ballots, and B in ${_secondPhases("B")}.${_missing}`,
 });

@@ -1,0 +1,4 @@
+/** @like wrong-forgets */
+import { type Options } from "lightcone/protocols/shop";
+
+const settings: Partial<Options> = { tries: 20, timeoutMs: 100 };

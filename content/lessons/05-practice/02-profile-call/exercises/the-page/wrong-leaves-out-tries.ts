@@ -1,0 +1,3 @@
+/** @like wrong-no-second-try */
+const required = ["user"];
+const program = { order: "parallel" as const, deadlineMs: 190, timeoutMs: 90 };
