@@ -5,3 +5,9 @@ export type Wording = Translator<typeof feedbackMessages>;
 
 /** For the instructor's tables, and for the autograder. */
 export const inEnglish: Wording = translator(feedbackMessages);
+
+/** The first words of a comment, by which a later run recognizes it. */
+export const openingIn = (t: Wording): string => t("opening");
+
+/** Every text that the message `opening` has had in our languages. Gradebooks contain them, so add to the list but remove none. */
+export const ourOpenings = ["Automatic feedback:", "Automatische Rückmeldung:", "Comentarios automáticos:"];

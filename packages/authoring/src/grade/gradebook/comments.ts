@@ -5,12 +5,9 @@
 import { isEnglish } from "@lightcone/base";
 import { createHash } from "node:crypto";
 import { decodeEntities } from "../../exam/content.ts";
-import { inEnglish, type Wording } from "../wording.ts";
+import { inEnglish, openingIn, ourOpenings, type Wording } from "../wording.ts";
 
 const lastLine = /\((?:(?:mark )?(?<mark>[\d.]+), )?ref\. [\da-f]{6}\)/g;
-
-/** Every text that the message `opening` has had in our languages. Gradebooks contain them, so add to the list but remove none. */
-export const ourOpenings = ["Automatic feedback:", "Automatische Rückmeldung:", "Comentarios automáticos:"];
 
 /** An earlier run may have had another release or language. */
 function ownPart(opening: string): RegExp {
@@ -36,7 +33,7 @@ export function withFeedback(
   mark: number | null,
   t = inEnglish,
 ): { readonly html: string; readonly isMerged: boolean } {
-  const opening = t("opening");
+  const opening = openingIn(t);
   // Later runs read the last line, so no message may change it.
   const label = isEnglish(t.mark().lang) ? "mark " : "";
   const closing = mark === null ? "(" : `(${label}${mark}, `;

@@ -2,7 +2,8 @@ import { feedbackMessages, translator } from "@lightcone/base";
 import { translationFor } from "@lightcone/lessons/catalog";
 import { describe, expect, test } from "vitest";
 import { isLateFor } from "../submissions/lateness.ts";
-import { earlierMark, ourOpenings, withFeedback } from "./comments.ts";
+import { ourOpenings } from "../wording.ts";
+import { earlierMark, withFeedback } from "./comments.ts";
 import { readGradebook } from "./gradebook.ts";
 import { readSheet } from "./sheet.ts";
 
