@@ -13,6 +13,9 @@ const course = await realCourse();
 const texts = course.parts.flatMap((part) => part.lessons).concat(course.opening);
 const successorsOf = (slug) => course.successors.get(slug) ?? texts.filter((lesson) => lesson.slug === slug);
 
+const keepIds =
+  "Links and readers' saved work use these released ids. Restore them, or see docs/writing-lessons.md#rename";
+
 const commits = releases.map(({ commit }) => commit);
 
 test("the lists cover every release", () => {
@@ -36,10 +39,10 @@ test("every part of a released lesson can still be found under its old address, 
     const today = successors.map(partsOf);
     for (const [kind, ids] of Object.entries(parts)) {
       const missing = wordsIn(ids).filter((id) => !today.some((lesson) => lesson[kind].includes(id)));
-      expect({ slug, kind, missing }).toEqual({ slug, kind, missing: [] });
+      expect({ slug, kind, missing }, keepIds).toEqual({ slug, kind, missing: [] });
     }
     const anchors = successors.flatMap(anchorsOf);
-    expect(anchors).toEqual(
+    expect(anchors, keepIds).toEqual(
       expect.arrayContaining([...wordsIn(parts.headings), ...wordsIn(parts.cells).map((id) => `cell-${id}`)]),
     );
   }
@@ -49,7 +52,7 @@ test.each(Object.entries(released.labs))(
   "the lab %s keeps its address and the ids of its stages",
   (name, ids) => {
     const stages = course.labs.find((lab) => lab.name === name)?.stages.map(({ id }) => id);
-    expect(stages).toEqual(expect.arrayContaining(wordsIn(ids)));
+    expect(stages, keepIds).toEqual(expect.arrayContaining(wordsIn(ids)));
   },
 );
 
@@ -96,7 +99,7 @@ test.each(Object.entries(releasedNames.lessons))(
       const lessons = today.filter(
         ({ cells, former }) => cells.some((cell) => cell.id === id) && !former?.unrelated?.includes(id),
       );
-      expect(lessons, id).not.toEqual([]);
+      expect(lessons, `${slug} has lost ${id}. ${keepIds}`).not.toEqual([]);
       return lessons
         .flatMap(({ cells }) => undefinedNames(cells, { id, defines, uses }))
         .map((name) => `${id}: ${name}`);

@@ -50,7 +50,7 @@ export async function driftOf(
   }
   for (const id of await leftOverRecordings(course, lesson)) {
     const message = `this is the output of a cell \`${id}\`, which the lesson does not have`;
-    const hint = `If the cell was renamed, restore its id. If it was removed, remove this file: ${record}.`;
+    const hint = `If the cell was renamed, restore its id, because readers' edits are saved under it. If it was removed, remove this file: ${record}.`;
     problems.push({ file: recordingFile(lesson, id), line: 1, column: 1, message, hint });
   }
   return { problems, notes };

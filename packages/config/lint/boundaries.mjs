@@ -72,6 +72,8 @@ function packageProblem(file, specifier) {
   if (name.startsWith("@lightcone/")) {
     const target = posix.basename(name);
     if (target === layer?.name) return "Import the files of this package by a relative path.";
+    if (specifier.startsWith(`${name}/src/`))
+      return `Import an entry point of ${name}. The \`exports\` of its package.json list them.`;
     const allowed = layer ? importableLayers(layer.name, { development: !isSource }) : ["config"];
     if (!allowed.includes(target))
       return `This file may not import ${name}. packages/config/layers.mjs allows: ${allowed.join(", ") || "nothing"}.`;

@@ -205,7 +205,7 @@ describe("check", () => {
       "  Record it again: `npx --no lightcone record --lesson broken-recordings`.",
       "",
       "content/lessons/broken-recordings/recorded/removed.json:1:1  this is the output of a cell `removed`, which the lesson does not have",
-      "  If the cell was renamed, restore its id. If it was removed, remove this file: `npx --no lightcone record --lesson broken-recordings`.",
+      "  If the cell was renamed, restore its id, because readers' edits are saved under it. If it was removed, remove this file: `npx --no lightcone record --lesson broken-recordings`.",
     ]);
   });
 

@@ -87,7 +87,13 @@ function missedBy(task: Task): string[] {
 
 test.each(selective)("$id runs again if a file that it uses changes", (task) => {
   expect(firstModules(task), "add the task's modules to `givenToTools`").not.toEqual([]);
-  expect(missedBy(task), "add these files to the task's inputs").toEqual([]);
+  const missed = missedBy(task);
+  const readsMissed = (path) => usedBy([path]).some((used) => missed.includes(used));
+  const readers = missed.length > 0 ? firstModules(task).filter(readsMissed) : [];
+  const advice =
+    `These files are used by ${readers.slice(0, 5).join(", ")}. Name a test NAME.manual.test.ts if it reads a guide, and ` +
+    "NAME.content.test.ts if it reads a lesson. Otherwise, add the files to the task's inputs";
+  expect(missed, advice).toEqual([]);
 });
 
 test.each([

@@ -41,6 +41,7 @@ testLint([
   ["packages/simulation/src/*.ts", 'import "vitest";', undeclared],
   ["apps/site/app/*.tsx", 'await import("@oxlint/plugins");', undeclared],
   ["packages/simulation/src/*.ts", 'import "immer";'],
+  ["packages/diagrams/src/*.ts", 'import "@lightcone/simulation/src/parts.ts";', "Import an entry point"],
   ["packages/simulation/src/*.test.ts", 'import "vitest";'],
   ["packages/cli/src/*.ts", 'import "node:fs";'],
 

@@ -165,7 +165,7 @@ describe.each([
   ["as it is", (message) => message],
   ["reworded", asCall],
   ["replaced by one text", () => "Something"],
-])("with every label %s", (_, reword) => {
+])("the names of moves are frozen, with every label in the catalog %s", (_, reword) => {
   rewordCatalog(reword);
 
   test("a solution with every kind of move wins, and is written as before", async () => {

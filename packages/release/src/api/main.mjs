@@ -30,7 +30,11 @@ try {
   }));
   const report = reportOf(folder, points);
   const problems = [...brokenPromises(released, report), ...publishedSentences(report)];
-  if (problems.length === 0 && process.argv.includes("--write")) writeFileSync(file, report);
+  if (problems.length === 0 && process.argv.includes("--write")) {
+    const isSame = readFileSync(file, "utf8") === report;
+    writeFileSync(file, report);
+    console.log(isSame ? "The public API is unchanged." : `${file} has changed. Read its diff.`);
+  }
   const failure = problems.length > 0 ? problems.join("\n") : changeOf(file, report);
   if (failure !== null) {
     console.error(failure);

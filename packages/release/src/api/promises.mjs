@@ -42,13 +42,13 @@ const gone = (/** @type {string} */ path) => `${path} was released, but it is go
 /** @param {Exports} before @param {Exports} after */
 function* nameProblems(before, after) {
   for (const [name, { isValue }] of before) {
-    if (!after.has(name)) yield gone(name);
+    if (!after.has(name)) yield `${gone(name)} If you renamed it, also export it \`as\` its released name.`;
     else if (isValue && !after.get(name)?.isValue)
       yield `${name} was released as a value, but now it is only a type. Export the value.`;
   }
   for (const [name, { isRecommended }] of after)
     if (!isRecommended && !before.has(name))
-      yield `${name} is new in an entry point for older programs. Remove it from that list, which is frozen.`;
+      yield `${name} is new in an entry point for older programs. Remove it from the frozen list in src/compatible of its package.`;
 }
 
 /**
