@@ -14,7 +14,7 @@ const texts = course.parts.flatMap((part) => part.lessons).concat(course.opening
 const successorsOf = (slug) => course.successors.get(slug) ?? texts.filter((lesson) => lesson.slug === slug);
 
 const keepIds =
-  "Links and readers' saved work use these released ids. Restore them, or see docs/writing-lessons.md#rename";
+  "Links and readers' saved work use these released ids. Restore them. To move or remove a part, see docs/writing-lessons.md#rename";
 
 const commits = releases.map(({ commit }) => commit);
 

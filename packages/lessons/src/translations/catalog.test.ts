@@ -8,7 +8,7 @@ const shapeOf = (messages: object) =>
 test.each(catalog)("every language has all keys of $name, with their placeholders", (area) => {
   for (const tag of shippedLanguages) {
     const advice = `Update \`${tag}\` in packages/lessons/src/translations/areas/${area.name}.ts`;
-    expect(shapeOf(area[tag]), advice).toEqual(shapeOf(area.english));
+    expect.soft(shapeOf(area[tag]), advice).toEqual(shapeOf(area.english));
     for (const [key, message] of Object.entries(area[tag]))
       if (typeof message !== "string") expect(placeholdersFor(area.english[key]), key).toContain("{count}");
   }

@@ -42,7 +42,7 @@ const gone = (/** @type {string} */ path) => `${path} was released, but it is go
 /** @param {Exports} before @param {Exports} after */
 function* nameProblems(before, after) {
   for (const [name, { isValue }] of before) {
-    if (!after.has(name)) yield `${gone(name)} If you renamed it, also export it \`as\` its released name.`;
+    if (!after.has(name)) yield `${gone(name)} If you renamed it, export it \`as\` its released name.`;
     else if (isValue && !after.get(name)?.isValue)
       yield `${name} was released as a value, but now it is only a type. Export the value.`;
   }

@@ -58,7 +58,7 @@ test("the gate names each export, value and field that is gone", () => {
       ["leader: string;", ""],
     ),
   ).toEqual([
-    "protocols/ring.most was released, but it is gone. Put it back. If you renamed it, also export it `as` its released name.",
+    "protocols/ring.most was released, but it is gone. Put it back. If you renamed it, export it `as` its released name.",
     "old-parts.Ring was released as a value, but now it is only a type. Export the value.",
     "protocols/ring.Options.timing.delayMs was released, but it is gone. Put it back.",
     "protocols/ring.elect().leader was released, but it is gone. Put it back.",

@@ -136,6 +136,9 @@ const unshown = `
 
 test.each(names)("without %s, only the sentences that need it are English", { tags: "deep" }, (name) => {
   if (checkRemovalOf(name, scenes)) return;
-  expect(unshown, "Let a scene in worded-scenes.ts or worded-games.ts show this message").toContain(name);
+  expect(
+    unshown,
+    "Let a scene in diagrams/test/worded-scenes.ts or components/test/worded-games.ts show this message",
+  ).toContain(name);
   checkWithout([name], quickScenes[0]);
 });
