@@ -45,6 +45,22 @@ describe("serving an export", () => {
     expect([await lesson.text(), lesson.headers.get("x-lesson")]).toEqual(["lesson", "yes"]);
   });
 
+  test("follows another build in the same folder", async () => {
+    const own = await mkdtemp(join(tmpdir(), "site-"));
+    onTestFinished(() => rm(own, { recursive: true }));
+    await writeFile(join(own, "index.html"), "short");
+    const server = await serve({ dir: own, port: 0 });
+    onTestFinished(() => server.close());
+    expect(await (await fetch(server.url)).text()).toBe("short");
+
+    await writeFile(join(own, "index.html"), "a longer page");
+    await writeFile(join(own, "new.js"), "script");
+    await writeFile(join(own, "_headers"), "/*\n  X-Build: 2\n");
+    const page = await fetch(server.url);
+    expect([await page.text(), page.headers.get("x-build")]).toEqual(["a longer page", "2"]);
+    expect(await (await fetch(`${server.url}new.js`)).text()).toBe("script");
+  });
+
   test("sends compressed pages to clients that accept them", async () => {
     const server = await serve({ dir, port: 0 });
     onTestFinished(() => server.close());

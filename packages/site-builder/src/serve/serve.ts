@@ -10,9 +10,8 @@ import { startServer, type Served } from "./local-server.ts";
 
 /** Port 0 takes any free one; otherwise the first free one from this number is taken. */
 export async function serve({ dir = join(site, "out"), port = 4321, basePath = "" } = {}): Promise<Served> {
-  const rules = rulesIn(dir);
   const served = await startServer(port, async () => ({
-    answer: staticHost({ dir, basePath, rules: () => rules }),
+    answer: staticHost({ dir, basePath, rules: () => rulesIn(dir) }),
   }));
   return { ...served, url: `${served.url.slice(0, -1)}${basePath}/` };
 }
@@ -26,8 +25,8 @@ type Host = {
 };
 
 export function staticHost({ dir, basePath, rules, prepare }: Host) {
-  // Without `dev`, sirv lists the folder only once.
-  const files = sirv(dir, { etag: true, brotli: true, gzip: true, dev: prepare !== undefined });
+  // Without `dev`, sirv lists the folder only once, and after another build it would send new files with their old lengths.
+  const files = sirv(dir, { etag: true, brotli: true, gzip: true, dev: true });
 
   async function notFound(response: ServerResponse) {
     await prepare?.("404.html").catch(() => {}); // a plain text will do
