@@ -136,7 +136,7 @@ test.each([
   [{ de: { drill: { chek: "x" } } }, "4:7 unknown key `de.drill.chek`"],
   [{ de: { drills: {} } }, "3:5 unknown key `de.drills`"],
   [{ de: { drill: { variant: "{nummer}" } } }, "4:7 `{nummer}` is not a placeholder of `drill.variant`"],
-  [{ de: { drill: { variant: "{number" } } }, "4:7 `{` is not a placeholder"],
+  [{ de: { drill: { variant: "{number" } } }, "4:7 a `{` in `drill.variant` is doubled, or has no partner"],
   [{ de: { drill: { check: " " } } }, "4:7 `de.drill.check` cannot be"],
   [{ de: { drill: { check: { other: "x" } } } }, "4:7 `de.drill.check` must be text"],
   [{ de: { exam: { points: { one: "x" } } } }, "4:7 `de.exam.points` has the wrong form"],

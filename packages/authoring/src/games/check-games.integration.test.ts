@@ -198,6 +198,22 @@ test("a solution cannot press buttons in runs side by side, because the page sho
     expect.stringMatching(/does not win\n.*“Tell” is impossible/),
   ));
 
+test("a course with its own labels learns that a solution needs the fixed names", async () => {
+  const { folder, open, write } = courseAfter({ [solution]: 'solution: ["Stop B"],' });
+  write({ "translations.json": JSON.stringify({ en: { scene: { crashNode: "Stop {node}" } } }) });
+  const context = {
+    root: folder,
+    typeCheck: () => [],
+    stallSeconds: 60,
+    runners,
+    quick: true,
+    course: open(),
+  };
+  const { lesson, results } = await recordLesson(context, entry);
+  const { problems } = await checkGames(context, lesson, results);
+  expect(problems).toMatchObject([{ hint: expect.stringContaining("fixed English names of moves") }]);
+});
+
 test("in our own course, findings are errors, and every game needs a solution", async () => {
   const { folder, open } = courseAfter({ [solution]: "", "## The proof": "## Why" });
   const context = { root: folder, typeCheck: () => [], stallSeconds: 60, runners, quick: true };

@@ -49,7 +49,12 @@ export async function checkGames(
       hint: `Correct \`${option}\`.`,
     }));
     for (const picture of gamesIn(outputs)) {
-      const game = { ...picture, request, inputs };
+      const game = {
+        ...picture,
+        request,
+        inputs,
+        hasOwnLabels: lesson.translation?.areas["scene"] !== undefined,
+      };
       const played = await playGame(game, depth, options);
       findings.push(...lessonNameFindings(game, lesson), ...played.findings);
       if (isOwn && game.goal !== undefined && game.goal.solution === undefined) findings.push(unsolved);

@@ -25,6 +25,8 @@ export type Game = GamePicture & {
   readonly request: RunRequest;
   /** The inputs on which the cell depends. */
   readonly inputs: readonly LessonInput[];
+  /** Whether the course translates or replaces the messages of scenes. */
+  readonly hasOwnLabels?: boolean;
 };
 
 /** The review of one run. `changed` has the inputs whose values are not the lesson's own. */

@@ -41,7 +41,7 @@ export async function playGame(
   const solving = trials.filter(({ changed }) => changed === changes[0]);
   const findings = [
     ...earlyWin(game),
-    ...solutionFindings(solving, win),
+    ...solutionFindings(game, solving, win),
     ...(found.finding ? [found.finding] : []),
     ...dutyFindings(trials),
     ...failureFindings(trials),
@@ -126,11 +126,21 @@ function earlyWin({ goals }: Game): Finding[] {
 }
 
 /** Of runs side by side, one must win. */
-function solutionFindings(trials: readonly Trial[], win: string | undefined): Finding[] {
+function solutionFindings(
+  { hasOwnLabels }: Game,
+  trials: readonly Trial[],
+  win: string | undefined,
+): Finding[] {
   const ends = trials.flatMap(({ solved }) => solved ?? []);
   if (ends.length === 0 || ends.some(({ outcome }) => outcome === "won")) return [];
   const details = [...new Set(ends.map(({ reason }) => reason))];
-  const hint = `Correct \`solution\` or the goal.${win === undefined ? "" : ` This play wins: ${win}.`}`;
+  const hint = [
+    "Correct `solution` or the goal.",
+    hasOwnLabels && "A solution has the fixed English names of moves, not their labels.",
+    win !== undefined && `This play wins: ${win}.`,
+  ]
+    .filter(Boolean)
+    .join(" ");
   return [{ at: ["solution"], message: "the solution does not win", details, hint }];
 }
 

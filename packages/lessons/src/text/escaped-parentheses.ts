@@ -73,7 +73,8 @@ type HasData = { readonly data?: object | undefined };
 export const parenthesesOf = ({ data }: HasData): Parentheses => (data as Vote | undefined)?.parentheses;
 
 const readings = {
-  formulas: "the page typesets only the valid formulas, and shows the other pairs as text in parentheses",
+  formulas:
+    "the page typesets only the formulas, and shows this pair and others like it as text in parentheses",
   text: "the page shows all of them as text in parentheses",
 };
 

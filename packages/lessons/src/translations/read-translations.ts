@@ -151,7 +151,10 @@ function* unknownPlaceholders(own: OwnTranslations) {
         if (unknown === undefined) continue;
         yield {
           path: [tag, name, key],
-          message: `\`${unknown}\` is not a placeholder of \`${name}.${key}\``,
+          message:
+            unknown.length === 1
+              ? `a \`${unknown}\` in \`${name}.${key}\` is doubled, or has no partner`
+              : `\`${unknown}\` is not a placeholder of \`${name}.${key}\``,
           hint: known.length === 0 ? "Remove it: this message has none." : `Use only ${listed(known)}.`,
         };
       }

@@ -352,7 +352,7 @@ describe("a first test of a shop", () => {
     [
       "await (async () => (totl = 1))().catch(() => {})",
       "",
-      /^✗.*totl is not defined.*even inside try.*Declare it/s,
+      /^✗.*totl is not defined.*even inside try.*Give it a value/s,
     ],
     ["window.close()", "", /^✓.*found no window at line 3 of .*app/s],
     ["library()", "optional()", /^✓.*found no optional at line 1 of .*library/s],

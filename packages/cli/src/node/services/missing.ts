@@ -33,7 +33,7 @@ const ofOtherPlatforms = ["window", "document", "localStorage", "sessionStorage"
 function throwUndefined(name: string, place: string | null): never {
   const message = `${name} is not defined`;
   if (place !== null && isOwn(place) && !ofOtherPlatforms.includes(name)) {
-    const advice = `An undefined name ends the run, even inside try. Declare it, or test for it with typeof ${name}`;
+    const advice = `An undefined name ends the run, even inside try. Give it a value, or test for it with typeof ${name}`;
     runningIfAny()?.stop(new ReferenceError(`${message}. ${advice}`));
   }
   note(`found no ${name}${at(place)}`);
