@@ -129,7 +129,7 @@ test("a changed protocol or lesson compiles no page", () => {
 test.each([
   ["docs/grading.md", ["format", "site", "test-manual", "test-repository"]],
   [
-    "content/lessons/06-consistency/01-cap/lesson.mdx",
+    "content/lessons/03-impossibility/05-cap/lesson.mdx",
     ["claims", "format", "lessons", "main-lessons", "site", "test-content", "test-repository"],
   ],
 ])("a corrected word in %s reruns only what reads it", (path, readers) => {
