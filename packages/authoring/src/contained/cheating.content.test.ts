@@ -102,8 +102,8 @@ test.each([
     [],
     [
       ["cassandra", "lossless-set", "ways", "cassandra"],
-      ["fallacies", "blame", "incidents", "shop"],
-      ["fallacies", "harden", "careful", "shop"],
+      ["diagnosing-the-shop", "blame", "incidents", "shop"],
+      ["diagnosing-the-shop", "harden", "careful", "shop"],
     ],
   ),
 ])("%s/%s refuses the library's %s", async (slug, id, name, protocol) => {

@@ -31,13 +31,13 @@ test("grade names the settings that an answer to the-page leaves out", async () 
 
 test.for([
   [
-    "fallacies",
+    "diagnosing-the-shop",
     "harden",
     "settings = { tries: 20, remembersMs: 5000 }",
     /ms\. .* used \{ timeoutMs: 1000, validMs: 1000, looksUpAgain: true \}/,
   ],
   [
-    "fallacies",
+    "diagnosing-the-shop",
     "harden",
     "settings = { tries: 20, timeoutMs: 100 }",
     /is violated\. .* used \{ remembersMs: 0, /,
@@ -49,7 +49,7 @@ test.for([
 );
 
 test.each([
-  ["fallacies", "harden", "2531-c28b35f6"],
+  ["diagnosing-the-shop", "harden", "2531-c28b35f6"],
   ["profile-call", "the-page", "3637-41ba53ac"],
   ["profile-call", "breaker", "1268-67d57f3c"],
   ["paxos", "endless-duel", "1402-dfb5eddc"],

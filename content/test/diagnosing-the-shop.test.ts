@@ -3,7 +3,7 @@ import { join } from "node:path";
 import * as judging from "@lightcone/checkers/judge";
 import { afterEach, expect, test, vi } from "vitest";
 
-const exercise = "../lessons/05-practice/01-fallacies/exercises/blame";
+const exercise = "../lessons/05-practice/02-diagnosing-the-shop/exercises/blame";
 
 const judge = vi.spyOn(judging, "judge").mockImplementation(() => {});
 await import(`${exercise}/test.ts`);
