@@ -108,7 +108,7 @@ test("an instructor finds the syllabus, its homework and the chapters of a textb
   page,
 }) => {
   await course.open("");
-  await expect(page.locator(".home-paths summary")).toContainText(/to read, about .* with 2 exercises/);
+  await expect(page.locator(".home-paths summary")).toContainText(/lessons, about .* with 2 exercises/);
   await page.getByRole("link", { name: "syllabus for 2 weeks" }).click();
   await expect(page.getByRole("heading", { name: "Week 2: Models" })).toBeVisible();
   await expect(page.getByText("Is <b>your</b> network synchronous?")).toBeVisible();

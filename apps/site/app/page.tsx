@@ -16,6 +16,7 @@ import { inLanguage } from "../src/language.ts";
 import { ordersOf } from "../src/plans/orders.ts";
 import { plansOf } from "../src/plans/plans.ts";
 import { linkTo } from "../src/link-to.tsx";
+import { TimeRule } from "../src/time-notes.tsx";
 
 export default async function Home() {
   const read = await courseFor("/");
@@ -60,6 +61,9 @@ export default async function Home() {
         )}
         <section className="home-contents" id="contents" aria-labelledby="contents-title">
           <h2 id="contents-title">{t.node("contents")}</h2>
+          <p className="paths-note">
+            <TimeRule lessons={lessons} translation={read.translation} />
+          </p>
           <TotalProgress />
           {parts.map((part, place) => (
             <Part

@@ -7,13 +7,14 @@ import type { ReadCourse } from "./content.ts";
 import { inLanguage } from "./language.ts";
 import { formerSlugs } from "./moved.tsx";
 import { lessonPath } from "./pages.ts";
+import { LessonTime, LessonTimeParts } from "./time-notes.tsx";
 
 type Props = { readonly course: ReadCourse; readonly part: string; readonly lesson: LessonIR };
 
 /** The title, the summary and one line, which unfolds to everything else about the lesson. */
 export function LessonHead({ course, part, lesson }: Props) {
   const t = messagesOf(siteMessages, course.translation);
-  const { slug, title, summary, readingMinutes, cells, exercises, language } = lesson;
+  const { slug, title, summary, cells, exercises, language } = lesson;
   const lessons = course.parts.flatMap((each) => each.lessons);
   const needs = lesson.needs.flatMap((needed) => lessons.find((each) => each.slug === needed) ?? []);
   return (
@@ -27,7 +28,7 @@ export function LessonHead({ course, part, lesson }: Props) {
         <details>
           <summary>
             {lesson.draft && <strong>{t.node("draft")} · </strong>}
-            {t.node("readingTime", { minutes: readingMinutes })} ·{" "}
+            <LessonTime lesson={lesson} translation={course.translation} /> ·{" "}
             {exercises.length > 0 && (
               <>
                 <LessonProgress
@@ -56,7 +57,8 @@ export function LessonHead({ course, part, lesson }: Props) {
               {t.node(cells.length > 0 ? "placeAndCells" : "place", {
                 part: <span {...inLanguage(course.language)}>{part}</span>,
                 count: cells.length,
-              })}
+              })}{" "}
+              <LessonTimeParts lesson={lesson} translation={course.translation} />
             </p>
           </div>
         </details>

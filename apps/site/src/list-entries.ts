@@ -7,6 +7,7 @@ import { formerSlugs } from "./moved.tsx";
 import { labPath, lessonPath } from "./pages.ts";
 import type { Listed } from "./returning/place.ts";
 import { labTitle } from "./labs/lab-title.ts";
+import { duration, studyTime } from "./study-time.ts";
 
 export type ListEntry = {
   readonly listed: Listed;
@@ -29,7 +30,7 @@ function labsAfter({ parts, labs }: ReadCourse, slug: string): readonly Lab[] {
 /** These lessons, each followed by its labs. */
 export const entriesFor = (course: ReadCourse, lessons: readonly LessonIR[]): ListEntry[] =>
   lessons.flatMap((lesson) => {
-    const { slug, title, summary, needs, exercises, readingMinutes, language } = lesson;
+    const { slug, title, summary, needs, exercises, language } = lesson;
     const listed = {
       slug,
       title,
@@ -38,7 +39,7 @@ export const entriesFor = (course: ReadCourse, lessons: readonly LessonIR[]): Li
     };
     const labs = labsAfter(course, slug).map((lab) => labEntry(lab, course));
     return [
-      { listed, path: lessonPath(slug), summary, time: `${readingMinutes} min`, needs, language },
+      { listed, path: lessonPath(slug), summary, time: duration(studyTime([lesson])), needs, language },
       ...labs,
     ];
   });

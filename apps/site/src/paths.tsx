@@ -4,7 +4,7 @@ import { address } from "./address.ts";
 import type { LessonIR } from "@lightcone/lessons";
 import type { ReadCourse } from "./content.ts";
 import { LabLinks } from "./labs/lab-links.tsx";
-import { duration, readingTime, roughly, studyTime, minutesPerExercise } from "./study-time.ts";
+import { PathTime } from "./time-notes.tsx";
 import { otherPagesOf } from "./pages.ts";
 import { inLanguage } from "./language.ts";
 import { FollowButton } from "./plans/plan-controls.tsx";
@@ -27,18 +27,12 @@ export function Paths({ paths, lessons, labs, language, translation, canFollow }
   return paths.map(({ title, summary, lessons: chosen, labs: names = [] }, index) => {
     const id = canFollow ? pathId(paths, index) : undefined;
     const steps = lessons.filter(({ slug }) => chosen.includes(slug));
-    const exercises = steps.flatMap((step) => step.exercises).length;
     return (
       <details key={title} className="path">
         <summary>
           <b {...inLanguage(language)}>{title}</b>{" "}
           <span className="minutes">
-            {t.node("pathSize", { count: steps.length, time: duration(readingTime(steps)) })}
-            {exercises > 0 && (
-              <>
-                , {t.node("withExercises", { count: exercises, time: roughly(studyTime(steps, exercises)) })}
-              </>
-            )}
+            <PathTime lessons={steps} translation={translation} />
             {names.length > 0 && <>, {t.node("plusLabs", { count: names.length })}</>}
           </span>{" "}
           <span className="about" {...inLanguage(language)}>
@@ -65,17 +59,17 @@ export function Paths({ paths, lessons, labs, language, translation, canFollow }
   });
 }
 
-/** Explains the times of the paths, and leads to the syllabus and the textbooks. */
+/** Leads to the syllabus and the textbooks. */
 export function PathsNote({ course }: { readonly course: ReadCourse }) {
   const t = messagesOf(siteMessages, course.translation);
   const pages = otherPagesOf(course);
+  const hasSyllabus = pages.includes("/syllabus/");
+  const hasTextbooks = pages.includes("/textbooks/");
+  if (!hasSyllabus && !hasTextbooks) return null;
   return (
     <p className="paths-note">
-      {t.node("studyTimeRule", { minutes: minutesPerExercise })}
-      {pages.includes("/syllabus/") && (
-        <> {t.rich("toSyllabus", linkTo("/syllabus/"), { count: course.syllabus!.weeks.length })}</>
-      )}
-      {pages.includes("/textbooks/") && <> {t.rich("toTextbooks", linkTo("/textbooks/"))}</>}
+      {hasSyllabus && t.rich("toSyllabus", linkTo("/syllabus/"), { count: course.syllabus!.weeks.length })}{" "}
+      {hasTextbooks && t.rich("toTextbooks", linkTo("/textbooks/"))}
     </p>
   );
 }

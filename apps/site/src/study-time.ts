@@ -1,25 +1,33 @@
-/** How long lessons take, in minutes and in words. */
+/** How long lessons take, in minutes and in words. Every page that shows such a time gets it from here. */
 import type { LessonIR } from "@lightcone/lessons";
 
-type Lessons = readonly Pick<LessonIR, "readingMinutes">[];
+export type Timed = Pick<LessonIR, "readingMinutes" | "cells" | "exercises">;
 
 export const minutesPerExercise = 15;
 
-export const readingTime = (lessons: Lessons): number =>
+export const readingTime = (lessons: readonly Timed[]): number =>
   lessons.reduce((sum, { readingMinutes }) => sum + readingMinutes, 0);
 
-/** The time to read the lessons, try their cells and solve some exercises. The message `studyTimeRule` explains it to readers. */
-export const studyTime = (lessons: Lessons, exercises: number): number =>
-  2 * readingTime(lessons) + minutesPerExercise * exercises;
+export const exerciseCount = (lessons: readonly Timed[]): number =>
+  lessons.reduce((sum, { exercises }) => sum + exercises.length, 0);
+
+export const hasCells = ({ cells }: Timed): boolean => cells.length > 0;
+
+/**
+ * The time to read the lessons, try their cells and solve their exercises, or as many of those as a homework has. Nothing is
+ * rounded, so the time of a path is the sum of its lessons' times. `time-notes.tsx` explains the formula to readers.
+ */
+export function studyTime(lessons: readonly Timed[], exercises = exerciseCount(lessons)): number {
+  const tryingCells = readingTime(lessons.filter(hasCells));
+  return readingTime(lessons) + tryingCells + minutesPerExercise * exercises;
+}
+
+/** Whether the lessons have neither cells nor exercises. */
+export const isOnlyReading = (lessons: readonly Timed[]): boolean =>
+  studyTime(lessons) === readingTime(lessons);
 
 export function duration(minutes: number): string {
   const hours = Math.floor(minutes / 60);
   const rest = minutes % 60;
   return hours === 0 ? `${rest} min` : rest === 0 ? `${hours} h` : `${hours} h ${rest} min`;
-}
-
-/** An estimate, rounded up to half an hour, or to whole hours if it is long. */
-export function roughly(minutes: number): string {
-  const step = minutes > 5 * 60 ? 60 : 30;
-  return duration(Math.ceil(minutes / step) * step);
 }

@@ -8,6 +8,7 @@ import { MapList } from "../../src/map-list.tsx";
 import { entriesFor } from "../../src/list-entries.ts";
 import { Returning, TotalProgress } from "../../src/returning/returning.tsx";
 import { pageMetadata } from "../../src/page-metadata.ts";
+import { TimeRule } from "../../src/time-notes.tsx";
 
 export const generateMetadata = pageMetadata("/map/");
 
@@ -29,6 +30,9 @@ export default async function CourseMap() {
           {t.rich("mapLead", (text) => (
             <a href="#paths">{text}</a>
           ))}
+        </p>
+        <p className="paths-note">
+          <TimeRule lessons={lessons} translation={read.translation} />
         </p>
         <TotalProgress />
         <MapList

@@ -11,7 +11,8 @@ import { Frame } from "../../src/frame.tsx";
 import { LabLinks } from "../../src/labs/lab-links.tsx";
 import { LessonLinks } from "../../src/lesson-links.tsx";
 import { assignmentPath, lessonPath, weekPath } from "../../src/pages.ts";
-import { duration, readingTime, roughly, studyTime, minutesPerExercise } from "../../src/study-time.ts";
+import { exerciseCount } from "../../src/study-time.ts";
+import { TimeRule, WeekTime } from "../../src/time-notes.tsx";
 import { inLanguage } from "../../src/language.ts";
 import { PlanNeighbors } from "../../src/plans/neighbors.tsx";
 import { FollowButton } from "../../src/plans/plan-controls.tsx";
@@ -26,10 +27,11 @@ export default async function Syllabus() {
   const { assignments, syllabus, textbooks, parts, labs, data, builtIn, language, translation } = read;
   const t = messagesOf(siteMessages, translation);
   if (syllabus === undefined) notFound();
-  const lessons = new Map(parts.flatMap((part) => part.lessons).map((lesson) => [lesson.slug, lesson]));
+  const all = parts.flatMap((part) => part.lessons);
+  const lessons = new Map(all.map((lesson) => [lesson.slug, lesson]));
   const taught = new Set(syllabus.weeks.flatMap((week) => week.lessons));
   const assignmentOf = (week: Week) => assignments?.find(({ id }) => id === week.assignment);
-  const others = [...lessons.values()].filter(({ slug }) => !taught.has(slug));
+  const others = all.filter(({ slug }) => !taught.has(slug));
   return (
     <Frame mark={t.mark()} path="/syllabus/" title={t("syllabus")}>
       <div className="plain teaching">
@@ -69,7 +71,10 @@ export default async function Syllabus() {
         )}
         <section>
           <h2 id="about">{t.node("syllabusNotes")}</h2>
-          <p>{t.node("studyTimeRule", { minutes: minutesPerExercise })}</p>
+          <p>
+            <TimeRule lessons={all} translation={translation} />{" "}
+            {exerciseCount(all) > 0 && t.node("weekTimeRule")}
+          </p>
           {textbooks !== undefined && <p>{t.rich("moreReading", linkTo("/textbooks/"))}</p>}
           {builtIn && (
             <p {...t.english}>
@@ -151,10 +156,12 @@ function OneWeek({
         {t.node("weekTitle", { number, title: <span {...inLanguage(language)}>{week.title}</span> })}
       </h2>
       <p className="source">
-        {t.node(hasLab || paper || week.problems ? "timeOfLessons" : "timeInAll", {
-          reading: duration(readingTime(read)),
-          study: roughly(studyTime(read, homework.length)),
-        })}
+        <WeekTime
+          lessons={read}
+          homework={homework.length}
+          hasOtherWork={hasLab || paper !== undefined || week.problems !== undefined}
+          translation={translation}
+        />
       </p>
       <dl>
         <div>

@@ -75,13 +75,19 @@ export const siteMessages = {
     weeks: "Weeks",
     optionalLessons: "Optional lessons",
     syllabusNotes: "About this syllabus",
-    studyTimeRule:
-      "The times are estimates, not measurements. The time with exercises counts each lesson twice, for reading and for trying its cells, and {minutes} minutes for each exercise.",
+    readingTimeRule: "The times are estimates for reading.",
+    cellsTimeRule:
+      "The times are estimates. They include reading, and as long again in a lesson with live cells.",
+    exercisesTimeRule:
+      "The times are estimates. They include reading, as long again in a lesson with live cells, and {minutes} minutes for each exercise.",
+    weekTimeRule: "A week counts only the exercises of its homework.",
     moreReading: "For more reading, see [the matching chapters of textbooks].",
     dueAfterTitle: "due {deadline}",
     weekTitle: "Week {number}: {title}",
     timeOfLessons: "{reading} to read, about {study} for lessons and exercises",
     timeInAll: "{reading} to read, about {study} in all",
+    timeToRead: "{reading} to read",
+    timeWithCells: "{reading} to read, about {study} with the live cells",
     paper: "Paper",
     homework: "Homework",
     handIn: "Hand in",
@@ -89,6 +95,7 @@ export const siteMessages = {
     answerNotes: "Answer notes",
     discuss: "Discuss in class",
     pathSize: { one: "{count} lesson, {time} to read", other: "{count} lessons, {time} to read" },
+    pathTime: { one: "{count} lesson, about {time}", other: "{count} lessons, about {time}" },
     withExercises: {
       one: "about {time} with {count} exercise",
       other: "about {time} with {count} exercises",
@@ -101,6 +108,12 @@ export const siteMessages = {
     toTextbooks: "If you follow a textbook, find [the lessons for each chapter].",
     draft: "Draft, not in the build",
     readingTime: "{minutes} min read",
+    lessonTime: "About {time}",
+    lessonTimeWithExercises: "About {time} with exercises",
+    timeForCells: "Plan {reading} to read it, and as long again to try the cells.",
+    timeForExercises: "Plan {reading} to read it, and {minutes} min for each exercise.",
+    timeForCellsAndExercises:
+      "Plan {reading} to read it, as long again to try the cells, and {minutes} min for each exercise.",
     overview: "Overview",
     place: "This lesson is in the part “{part}”.",
     placeAndCells: {

@@ -81,13 +81,19 @@ export const site = shipped(siteMessages, {
     weeks: "Wochen",
     optionalLessons: "Optionale Lektionen",
     syllabusNotes: "Über diesen Semesterplan",
-    studyTimeRule:
-      "Die Zeiten sind geschätzt, nicht gemessen. In der Zeit mit Aufgaben zählt jede Lektion doppelt, fürs Lesen und fürs Ausprobieren, und jede Aufgabe {minutes} Minuten.",
+    readingTimeRule: "Die Zeiten sind geschätzte Lesezeiten.",
+    cellsTimeRule:
+      "Die Zeiten sind geschätzt. Sie umfassen das Lesen und in Lektionen mit ausführbaren Zellen noch einmal so viel Zeit.",
+    exercisesTimeRule:
+      "Die Zeiten sind geschätzt. Sie umfassen das Lesen, in Lektionen mit ausführbaren Zellen noch einmal so viel Zeit und {minutes} Minuten für jede Aufgabe.",
+    weekTimeRule: "In einer Woche zählen nur die Hausaufgaben, nicht die übrigen Aufgaben.",
     moreReading: "Zum Weiterlesen gibt es [die passenden Kapitel in Lehrbüchern].",
     dueAfterTitle: "Abgabe bis {deadline}",
     weekTitle: "Woche {number}: {title}",
     timeOfLessons: "{reading} Lesezeit, etwa {study} für Lektionen und Aufgaben",
     timeInAll: "{reading} Lesezeit, insgesamt etwa {study}",
+    timeToRead: "{reading} Lesezeit",
+    timeWithCells: "{reading} Lesezeit, etwa {study} mit den ausführbaren Zellen",
     paper: "Fachartikel",
     homework: "Hausaufgaben",
     handIn: "Abgabe",
@@ -95,6 +101,7 @@ export const site = shipped(siteMessages, {
     answerNotes: "Lösungshinweise",
     discuss: "Zur Diskussion",
     pathSize: { one: "{count} Lektion, {time} Lesezeit", other: "{count} Lektionen, {time} Lesezeit" },
+    pathTime: { one: "{count} Lektion, etwa {time}", other: "{count} Lektionen, etwa {time}" },
     withExercises: { one: "etwa {time} mit {count} Aufgabe", other: "etwa {time} mit {count} Aufgaben" },
     plusLabs: { one: "dazu {count} Praktikum", other: "dazu {count} Praktika" },
     toSyllabus: {
@@ -104,6 +111,12 @@ export const site = shipped(siteMessages, {
     toTextbooks: "Arbeitest du mit einem Lehrbuch, findest du hier [die Lektionen zu jedem Kapitel].",
     draft: "Entwurf, wird nicht veröffentlicht",
     readingTime: "{minutes} min Lesezeit",
+    lessonTime: "Etwa {time}",
+    lessonTimeWithExercises: "Etwa {time} mit Aufgaben",
+    timeForCells: "Plane {reading} zum Lesen ein und noch einmal so viel, um die Zellen auszuprobieren.",
+    timeForExercises: "Plane {reading} zum Lesen ein und {minutes} min für jede Aufgabe.",
+    timeForCellsAndExercises:
+      "Plane {reading} zum Lesen ein, noch einmal so viel, um die Zellen auszuprobieren, und {minutes} min für jede Aufgabe.",
     overview: "Überblick",
     place: "Diese Lektion gehört zum Teil „{part}“.",
     placeAndCells: {
@@ -235,13 +248,19 @@ export const site = shipped(siteMessages, {
     weeks: "Semanas",
     optionalLessons: "Lecciones opcionales",
     syllabusNotes: "Sobre este programa",
-    studyTimeRule:
-      "Los tiempos son estimaciones, no mediciones. El tiempo con ejercicios cuenta cada lección dos veces, para leerla y para probar sus celdas, más {minutes} minutos por ejercicio.",
+    readingTimeRule: "Los tiempos son estimaciones de lectura.",
+    cellsTimeRule:
+      "Los tiempos son estimaciones. Incluyen la lectura y otro tanto en las lecciones con celdas ejecutables.",
+    exercisesTimeRule:
+      "Los tiempos son estimaciones. Incluyen la lectura, otro tanto en las lecciones con celdas ejecutables y {minutes} minutos por ejercicio.",
+    weekTimeRule: "En cada semana solo cuentan los ejercicios que hay que hacer en casa.",
     moreReading: "Para leer más, consulta [los capítulos correspondientes de los libros de texto].",
     dueAfterTitle: "fecha límite: {deadline}",
     weekTitle: "Semana {number}: {title}",
     timeOfLessons: "{reading} de lectura, alrededor de {study} para lecciones y ejercicios",
     timeInAll: "{reading} de lectura, alrededor de {study} en total",
+    timeToRead: "{reading} de lectura",
+    timeWithCells: "{reading} de lectura, alrededor de {study} con las celdas ejecutables",
     paper: "Artículo",
     homework: "Trabajo en casa",
     handIn: "Entrega",
@@ -249,6 +268,10 @@ export const site = shipped(siteMessages, {
     answerNotes: "Notas sobre la respuesta",
     discuss: "Para debatir en clase",
     pathSize: { one: "{count} lección, {time} de lectura", other: "{count} lecciones, {time} de lectura" },
+    pathTime: {
+      one: "{count} lección, alrededor de {time}",
+      other: "{count} lecciones, alrededor de {time}",
+    },
     withExercises: {
       one: "alrededor de {time} con {count} ejercicio",
       other: "alrededor de {time} con {count} ejercicios",
@@ -261,6 +284,12 @@ export const site = shipped(siteMessages, {
     toTextbooks: "Si sigues un libro de texto, consulta [las lecciones de cada capítulo].",
     draft: "Borrador, no se publica",
     readingTime: "{minutes} min de lectura",
+    lessonTime: "Alrededor de {time}",
+    lessonTimeWithExercises: "Alrededor de {time} con ejercicios",
+    timeForCells: "Calcula {reading} para leerla y otro tanto para probar las celdas.",
+    timeForExercises: "Calcula {reading} para leerla y {minutes} min por ejercicio.",
+    timeForCellsAndExercises:
+      "Calcula {reading} para leerla, otro tanto para probar las celdas y {minutes} min por ejercicio.",
     overview: "Resumen",
     place: "Esta lección pertenece a la parte «{part}».",
     placeAndCells: {

@@ -1,0 +1,72 @@
+/** The words around the time of a lesson, a path or a week. They mention cells and exercises only if there are some. */
+import { siteMessages } from "@lightcone/base";
+import { messagesOf, type Translated } from "@lightcone/components/messages";
+import {
+  duration,
+  exerciseCount,
+  hasCells,
+  isOnlyReading,
+  minutesPerExercise,
+  readingTime,
+  studyTime,
+  type Timed,
+} from "./study-time.ts";
+
+type LessonProps = Translated & { readonly lesson: Timed };
+type ListProps = Translated & { readonly lessons: readonly Timed[] };
+
+export function LessonTime({ lesson, translation }: LessonProps) {
+  const t = messagesOf(siteMessages, translation);
+  if (isOnlyReading([lesson])) return t.node("readingTime", { minutes: lesson.readingMinutes });
+  const time = duration(studyTime([lesson]));
+  return t.node(lesson.exercises.length > 0 ? "lessonTimeWithExercises" : "lessonTime", { time });
+}
+
+/** Says what the time of a lesson consists of. */
+export function LessonTimeParts({ lesson, translation }: LessonProps) {
+  const t = messagesOf(siteMessages, translation);
+  if (isOnlyReading([lesson])) return null;
+  const reading = duration(lesson.readingMinutes);
+  if (lesson.exercises.length === 0) return t.node("timeForCells", { reading });
+  return t.node(hasCells(lesson) ? "timeForCellsAndExercises" : "timeForExercises", {
+    reading,
+    minutes: minutesPerExercise,
+  });
+}
+
+export function PathTime({ lessons, translation }: ListProps) {
+  const t = messagesOf(siteMessages, translation);
+  const count = lessons.length;
+  const time = duration(studyTime(lessons));
+  const exercises = exerciseCount(lessons);
+  if (exercises === 0) return t.node(isOnlyReading(lessons) ? "pathSize" : "pathTime", { count, time });
+  return (
+    <>
+      {t.node("lessonCount", { count })}, {t.node("withExercises", { count: exercises, time })}
+    </>
+  );
+}
+
+type WeekProps = ListProps & {
+  /** The number of exercises in the week's homework. */
+  readonly homework: number;
+  /** Whether the week also has a lab, a paper or written problems, whose time does not count. */
+  readonly hasOtherWork: boolean;
+};
+
+export function WeekTime({ lessons, homework, hasOtherWork, translation }: WeekProps) {
+  const t = messagesOf(siteMessages, translation);
+  const reading = duration(readingTime(lessons));
+  const study = duration(studyTime(lessons, homework));
+  if (study === reading) return t.node("timeToRead", { reading });
+  if (homework === 0) return t.node("timeWithCells", { reading, study });
+  return t.node(hasOtherWork ? "timeOfLessons" : "timeInAll", { reading, study });
+}
+
+/** Explains the times in a list of lessons. */
+export function TimeRule({ lessons, translation }: ListProps) {
+  const t = messagesOf(siteMessages, translation);
+  if (isOnlyReading(lessons)) return t.node("readingTimeRule");
+  if (exerciseCount(lessons) === 0) return t.node("cellsTimeRule");
+  return t.node("exercisesTimeRule", { minutes: minutesPerExercise });
+}
