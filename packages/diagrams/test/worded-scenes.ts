@@ -225,6 +225,7 @@ const plays = [
   ["a game", () => game, ["Lose COPY from A to B", "Crash C @received COPY from A to C"]],
   ["a lost game", () => game, ["Next", "Cut the link", "Repair the link between A and B", "Z"]],
   ["a game without a limit", () => gameWith({ when: () => false }), ["Crash A"]],
+  ["a game on one link", () => gameWith({ faults: { lose: true, between: ["A", "B"] } }), ["Z"]],
   ["a game with cuts", () => gameWith({ when: () => false }), ["SLOW", "CUT", "OFF"]],
   ["a won game", () => gameWith({ won: () => "" }, {}, isUntouched), ["Z"]],
   ["a game that is won in the end", () => gameWith({ atEnd: () => true, won: () => "" }), ["Z"]],

@@ -137,6 +137,11 @@ test.each<[string, Edits, RegExp]>([
     /message "Response"\n.*News, Request and Reply/,
   ],
   ["an unknown node in faults", { '["B"]': '["C"]' }, /:29:23 .*`faults` .* node "C"\n.*A and B/],
+  [
+    "an unknown end of a link",
+    { '["News"]': '["News"], between: ["A", "C"]' },
+    /In goal.faults, between names the unknown node “C”. Choose from A, B/,
+  ],
   ["an unknown message in faults", { '["News"]': '["New"]' }, /`faults` .* message "New"/],
   ["an unknown input", { "moves: 2,": 'moves: 2, inputs: ["copy"],' }, /input "copy"\n.*copies/],
   [

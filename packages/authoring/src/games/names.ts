@@ -68,10 +68,12 @@ function adviceOnValue(input: LessonInput, value: InputValue): string | null {
 
 const surveysOf = (trials: readonly Trial[]) => trials.flatMap(({ surveyed }) => surveyed ?? []);
 
+const isOnMessages = (kind: string) => kind === "lose" || kind === "delay";
+
 /** The possible targets of a kind of fault. Only buttons can name a node by its role. */
 function targetsOf(kind: string, trials: readonly Trial[], option: "moves" | "faults"): Known {
   const all = (field: "nodes" | "roles" | "messages") => surveysOf(trials).flatMap((one) => one[field]);
-  if (kind === "lose" || kind === "delay") return { noun: "message", names: all("messages") };
+  if (isOnMessages(kind)) return { noun: "message", names: all("messages") };
   if (option === "faults") return { noun: "node", names: all("nodes") };
   const note = ' "crashed" means a node that is down.';
   return { noun: "node or role", names: [...all("nodes"), ...all("roles"), "crashed"], note };
@@ -80,6 +82,7 @@ function targetsOf(kind: string, trials: readonly Trial[], option: "moves" | "fa
 export const faultFindings = ({ goals }: Game, trials: readonly Trial[]): Finding[] =>
   goals
     .flatMap((goal) => Object.entries(goal?.faults ?? {}))
+    .filter(([kind]) => kind !== "between") // The review of a run checks these nodes.
     .flatMap(([kind, used]) =>
       typeof used === "object" ? unknown("faults", used, targetsOf(kind, trials, "faults")) : [],
     );
@@ -93,7 +96,7 @@ export function buttonFindings({ moves }: Game, trials: readonly Trial[]): Findi
     const tried = surveys.flatMap(({ buttons }) => buttons.filter((button) => button.name === name));
     if (tried.length === 0 || tried.some(({ reason }) => reason === null)) return [];
     const misnamed = actions
-      .filter(({ kind }) => kind !== "repair")
+      .filter(({ kind, targets }) => kind !== "repair" && !(isOnMessages(kind) && targets[0] === "*"))
       .flatMap(({ kind, targets }) => unknown("moves", targets, targetsOf(kind, trials, "moves")));
     if (misnamed.length > 0) return misnamed;
     return {

@@ -134,6 +134,7 @@ export const sceneMessages = {
     noSuchRole: "There is no {role} at this step.",
     noRestarts: "In this model, a crashed node never comes back.",
     noFailures: "In this model, no node fails.",
+    onlyBetween: "In this game, only messages between {from} and {to} can fail.",
     noLosses: "This network loses no messages.",
     alwaysInTime: "This network delivers every message in time.",
     allWithin: "This network delivers every message within {time}.",

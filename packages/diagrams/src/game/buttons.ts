@@ -4,8 +4,8 @@ import { guest } from "../cluster/actions.ts";
 import type { ForkEdit } from "../fork/edits.ts";
 import type { Moment } from "../scene/moment.ts";
 import type { Staging } from "../scene/staging.ts";
-import { messageType } from "../words/message.ts";
 import { type Attempt, handOf } from "./hand.ts";
+import { isTargetOf } from "./struck.ts";
 
 /** `earlier` are the edits so far, by which a request takes its next operation. */
 export function pressed(
@@ -49,9 +49,7 @@ function attemptOf(
   const hand = handOf(staging, moment);
   if (kind === "repair") return moment.links.some(({ isCut }) => isCut) ? hand.act({ kind: "heal all" }) : [];
   if (kind === "lose" || kind === "delay") {
-    const next = hand.nextMessage(
-      ({ message }) => messageType(staging.execution.messages[message]!) === targets[0],
-    );
+    const next = hand.nextMessage((envelope) => isTargetOf(staging.execution, envelope, action));
     if (next === null) return staging.t("noSuchMessage");
     return kind === "lose" ? hand.lose(next) : hand.delay(next, forMs);
   }

@@ -12,6 +12,7 @@ import { messageName, messageWords } from "../scene/story/event-words.ts";
 import { isRecord } from "../words/inspect.ts";
 import { messageType, nodeName } from "../words/message.ts";
 import { type Attempt, type Hand, handOf } from "./hand.ts";
+import { isOffLink } from "./struck.ts";
 import { translatedName } from "./translated-name.ts";
 import { numbered } from "../words/wording.ts";
 
@@ -68,8 +69,9 @@ function messageItems(staging: Staging, hand: Hand, envelope: number, isOwnMenu 
     isOwnMenu
       ? t(kind === "lose" ? "loseIt" : "delayIt")
       : t(kind === "lose" ? "loseMessage" : "delayMessage", { message: messageWords(staging, message, t) });
+  const reason = reasonAgainstLink(staging, envelope);
   const named = (kind: MessageFault, attempt: Attempt) => ({
-    ...item(() => labelOf(kind), attempt, messageMoveName(staging, kind, envelope)),
+    ...item(() => labelOf(kind), reason ?? attempt, messageMoveName(staging, kind, envelope)),
     envelope,
   });
   const items: Item[] = [];
@@ -77,6 +79,12 @@ function messageItems(staging: Staging, hand: Hand, envelope: number, isOwnMenu 
   if (counts(staging, "delay", type))
     items.push(named("delay", hand.delay(envelope, lateMs(staging, envelope))));
   return items;
+}
+
+function reasonAgainstLink({ execution, t }: Staging, envelope: number): string | null {
+  if (!isOffLink(execution, envelope)) return null;
+  const [from, to] = execution.appearance!.goal!.faults!.between!;
+  return t("onlyBetween", { from, to });
 }
 
 function cutItems(staging: Staging, hand: Hand, a: number, b: number): Item[] {

@@ -8,7 +8,7 @@ import type { Turn } from "../scene/story/change.ts";
 import { messageType } from "../words/message.ts";
 import { counts } from "./menus.ts";
 import { goalOf, type Played, type Position, positionOf } from "./position.ts";
-import { struckBy } from "./struck.ts";
+import { isBetween, isTargetOf, struckBy } from "./struck.ts";
 
 /** `without` are the assumptions that the faults give up. */
 type Faults = { readonly edits: readonly ForkEdit[]; readonly without: readonly string[] };
@@ -54,7 +54,7 @@ function isOffered(original: Staging, execution: Execution, { edit }: ForkEdit):
   const type = messageType(execution.messages[struck.message]!);
   const actions = original.execution.appearance?.moves?.flatMap((move) => move.actions) ?? [];
   return (
-    counts(original, kind, type) ||
-    actions.some((action) => action.kind === kind && action.targets[0] === type)
+    (counts(original, kind, type) && isBetween(execution, struck, goalOf({ original })?.faults?.between)) ||
+    actions.some((action) => action.kind === kind && isTargetOf(execution, struck, action))
   );
 }

@@ -3,6 +3,7 @@ import { plainCount, withoutNodes } from "@lightcone/base";
 import { type Offer, waitingIn } from "../game/offers.ts";
 import type { Position } from "../game/position.ts";
 import { offersAt } from "../game/step-offers.ts";
+import { isOffLink } from "../game/struck.ts";
 import { firstOpenStep, restingStep } from "../game/timing.ts";
 import { once } from "../once.ts";
 import { notate, notation } from "./notation.ts";
@@ -28,7 +29,11 @@ export function findMove(position: Position, entry: string, chosen?: number): Ch
   }
   const nth = (timed.sent ?? timed.received) === undefined ? timed.nth : undefined;
   const offers = offersAt(position, step);
-  const [offer] = nth === undefined ? allCalled(offers, timed.move) : [];
+  const called = nth === undefined ? allCalled(offers, timed.move) : [];
+  // A name without nodes may also fit a later message, on the link to which the goal limits its faults.
+  const offer = called.find(
+    ({ envelope }) => envelope === undefined || !isOffLink(position.execution, envelope),
+  );
   if (offer !== undefined) return { step, offer };
   return (
     findMessageMove(position, timed.move, nth, moment ?? firstOpenStep(position)) ??

@@ -4,6 +4,7 @@ import { goalOf, type Outcome, outcomeOf } from "../game/position.ts";
 import { dutyOf, neglectOf } from "./duty.ts";
 import { type Survey, SURVEY_EFFORT, survey } from "./endings.ts";
 import { type Inventory, openInventory } from "./inventory.ts";
+import { checkLinkNames } from "./link-names.ts";
 import { roundRulesOf } from "./round-rules.ts";
 import { follow, type Play } from "./script.ts";
 import { type Table, tableFor } from "./table.ts";
@@ -42,6 +43,7 @@ export const answerReview = (runs: readonly Run[], question: ReviewQuestion, met
 function review(run: Run, { checksDuty, share, listsEndings }: ReviewQuestion, meter: Meter): Review {
   roundRulesOf(run); // throws if the second round names an unknown move
   const table = tableFor(run, meter);
+  checkLinkNames(run, table.start.execution);
   const failures = new Map<string | null, Failure>();
   let win: Review["win"] = null;
   const note = (play: Play) => {

@@ -7,7 +7,7 @@ import { pressed } from "../game/buttons.ts";
 import { handOf } from "../game/hand.ts";
 import { type MessageFault, messageMoveName } from "../game/menus.ts";
 import type { Position } from "../game/position.ts";
-import { struckBy } from "../game/struck.ts";
+import { isTargetOf, struckBy } from "../game/struck.ts";
 import { momentAt } from "../scene/moment.ts";
 import { effectOf, movesIn, type Turn } from "../scene/story/change.ts";
 import { messageType } from "../words/message.ts";
@@ -63,22 +63,18 @@ function timesFor(position: Position, { actions }: StoredMove, hasClocks: boolea
   return [...ends, ...times, ...(mayExpire ? [last + LONG_SILENCE] : [])];
 }
 
-function* messageStrikes(
-  position: Position,
-  kind: MessageFault,
-  { targets: [type], forMs = 1 }: StoredAction,
-): Generator<Strike> {
+function* messageStrikes(position: Position, kind: MessageFault, action: StoredAction): Generator<Strike> {
   const { execution, staging } = position;
   const first = earliestTime(position);
   const senders = new Set(distinctEvents(execution, first));
   const { canStrike } = handOf(staging, momentOf(position, first));
-  for (const [envelope, { message, sentBy }] of execution.envelopes.entries()) {
+  for (const [envelope, { sentBy }] of execution.envelopes.entries()) {
     const { at } = execution.events[sentBy]!;
-    const fits = type === "*" || type === messageType(execution.messages[message]!);
+    const fits = isTargetOf(execution, execution.envelopes[envelope]!, action);
     if (!fits || !canStrike(envelope) || (at >= first && !senders.has(sentBy))) continue;
     const moment = momentOf(position, Math.max(first, at));
     const hand = handOf(staging, moment);
-    const edits = kind === "lose" ? hand.lose(envelope) : hand.delay(envelope, forMs);
+    const edits = kind === "lose" ? hand.lose(envelope) : hand.delay(envelope, action.forMs ?? 1);
     if (typeof edits !== "string")
       yield { name: messageMoveName(staging, kind, envelope), now: moment.now, edits };
   }

@@ -14,7 +14,7 @@ import {
   text,
 } from "../values/shape.ts";
 import type { Fields } from "./caption-event.ts";
-import { checkMove, type Move } from "./moves.ts";
+import { checkBetween, checkMove, type Move } from "./moves.ts";
 import type { Told } from "./narration.ts";
 import type { SceneEvent } from "./scene-event.ts";
 
@@ -22,6 +22,11 @@ import type { SceneEvent } from "./scene-event.ts";
 export type GoalFaults = Readonly<
   Partial<Record<"crash" | "restart" | "cut" | "lose" | "delay", boolean | readonly string[]>>
 >;
+
+type Faults = GoalFaults & {
+  /** Limits `lose` and `delay` to the messages between these two nodes, in either direction. */
+  readonly between?: readonly [string, string];
+};
 
 /**
  * One thing that a reader does: the text of a button, such as "Next", "Back" or a move; an item of a menu, such as "Crash A" or
@@ -52,7 +57,7 @@ type RepairDuty<End> = {
 
 /** A second round, and how its repairs are judged. */
 type Repair<End> = SecondRound & {
-  /** Moves that only the opponent has. `lose` and `delay` may name "*" for all types, and `forMs` is the longest time. */
+  /** Moves that only the opponent has. In a pause or a delay, `forMs` is the longest time. */
   readonly moves?: Readonly<Record<string, Move | readonly Move[]>>;
   /** Sequences of moves, by name, that a repair must survive with any timing. A list in place of a name is a choice. */
   readonly attacks?: readonly (readonly (string | readonly string[])[])[];
@@ -66,7 +71,7 @@ type GoalRules = {
   /** The largest number of moves, including the faults from the menus. */
   readonly moves?: number;
   /** The faults that menus offer: `{}` for none. By default, they offer all that the model allows. Buttons always count. */
-  readonly faults?: GoalFaults;
+  readonly faults?: Faults;
   /** The names of the lesson's inputs with which this game is played. */
   readonly inputs?: readonly string[];
   /** How long the run goes on after each move. Give it with `atEnd` if timers never stop. */
@@ -123,6 +128,22 @@ const targets = orAbsent(
   ),
 );
 
+const faultFields = record<Faults>({
+  crash: targets,
+  restart: targets,
+  cut: targets,
+  lose: targets,
+  delay: targets,
+  between: checkBetween,
+});
+
+const readFaults: Shape<Faults> = (value, where) => {
+  const faults = faultFields(value, where);
+  if (faults.between !== undefined && (faults.lose ?? faults.delay) === undefined)
+    throw new Mistake(`${where} has between, which limits only lose and delay: add one, such as lose: true.`);
+  return faults;
+};
+
 const inputValue = check<string | number | boolean>(
   (value) => ["string", "number", "boolean"].includes(typeof value),
   "a text, a number, true or false",
@@ -136,9 +157,7 @@ const rules = {
   moves: orAbsent(
     check<number>((value) => Number.isInteger(value) && (value as number) > 0, "a number from 1"),
   ),
-  faults: orAbsent(
-    record<GoalFaults>({ crash: targets, restart: targets, cut: targets, lose: targets, delay: targets }),
-  ),
+  faults: orAbsent(readFaults),
   inputs: orAbsent(listOf(text)),
   horizonMs: orAbsent(
     check<number>((value) => Number.isFinite(value) && (value as number) > 0, "a time above 0"),

@@ -18,7 +18,8 @@ import { type Form, formOf, storedMove } from "./stored-move.ts";
 /**
  * One action of a reader. A node is given by its name, by the first word of its role, such as "leader", or as "crashed".
  * `isolate` cuts a node off from the other nodes, but not from clients. `lose` and `delay` strike the next message of a
- * type. A function gives the operation for the nth use of the move.
+ * type, or of any type for "*"; `between` limits them to the messages between two nodes, in either direction. A function
+ * gives the operation for the nth use of the move.
  */
 export type Move =
   | { readonly client: string; readonly at: string; readonly operation: Value | ((n: number) => Value) }
@@ -28,8 +29,8 @@ export type Move =
   | { readonly isolate: string }
   | { readonly cut: readonly [string, string] }
   | { readonly repair: "all" }
-  | { readonly lose: string }
-  | { readonly delay: string; readonly forMs: number };
+  | { readonly lose: string; readonly between?: readonly [string, string] }
+  | { readonly delay: string; readonly forMs: number; readonly between?: readonly [string, string] };
 
 /** An action in an execution. `targets` are nodes, or the type of a message. */
 export type StoredAction = {
@@ -39,15 +40,22 @@ export type StoredAction = {
   /** The operations of the first uses of a request. Later uses begin again. */
   readonly operations?: readonly Value[];
   readonly forMs?: number;
+  readonly between?: readonly [string, string];
 };
 
 export type StoredMove = { readonly name: string; readonly actions: readonly StoredAction[] };
 
 const forMs = check<number>((value) => Number.isFinite(value) && (value as number) > 0, "a time above 0");
-const pair = check(
+const pair = check<readonly [string, string]>(
   (value) => Array.isArray(value) && value.length === 2 && value.every((node) => typeof node === "string"),
   'two nodes, such as ["A", "B"]',
 );
+
+/** The link to which losses and delays are limited. */
+export const checkBetween = orAbsent<readonly [string, string]>((value, where) => {
+  const ends = pair(value, where);
+  return ends[0] === ends[1] ? refuse(value, where, 'two different nodes, such as ["A", "B"]') : ends;
+});
 
 /** The forms of a move, by the field that identifies each. */
 const forms: Readonly<Record<Form, Shape<unknown>>> = {
@@ -58,8 +66,8 @@ const forms: Readonly<Record<Form, Shape<unknown>>> = {
   isolate: record({ isolate: text }),
   cut: record({ cut: pair }),
   repair: record({ repair: oneOf("all") }),
-  lose: record({ lose: text }),
-  delay: record({ delay: text, forMs }),
+  lose: record({ lose: text, between: checkBetween }),
+  delay: record({ delay: text, forMs, between: checkBetween }),
 };
 
 const checkAction: Shape<Move> = (value, where) => {
@@ -84,6 +92,7 @@ export const readStoredMove = record<StoredMove>({
       client: orAbsent(text),
       operations: orAbsent(listOf(anything<Value>())),
       forMs: orAbsent(forMs),
+      between: checkBetween,
     }),
   ),
 });

@@ -32,5 +32,10 @@ function stored(move: Move): StoredAction {
   }
   const kind = formOf(move) as StoredAction["kind"];
   const targets = [(move as Readonly<Record<string, string | readonly string[]>>)[kind]!].flat();
-  return { kind, targets, ...("forMs" in move && { forMs: move.forMs }) };
+  return {
+    kind,
+    targets,
+    ...("forMs" in move && { forMs: move.forMs }),
+    ...("between" in move && move.between && { between: move.between }),
+  };
 }
