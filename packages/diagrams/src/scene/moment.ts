@@ -15,6 +15,7 @@ import type { Staging } from "./staging.ts";
 
 export type Present = Member & {
   readonly hasShortName: boolean;
+  readonly isIdle: boolean;
   readonly view: StateView;
   /** The view at the previous step, to mark what has changed since. */
   readonly before: StateView;
@@ -82,6 +83,7 @@ export function momentAt(
         ...member,
         isClient,
         hasShortName: staging.hasShortNames,
+        isIdle: staging.idle.includes(node),
         view,
         before: earlier?.[node] == null ? view : viewAfter(earlier[node], since!),
         acts,

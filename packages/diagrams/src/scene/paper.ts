@@ -11,9 +11,9 @@ import { element, type SvgElement } from "../svg/element.ts";
 import { headerSvg } from "../svg/header.ts";
 import { sketchSvg } from "../svg/svg.ts";
 import { circle, group, path, pointIn, write } from "./floor/marks.ts";
-import { idleNodes, timelineOf } from "./floor/timeline-layout.ts";
+import { timelineOf } from "./floor/timeline-layout.ts";
 import { captionList, type ListedStep, listedSteps, stepPanels, stepPicture } from "./picture.ts";
-import type { Staging } from "./staging.ts";
+import { idleNodes, type Staging } from "./staging.ts";
 import type { Panel, SharedStory } from "./story/shared-story.ts";
 import { isTranslated } from "../words/wording.ts";
 

@@ -26,6 +26,8 @@ export type Staging = {
   /** The language of captions, labels and menus. The steps and the names of moves never depend on it. */
   readonly t: Wording;
   readonly servers: readonly number[];
+  /** The servers that are drawn faint, because nothing happens to them while others are busy. */
+  readonly idle: readonly number[];
   readonly clients: readonly Client[];
   /** The links of a small cluster that are always drawn, also if a changed run no longer uses them. */
   readonly pairs: readonly Pair[];
@@ -49,6 +51,9 @@ const viewFor: Partial<Record<PartKind, Staging["stateView"]>> = {
   interval: "clock",
 };
 
+/** A cluster up to this size keeps the seats of its idle nodes, so that its nodes have the same places in all runs. */
+export const SMALL_CLUSTER = 7;
+
 const MOST = { samples: 160, fields: 8, defaultFields: 3, linkedNodes: 5 };
 
 export const stagingOf = once((execution: Execution): Staging => {
@@ -68,12 +73,18 @@ export const stagingOf = once((execution: Execution): Staging => {
   const stateView = suggested ?? "cards";
   // In a game, the reader may bring any node into play.
   const isGame = appearance.goal !== undefined || appearance.moves !== undefined;
-  const servers = stateView === "ring" || isGame ? everyServer : withoutIdle(execution, everyServer);
+  const idle = idleNodes(execution);
+  const busy = everyServer.filter((node) => !idle.has(node));
+  const seatsAll = everyServer.length <= SMALL_CLUSTER || busy.length < 2 || stateView === "ring" || isGame;
+  const servers = seatsAll ? everyServer : busy;
+  // Before the first move, the nodes are only waiting for the reader.
+  const hasBystanders = busy.length > 0 && appearance.moves === undefined;
   return {
     execution,
     layout: layOut(execution, { orientation: "horizontal", width: 720 }),
     t: english,
     servers,
+    idle: hasBystanders ? servers.filter((node) => idle.has(node)) : [],
     clients: clientsOf(
       execution,
       servers,
@@ -115,18 +126,19 @@ export function restaged(original: Staging, execution: Execution): Staging {
     execution,
     layout: changed.layout,
     servers: [...new Set([...original.servers, ...changed.servers])].sort((a, b) => a - b),
+    idle: changed.idle,
     clients: [...known, ...added],
     fields: [...new Set([...original.fields, ...changed.fields])].slice(0, MOST.fields),
     samples: [...original.samples, ...changed.samples],
   };
 }
 
-/** Leaves out the nodes to which nothing happens, unless the cluster is so small that their silence may be the point. */
-function withoutIdle(execution: Execution, servers: readonly number[]): readonly number[] {
-  const talks = new Set(execution.envelopes.flatMap(({ from, to }) => [from, to]));
+/** The nodes that only start: they have no other event, and no message comes from them or is sent to them. */
+export function idleNodes(execution: Execution): Set<number> {
   const { byNode } = linksOf(execution);
-  const busy = servers.filter((node) => talks.has(node) || byNode[node]!.length > 1);
-  return servers.length <= 3 || busy.length < 2 ? servers : busy;
+  const talks = new Set(execution.envelopes.flatMap(({ from, to }) => [from, to]));
+  const idle = [...byNode.keys()].filter((node) => !talks.has(node) && byNode[node]!.length <= 1);
+  return new Set(idle.length < byNode.length ? idle : []);
 }
 
 function pairsOf({ envelopes, appearance }: Execution, servers: readonly number[]): Pair[] {

@@ -61,6 +61,11 @@ export const sceneStyleSheet = `
 .lc-floor .lc-sc-quiet { fill: var(--lc-quiet); }
 .lc-floor .lc-sc-clear { stroke: var(--lc-ground); stroke-width: 8; stroke-linejoin: round; paint-order: stroke; }
 .lc-sc-card { fill: var(--lc-paper); stroke: var(--lc-hair); stroke-width: 1.2; }
+.lc-sc-idle > .lc-sc-card { fill: var(--lc-ground); stroke: color-mix(in srgb, var(--lc-ink) 16%, var(--lc-paper)); }
+.lc-sc-idle .lc-sc-disc { fill: var(--lc-paper); stroke: var(--lc-node); stroke-width: 1.5; }
+:where(.lc-floor) .lc-sc-idle text { fill: var(--lc-quiet); }
+.lc-floor .lc-sc-idle .lc-sc-bold { font-weight: 400; }
+.lc-floor .lc-sc-idle .lc-sc-initial { fill: var(--lc-node); }
 .lc-sc-leads > .lc-sc-card { stroke: var(--lc-node); stroke-width: 2.5; }
 .lc-sc-down > .lc-sc-card { fill: var(--lc-ground); stroke: var(--lc-rope); stroke-dasharray: 5 4; }
 .lc-sc-down .lc-sc-state, .lc-sc-down .lc-sc-disc, .lc-sc-past { opacity: 0.4; }
@@ -96,6 +101,7 @@ export const sceneStyleSheet = `
 .lc-floor .lc-sc-bubble > :is(rect, path) { fill: var(--lc-paper); stroke: currentColor; stroke-width: 1.8; }
 .lc-sc-message > :is(rect, circle) { fill: var(--lc-node); stroke: var(--lc-ground); stroke-width: 1.5; }
 .lc-floor .lc-sc-message > text { fill: var(--lc-paper); }
+.lc-floor .lc-sc-client { --lc-node: var(--lc-quiet); }
 .lc-sc-tie { stroke: var(--lc-node); stroke-width: 1.2; }
 .lc-sc-lost > .lc-sc-tie { stroke: var(--lc-trouble); }
 .lc-sc-lost > rect { fill: var(--lc-paper); stroke: var(--lc-trouble); }

@@ -190,9 +190,11 @@ function arrowed(text: string, [from, to]: readonly [Point, Point]): string {
 }
 
 /** The labels lie above all dots. */
-export function drawFlights(placed: readonly PlacedFlight[]): SvgElement[] {
+export function drawFlights({ clients }: Staging, placed: readonly PlacedFlight[]): SvgElement[] {
+  const colorOf = (sender: number) =>
+    clients.some(({ node }) => node === sender) ? "lc-sc-client" : nodeClass(sender);
   const markOf = ({ from, isLost }: Flight, shapes: readonly SvgElement[]) =>
-    group(classes("lc-sc-message", nodeClass(from), isLost && "lc-sc-lost"), shapes);
+    group(classes("lc-sc-message", colorOf(from), isLost && "lc-sc-lost"), shapes);
   const identified = ({ envelope }: Flight, mark: SvgElement) => ({
     ...mark,
     attributes: { ...mark.attributes, "data-envelope": envelope },

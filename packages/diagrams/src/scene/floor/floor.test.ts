@@ -136,8 +136,11 @@ test("five cards keep their fields on a phone, and long texts wrap", () => {
 test.each([
   ["cards", 200, 200, "Not drawn: 136 more nodes"],
   ["logs", 13, 13, "Not drawn: 1 more node"],
-  ["cards", 5, 3, "Not drawn: 2 idle nodes"],
-  ["space-time", 5, 3, "Not drawn: 2 idle nodes"],
+  ["cards", 9, 3, "Not drawn: 6 idle nodes"],
+  ["space-time", 9, 3, "Not drawn: 6 idle nodes"],
+  ["cards", 7, 3, undefined],
+  ["logs", 7, 3, undefined],
+  ["space-time", 7, 3, undefined],
   ["cards", 5, 5, undefined],
 ])("a scene says what it leaves out: %s, %i nodes, %i of them busy", (as, nodes, busy, note) => {
   const protocol = defineProtocol({

@@ -131,7 +131,11 @@ export function stateFloor(staging: Staging, size: Size): Floor {
       });
       const touchable = links.filter(({ a }) => a !== -1);
       return {
-        marks: group("", [...passing.map(drawLink), ...drawTimers(seating, moment), ...drawFlights(flights)]),
+        marks: group("", [
+          ...passing.map(drawLink),
+          ...drawTimers(seating, moment),
+          ...drawFlights(staging, flights),
+        ]),
         targets: [
           ...[...seating.seats].map(([node, box]): Target => ({ thing: { kind: "node", node }, box })),
           ...touchable.map(({ a, b, at }): Target => ({

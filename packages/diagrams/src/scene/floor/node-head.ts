@@ -43,10 +43,11 @@ export const disc = (name: string, at: Point, radius: number): SvgElement =>
       ),
   ]);
 
-export const nodeLook = ({ node, condition, roleLabel, fails }: Present): string =>
+export const nodeLook = ({ node, condition, roleLabel, fails, isIdle }: Present): string =>
   classes(
     nodeClass(node),
     (condition === "crashed" || condition === "not started") && "lc-sc-down",
+    isIdle && "lc-sc-idle",
     roleLabel?.isLeading && "lc-sc-leads",
     fails && "lc-sc-fails",
   );

@@ -7,7 +7,7 @@ import { textWidth } from "../../space-time/type-size.ts";
 import { roleLabelOf } from "../../state/role-label.ts";
 import { nodeName } from "../../words/message.ts";
 import { labelsOf } from "../labels.ts";
-import type { Staging } from "../staging.ts";
+import { idleNodes, SMALL_CLUSTER, type Staging } from "../staging.ts";
 import type { Size } from "./floor.ts";
 import { clamp } from "./marks.ts";
 
@@ -26,13 +26,28 @@ const ACROSS = { top: 20, leastGap: 15, mostGap: 84, bottom: 34, numbers: 22 };
 /** A frame with this much height for each lane has room for larger text. */
 const ROOMY = 56;
 
+const isUprightIn = ({ width, height }: Size) => width < 560 && height > 300;
+
+/** The idle nodes that get no lane. The servers of a small cluster keep theirs, if there is room. */
+export function nodesWithoutLane({ execution, servers }: Staging, size: Size): ReadonlySet<number> {
+  const idle = idleNodes(execution);
+  const unseated = new Set([...idle].filter((node) => !servers.includes(node)));
+  const fitsWithout = (hidden: ReadonlySet<number>) =>
+    isUprightIn(size)
+      ? namesFitAbove(execution, size.width - 8, hidden)
+      : heightOfLanes(execution.nodes.length - hidden.size) <= size.height;
+  return servers.length <= SMALL_CLUSTER && fitsWithout(unseated) ? unseated : idle;
+}
+
+const heightOfLanes = (count: number) => ACROSS.top + ACROSS.bottom + ACROSS.leastGap * (count - 1);
+
 /** The `idle` nodes get no lane. */
-export function timelineOf(staging: Staging, size: Size, idle = idleNodes(staging.execution)): Timeline {
+export function timelineOf(staging: Staging, size: Size, idle: ReadonlySet<number>): Timeline {
   const execution = reworded(staging);
   const count = execution.nodes.length - idle.size;
-  const isUpright = size.width < 560 && size.height > 300;
+  const isUpright = isUprightIn(size);
   const isDown = isUpright && namesFitAbove(execution, size.width - 8, idle);
-  const needed = ACROSS.top + ACROSS.bottom + ACROSS.leastGap * (count - 1);
+  const needed = heightOfLanes(count);
   const isRoomy = size.width >= 700 && size.height >= ROOMY * count;
   const magnification = isDown ? 1 : isRoomy ? 1.15 : Math.min(1, size.height / needed);
   // A run with too many lanes to go down a phone goes across it, on pages.
@@ -92,13 +107,6 @@ function withLength(frame: Frame, length: number, margin: number): Frame {
     end,
     ...(frame.orientation === "horizontal" ? { width: whole } : { height: whole }),
   };
-}
-
-export function idleNodes(execution: Execution): Set<number> {
-  const { byNode } = linksOf(execution);
-  const talks = new Set(execution.envelopes.flatMap(({ from, to }) => [from, to]));
-  const idle = [...byNode.keys()].filter((node) => !talks.has(node) && byNode[node]!.length <= 1);
-  return new Set(idle.length < byNode.length ? idle : []);
 }
 
 /** Hides starts, writes to disks, the timers of clients, and timers that never fire. */

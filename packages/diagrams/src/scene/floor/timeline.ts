@@ -18,7 +18,7 @@ import type { Staging } from "../staging.ts";
 import type { Floor, Size, Target } from "./floor.ts";
 import { boxAround, circle, clamp, group, line } from "./marks.ts";
 import { omittedNote } from "./omitted.ts";
-import { idleNodes, timelineOf } from "./timeline-layout.ts";
+import { nodesWithoutLane, timelineOf } from "./timeline-layout.ts";
 import { isTranslated } from "../../words/wording.ts";
 
 const MOST_MARKS = 1_200;
@@ -38,9 +38,10 @@ type Page = {
 };
 
 export function timelineFloor(staging: Staging, size: Size): Floor {
-  const note = omittedNote({ idle: idleNodes(staging.execution).size }, size.height, staging.t);
+  const hidden = nodesWithoutLane(staging, size);
+  const note = omittedNote({ idle: hidden.size }, size.height, staging.t);
   const height = size.height - 14 * note.length;
-  const { layout, magnification, margin } = timelineOf(staging, { ...size, height });
+  const { layout, magnification, margin } = timelineOf(staging, { ...size, height }, hidden);
   const { execution, frame, timetable } = layout;
   const isDown = frame.orientation === "vertical";
   const length = (isDown ? height : size.width) / magnification;
@@ -52,7 +53,7 @@ export function timelineFloor(staging: Staging, size: Size): Floor {
   function front(moment: Moment): ReturnType<Floor["front"]> {
     const now = Math.min(position(frame.scale, moment.now.micros), frame.end);
     const from = clamp(Math.ceil((now + TIP + margin - length) / stride) * stride, 0, last);
-    if (!pages.has(from)) pages.set(from, pageOf(layout, from + depth, from + length, depth));
+    if (!pages.has(from)) pages.set(from, pageOf(layout, from + depth, from + length, depth, staging.idle));
     const { drawing, header, grid, lines, preview } = pages.get(from)!;
     const isOver = moment.now.micros >= execution.endedAt || now >= frame.end;
     /** Shows the part of the page up to a position along time. */
@@ -111,7 +112,7 @@ export function timelineFloor(staging: Staging, size: Size): Floor {
   return { ...size, back: () => group("", note), front };
 }
 
-function pageOf(layout: Layout, from: number, to: number, depth: number): Page {
+function pageOf(layout: Layout, from: number, to: number, depth: number, idle: readonly number[]): Page {
   const { frame } = layout;
   const drawing = draw(layout, { window: { from, to }, most: MOST_MARKS });
   const empty = blank(drawing);
@@ -132,7 +133,16 @@ function pageOf(layout: Layout, from: number, to: number, depth: number): Page {
       ? tick
       : { ...tick, text: null },
   );
-  const lines = sketchSvg({ ...drawing, axis: { ...empty.axis, folds }, timers: [], labels: [], events: [] });
+  // The lane of an idle node stays dotted.
+  const lanes = drawing.lanes.filter(({ node }) => !idle.includes(node));
+  const lines = sketchSvg({
+    ...drawing,
+    lanes,
+    axis: { ...empty.axis, folds },
+    timers: [],
+    labels: [],
+    events: [],
+  });
   return {
     drawing: { ...drawing, labels: drawing.labels.filter(isWhole) },
     header: headerSvg(drawing, depth).children.slice(1),
