@@ -33,6 +33,8 @@ export const isSeed = (value: unknown): value is number =>
 /** A value as text for the reader. */
 export function valueText(input: LessonInput, value: InputValue, t = translator(cellMessages)): string {
   if (input.kind === "toggle") return t(value ? "on" : "off");
+  if (input.kind === "choice")
+    return input.optionLabels?.[input.options.indexOf(String(value))] ?? String(value);
   if (input.kind === "editors") {
     const log = readLog(value) ?? [];
     if (log.some(isEdit)) return t(isCut(log) ? "onEdited" : "offEdited");

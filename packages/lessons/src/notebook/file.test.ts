@@ -79,7 +79,14 @@ describe("in every notebook", () => {
       .map((cell) => (index: number) => code(`c${index}`, "", cell)),
     label.map((odd) => (index: number): Block => ({
       kind: "input",
-      input: { kind: "choice", name: `i${index}`, label: odd, options: [odd, "b"], value: odd },
+      input: {
+        kind: "choice",
+        name: `i${index}`,
+        label: odd,
+        options: [odd, "b"],
+        optionLabels: ["b", odd],
+        value: odd,
+      },
     })),
   );
   const documents = fc.record({

@@ -49,6 +49,7 @@ const input = z
     unit: label.nullish(),
     step: z.number().optional(),
     options: z.array(label).max(limits.items).optional(),
+    optionLabels: z.array(label).max(limits.items).optional(),
   })
   .refine(({ kind, ...attributes }) => {
     const isComplete = kind !== "slider" || (attributes.step !== undefined && attributes.unit !== undefined);

@@ -70,7 +70,17 @@ function writeCell({
   return fenced(`ts cell ${attributes.filter(Boolean).join(" ")}`, source.replace(/\r\n?/g, "\n"));
 }
 
-const attributeOrder = ["name", "label", "unit", "min", "max", "step", "options", "value"] as const;
+const attributeOrder = [
+  "name",
+  "label",
+  "unit",
+  "min",
+  "max",
+  "step",
+  "options",
+  "optionLabels",
+  "value",
+] as const;
 
 function writeInput({ input }: InputBlock): string {
   const values: Partial<Record<string, unknown>> = input;

@@ -18,6 +18,10 @@ const name = text(nameHint)
   .refine(isFree, { error: takenHint });
 const label = text('Write `label="..."`, a few words for the reader.');
 
+const optionLabelsHint = "Write a list with a different text for each of the `options`, in the same order.";
+const areLabelsFor = (options: readonly string[], labels: readonly string[]) =>
+  labels.length === options.length && new Set(labels).size === new Set(options).size;
+
 const kinds = {
   Slider: z
     .strictObject({
@@ -59,12 +63,17 @@ const kinds = {
         })
         .min(2, { error: "Write at least two texts." })
         .refine((options) => new Set(options).size === options.length, { error: "Write each text once." }),
+      optionLabels: z.array(text(optionLabelsHint), { error: optionLabelsHint }).exactOptional(),
       value: text('Write `value="majority"`, the initial choice.'),
     })
     .refine(({ options, value }) => options.includes(value), {
       path: ["value"],
       error: ({ input }) =>
         `Write one of ${(input as { options: string[] }).options.map((each) => `"${each}"`).join(", ")}.`,
+    })
+    .refine(({ options, optionLabels = options }) => areLabelsFor(options, optionLabels), {
+      path: ["optionLabels"],
+      error: optionLabelsHint,
     })
     .transform((choice) => ({ kind: "choice" as const, ...choice })),
 

@@ -154,6 +154,10 @@ describe("messages for authors", () => {
       '<Choice name="a" label="A" options={["x", 2]} value="x" />',
       '6:28 the options of `Choice` cannot be ["x",2] — Write `options={["majority", "all"]}`, a list of texts.',
     ],
+    ...['["X"]', '["X","X"]', '["X","Y","Y"]', '["X"," "]'].map((labels) => [
+      `<Choice name="a" label="A" optionLabels={${labels}} options={["x", "y"]} value="x" />`,
+      `6:28 the optionLabels of \`Choice\` cannot be ${labels} — Write a list with a different text for each of the \`options\`, in the same order.`,
+    ]),
     [
       '<Toggle name="a" label="A" value="yes" />',
       '6:28 the value of `Toggle` cannot be "yes" — Write `value={true}` or `value={false}`.',

@@ -114,7 +114,7 @@ function problemsOf(
 
 const attributesOf = {
   Slider: ["name", "label", "unit", "min", "max", "step", "value"],
-  Choice: ["name", "label", "options", "value"],
+  Choice: ["name", "label", "options", "optionLabels", "value"],
   Toggle: ["name", "label", "value"],
   SeedStepper: ["name", "label", "value"],
   Editors: ["name", "label", "value"],

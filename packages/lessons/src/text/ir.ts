@@ -83,7 +83,13 @@ type Control =
       readonly step: number;
       readonly unit: string | null;
     }
-  | { readonly kind: "choice"; readonly value: string; readonly options: readonly string[] }
+  | {
+      readonly kind: "choice";
+      readonly value: string;
+      readonly options: readonly string[];
+      /** The texts that readers see in place of the options. */
+      readonly optionLabels?: readonly string[];
+    }
   | { readonly kind: "toggle"; readonly value: boolean }
   /** A whole number that is not negative. */
   | { readonly kind: "seed"; readonly value: number }

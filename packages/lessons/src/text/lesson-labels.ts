@@ -53,7 +53,8 @@ export function withLabels(lesson: LessonIR): LessonIR {
       const label = check(written, attribute.name, startOf(attribute));
       if (isShown && label.html !== undefined) attribute.value = valueOf(label);
     }
-    const isList = element === "Choice" && attribute.name === "options" && Array.isArray(written);
+    const isList =
+      element === "Choice" && /^option(?:s|Labels)$/.test(attribute.name) && Array.isArray(written);
     if (isList && written.some((option) => labelParts(String(option)).some(({ kind }) => kind === "formula")))
       warn(
         startOf(attribute),

@@ -32,6 +32,21 @@ test("an input is served with its label, its value as text, and a disabled contr
   for (const control of controls) expect(control).toContain("disabled");
 });
 
+test.each([Choice, ChoiceButtons])(
+  "a choice shows the labels of its options, and keeps their values",
+  (Control) => {
+    const labeled = inputs.map((input) => ({ ...input, optionLabels: ["most nodes", "every node"] }));
+    const html = renderToString(
+      <Notebook lesson={{ slug: "lesson", cells: inputCells, inputs: labeled }} urls={urls}>
+        <Control name="quorum" />
+      </Notebook>,
+    );
+    expect(html).toMatch(/value="majority"[^>]*>most nodes</);
+    expect(html).toMatch(/value="all"[^>]*>every node</);
+    expect(html).not.toContain(">majority<");
+  },
+);
+
 test("a slider has a unit, a range and a step", () => {
   const [slider] = /<input [^>]*range[^>]*>/.exec(served(<Slider name="delta" />))!;
   for (const attribute of ['min="0"', 'max="500"', 'step="10"', 'value="50"', 'aria-valuetext="50 ms"'])

@@ -95,7 +95,9 @@ export function Choice({ name }: InputProps) {
         onChange={({ currentTarget }) => setValue(currentTarget.value)}
       >
         {input.options.map((option) => (
-          <option key={option}>{option}</option>
+          <option key={option} value={option}>
+            {valueText(input, option)}
+          </option>
         ))}
       </select>
     </InputLine>
@@ -123,7 +125,7 @@ export function ChoiceButtons({ name }: InputProps) {
             disabled={!isAlive}
             onChange={() => setValue(option)}
           />
-          {option}
+          {valueText(input, option)}
         </label>
       ))}
     </fieldset>
