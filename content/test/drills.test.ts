@@ -24,7 +24,7 @@ import quorumSizes from "../lessons/02-failures/06-thresholds/drills/quorum-size
 import whichModels from "../lessons/02-failures/06-thresholds/drills/which-models.ts";
 import consistentCuts from "../lessons/04-order/02-time-and-order/drills/consistent-cuts.ts";
 import callGraph from "../lessons/05-practice/03-profile-call/drills/call-graph.ts";
-import whoGetsAnAnswer from "../lessons/03-impossibility/05-cap/drills/who-gets-an-answer.ts";
+import whoGetsAnAnswer from "../lessons/06-consistency/01-quorums/drills/who-gets-an-answer.ts";
 import linearizableReads from "../lessons/06-consistency/02-consistency-models/drills/linearizable-reads.ts";
 import whichAnomaly from "../lessons/06-consistency/03-transactions/drills/which-anomaly.ts";
 import ringOwners from "../lessons/07-data/05-sharding/drills/ring-owners.ts";

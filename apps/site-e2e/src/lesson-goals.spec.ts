@@ -158,9 +158,9 @@ if (lessons.some(({ slug }) => slug === "system-models"))
     await expect(cell.failure.first()).toContainText("Set waitMs to a number above 0.");
   });
 
-if (lessons.some(({ slug }) => slug === "cap"))
+if (lessons.some(({ slug }) => slug === "quorums"))
   test("a watched run follows the wrong answer of a new history", async ({ course }) => {
-    await course.open("lessons/cap/");
+    await course.open("lessons/quorums/");
     const cell = course.cell("game");
     const verdict = cell.locator.locator(".lc-requested-run .lc-scene-verdict");
     await expect(cell.locator.getByRole("slider")).toBeEnabled();

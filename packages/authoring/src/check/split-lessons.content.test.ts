@@ -33,8 +33,8 @@ async function lightcone(cwd: string, line: string) {
 }
 
 test.each([
-  [[from("tcp"), from("cap")], "tcp tcp-speed tcp-in-production cap"],
-  [[from("tcp"), from("cap"), from("tcp-speed")], "tcp tcp-in-production cap tcp-speed"],
+  [[from("tcp"), from("flp")], "tcp tcp-speed tcp-in-production flp"],
+  [[from("tcp"), from("flp"), from("tcp-speed")], "tcp tcp-in-production flp tcp-speed"],
   [[from("tcp", { without: ["tcp-speed"] })], "tcp tcp-in-production"],
   [[from("tcp-speed")], "tcp-speed"],
   [[from("tcp", { path: "own.md" })], "tcp"],
@@ -49,7 +49,7 @@ test.each([
 
 test.each([
   [from("tcp", { without: ["tcp-sped"] }), /brings no lesson `tcp-sped`\s+Did you mean `tcp-speed`/],
-  [from("cap", { without: ["tcp"] }), /Remove `"without"`/],
+  [from("flp", { without: ["tcp"] }), /Remove `"without"`/],
   [{ ...own, without: ["tcp"] }, /in an entry with `"from"`/],
 ])("the entry %j is explained", (entry, message) =>
   expect(tableOf(courseWith([entry]))).rejects.toThrow(message),
@@ -96,7 +96,7 @@ test("an exercise cannot count under both of its names", { tags: "deep" }, async
 });
 
 test.each(["tcp", "tcp-speed"])("a course keeps all parts when its author copies %s", async (slug) => {
-  const cwd = courseWith([from("tcp"), from("cap")], assigning({ "tcp/bottleneck": 1 }));
+  const cwd = courseWith([from("tcp"), from("flp")], assigning({ "tcp/bottleneck": 1 }));
   const before = await slugsIn(cwd);
   await lightcone(cwd, `copy ${slug}`);
   expect(await slugsIn(cwd)).toEqual(before);

@@ -22,7 +22,7 @@ export const edits: readonly Edit[] = [
   },
   {
     title: "a cell",
-    old: '"C is cut off for 300 ms"',
+    old: '"The link is cut, and Ann is about to move house. B checks with A before it answers."',
     replacement: (word) => `"${word}".toUpperCase()`,
   },
 ];

@@ -21,8 +21,8 @@ describe.each([1280, 360])("in a window of %i pixels", (width) => {
       "capstone/ben-test",
       "raft/figure-8-story",
       "crash-stop/crash",
-      "cap/labelled",
-      "cap/else-latency",
+      "quorums/labelled",
+      "quorums/else-latency",
     ];
     const sample = names.map((name) => figuresOf(name.split("/")[0]).find((figure) => figure.name === name));
     const { defects, counts } = await examined(sample);

@@ -69,7 +69,7 @@ function _wrongDecision(run: _Run, day: BankDay): _Flaw | undefined {
 function _wrongBalance(run: _Run, day: BankDay): _Flaw | undefined {
   const accepted = _answersIn(run as Run, day).filter(({ isAccepted }) => isAccepted);
   const balance = [...day.bob, ...accepted].reduce(balanceAfter, day.balance);
-  const settled = run.end.nodes[0]!.state!.settled!;
+  const settled = run.end.nodes.find(({ id }) => id === "Bank")!.state!.settled!;
   if (settled === balance) return undefined;
   const says = `The bank sets the balance to ${asMoney(settled)}, but the visits on both sides have left ${asMoney(balance)}.`;
   return { says, reason: "balance", at: Infinity };

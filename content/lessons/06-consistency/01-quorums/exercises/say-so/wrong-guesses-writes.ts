@@ -1,5 +1,5 @@
-/** @like wrong-guess */
+/** @like wrong-guesses-stored-writes */
 import type { InDoubt, Pending } from "lightcone/protocols/abd";
 
 const rule = ({ f, phase }: Pending): InDoubt =>
-  f === "write" && phase === "query" ? "refuse" : f === "write" ? "guess" : "label";
+  f === "read" ? "label" : phase === "query" ? "refuse" : "guess";

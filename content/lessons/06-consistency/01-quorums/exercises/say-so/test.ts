@@ -1,6 +1,6 @@
 import { checkLinearizability, register } from "@lightcone/checkers";
 import { fails, judge, overSeeds } from "@lightcone/checkers/judge";
-import { abdInDoubt, confirmed, type Pending } from "@lightcone/protocols/abd";
+import { confirmed, type Pending } from "@lightcone/protocols/abd";
 import {
   asynchronous,
   closedLoop,
@@ -12,8 +12,9 @@ import {
   uniform,
 } from "@lightcone/simulation";
 
-const _clients = ["Ann", "Ben", "Cem"];
-const _writes = (n: number, client: string) => ({ f: "write", value: `${client}: ${n}` });
+const _clients = ["Ann", "Bob", "Cem"];
+/** No two writes have the same house number. */
+const _writes = (n: number, client: string) => ({ f: "write", value: 10 * _clients.indexOf(client) + n });
 const _options = {
   nodes: 3,
   model: systemModel({ timing: asynchronous(), links: links({ latency: uniform({ betweenMs: [1, 20] }) }) }),
@@ -76,14 +77,14 @@ const _lie = rule(_pending("write", "store")) === "refuse" ? "refused" : "guesse
 
 judge({
   "all answers without a label are linearizable, in 150 executions": () =>
-    overSeeds(abdInDoubt(rule), _options, {
+    overSeeds(registerWith(rule), _options, {
       count: 150,
       vary: _vary,
       wrong: (run) => _lieIn(run as Run),
     }),
 
   "no client waits longer than 150 ms": () =>
-    overSeeds(abdInDoubt(rule), _options, {
+    overSeeds(registerWith(rule), _options, {
       count: 50,
       vary: _vary,
       wrong: (run) => _lateIn(run as Run),

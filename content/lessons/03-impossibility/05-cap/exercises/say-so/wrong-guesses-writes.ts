@@ -1,5 +1,0 @@
-/** @like wrong-guess */
-import type { InDoubt, Pending } from "lightcone/protocols/abd";
-
-const rule = ({ f, phase }: Pending): InDoubt =>
-  f === "read" ? "label" : phase === "query" ? "refuse" : "guess";
