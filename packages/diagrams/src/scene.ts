@@ -1,7 +1,8 @@
 /** A run as a scene: one moment at a time, with a caption, and what a reader can do to it. */
 export { type Instant, spanOf } from "./cluster/clock.ts";
 export { countdownsAt } from "./cluster/countdowns.ts";
-export type { Floor, Size, Target } from "./scene/floor/floor.ts";
+export { grayLanes } from "./scene/floor/colors.ts";
+export type { Floor, FloorSize, Size, Target } from "./scene/floor/floor.ts";
 export { floorOf, NARROW, sizeOf } from "./scene/floor/floors.ts";
 export { labeledRun } from "./scene/labels.ts";
 export { hasClock, type Moment, momentAt, momentWords, targetWords } from "./scene/moment.ts";

@@ -255,9 +255,9 @@ function wordsOf(english, script, translation: Translation | undefined) {
   const { staging, story, execution } = position;
   const moments = story.steps.map((step) => momentAt(staging, step, { since: 0, subject: step.subject }));
   const floors = [
-    floorOf(staging, { width: 760, height: 420 }),
-    floorOf(staging, { width: 340, height: 260 }),
-    floorOf(staging, { width: 760, height: 420 }, "space-time"),
+    floorOf(staging, { width: 760, height: 420, isUpright: false, magnification: 1 }),
+    floorOf(staging, { width: 340, height: 260, isUpright: true, magnification: 1 }),
+    floorOf(staging, { width: 760, height: 420, isUpright: false, magnification: 1 }, "space-time"),
   ];
   const offers = [...story.steps.flatMap((_, place) => offersAt(position, place)), waitingIn(position)];
   const sideBySide = sharedStory(

@@ -206,3 +206,13 @@ describe("what is drawn", () => {
     expect(picture).not.toContain("\u202e");
   });
 });
+
+it("gives a client the same color, whoever acts first", () => {
+  const colorsOf = (first: string, second: string) => {
+    const history = historyOf([write(first, 1, 0, 1), read(second, 1, 2, 3)]);
+    const lanes = standaloneHistorySvg(history, null).matchAll(/"lc-lane (lc-node-\d)">\s*<title>(\w+)/g);
+    return Object.fromEntries([...lanes].map(([, color, name]) => [name, color]));
+  };
+  expect(colorsOf("Ann", "Bob")).toEqual({ Ann: "lc-node-0", Bob: "lc-node-1" });
+  expect(colorsOf("Bob", "Ann")).toEqual({ Ann: "lc-node-0", Bob: "lc-node-1" });
+});

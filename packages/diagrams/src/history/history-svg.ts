@@ -31,15 +31,16 @@ export function historySvg({
   // Dots explain what a witness has read. Any other conflict is clearer without them.
   const dots = witness?.operation.result === null ? [] : effects;
   const state = dots.find((dot) => dot.state !== null)?.state;
+  const colors = colorsOf(lanes);
   const groups = [
-    element("g", { class: "lc-lanes", ...hidden }, lanes.map(laneElement)),
+    element("g", { class: "lc-lanes", ...hidden }, lanes.map((lane) => laneElement(lane, colors))),
     element("g", { class: "lc-conflict", ...hidden }, conflict ? conflictElements(conflict) : []),
     element(
       "g",
       { class: "lc-bars", role: "list", "aria-label": "Operations" },
-      bars.map((bar) => barElement(bar, bar === witness)),
+      bars.map((bar) => barElement(bar, bar === witness, colors)),
     ),
-    element("g", { class: "lc-effects", ...hidden }, dots.map(effectElement)),
+    element("g", { class: "lc-effects", ...hidden }, dots.map((dot) => effectElement(dot, colors))),
     element(
       "g",
       { class: "lc-refutation", ...hidden },
@@ -95,27 +96,37 @@ export function standaloneHistorySvg(
 /** The names of the clients, which stay visible while a page scrolls the diagram. It must have a lane. */
 export function historyHeaderSvg({ lanes }: HistoryDrawing): SvgElement {
   const { x, y } = lanes.at(-1)!.nameAt;
+  const colors = colorsOf(lanes);
   const size = { width: x + 6, height: y + 17 };
   return element("svg", { class: "lc-diagram lc-history lc-clients", ...size, "aria-hidden": "true" }, [
     element("rect", { class: "lc-paper", ...size }),
-    ...lanes.map(laneElement),
+    ...lanes.map((lane) => laneElement(lane, colors)),
   ]);
 }
 
-function laneElement({ client, name, fullName, nameAt, from, to }: HistoryLane): SvgElement {
-  return element("g", { class: `lc-lane ${nodeClass(client)}` }, [
+/** The class for the color of each client. */
+type Colors = ReadonlyMap<number, string>;
+
+/** The colors follow the names, so that they do not depend on who acts first. Short names come first, as c2 before c10. */
+function colorsOf(lanes: readonly HistoryLane[]): Colors {
+  const byName = [...lanes].sort((a, b) => a.fullName.length - b.fullName.length || (a.fullName < b.fullName ? -1 : 1));
+  return new Map(byName.map(({ client }, place) => [client, nodeClass(place)]));
+}
+
+function laneElement({ client, name, fullName, nameAt, from, to }: HistoryLane, colors: Colors): SvgElement {
+  return element("g", { class: `lc-lane ${colors.get(client)}` }, [
     element("title", {}, [fullName]),
     element("line", { class: "lc-track", x1: from.x, y1: from.y, x2: to.x, y2: to.y }),
     textElement(name, nameAt, { class: "lc-name" }),
   ]);
 }
 
-function barElement(bar: OperationBar, isWitness: boolean): SvgElement {
+function barElement(bar: OperationBar, isWitness: boolean, colors: Colors): SvgElement {
   const { operation, client, fate, label, labelAt, sentence } = bar;
   return element(
     "g",
     {
-      class: `lc-operation lc-fate-${fate} ${nodeClass(client)}${isWitness ? " lc-witness" : ""}`,
+      class: `lc-operation lc-fate-${fate} ${colors.get(client)}${isWitness ? " lc-witness" : ""}`,
       "data-operation": operation.index,
       role: "listitem",
       "aria-label": sentence,
@@ -155,11 +166,11 @@ function outline(bar: OperationBar): string {
   return `M${tenth(at.x + r)} ${at.y}h${length}${right}h${-length}${left}`;
 }
 
-function effectElement({ operation, client, at, state }: EffectMark): SvgElement {
+function effectElement({ operation, client, at, state }: EffectMark, colors: Colors): SvgElement {
   const dot = element("circle", { class: "lc-effect", cx: at.x, cy: at.y, r: 4 });
   return element(
     "g",
-    { class: nodeClass(client), "data-operation": operation },
+    { class: colors.get(client)!, "data-operation": operation },
     state === null ? [dot] : [dot, textElement(state.text, state.at, { class: "lc-number" })],
   );
 }

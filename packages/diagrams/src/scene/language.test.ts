@@ -55,7 +55,7 @@ describe.each([
   test("has no English", () => {
     const moments = story.steps.map((step) => momentAt(staging, step, { since: 0, subject: step.subject }));
     const drawings = [staging.view, "space-time"].flatMap((view) => {
-      const floor = floorOf(staging, { width: 760, height: 420 }, view);
+      const floor = floorOf(staging, { width: 760, height: 420, isUpright: false, magnification: 1 }, view);
       return moments.flatMap((moment) => [floor.back(moment), floor.front(moment).marks]);
     });
     const texts = [

@@ -141,7 +141,7 @@ function layoutOf(staging: Staging, excerpt: Excerpt, moments: readonly number[]
   const hidden = execution.nodes.length > MOST.lanes ? new Set(others) : idleNodes(execution);
   const lanes = execution.nodes.length - hidden.size;
   const gap = lanes > 8 ? 22 : lanes > 5 || runs > 1 ? 32 : lanes > 3 ? 36 : 48;
-  const size = { width: WIDTH, height: 54 + gap * (lanes - 0.5) };
+  const size = { width: WIDTH, height: 54 + gap * (lanes - 0.5), isUpright: false };
   const { layout, magnification } = timelineOf(staging, size, hidden);
   const width = Math.round(size.width / magnification);
   const end = width - OVERHANG - 24;

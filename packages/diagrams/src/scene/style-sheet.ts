@@ -1,3 +1,4 @@
+import { clientColorRule } from "./floor/colors.ts";
 import { NARROW } from "./floor/floors.ts";
 import { sizes } from "./floor/marks.ts";
 import { partRules } from "./floor/parts/style-sheet.ts";
@@ -101,7 +102,7 @@ export const sceneStyleSheet = `
 .lc-floor .lc-sc-bubble > :is(rect, path) { fill: var(--lc-paper); stroke: currentColor; stroke-width: 1.8; }
 .lc-sc-message > :is(rect, circle) { fill: var(--lc-node); stroke: var(--lc-ground); stroke-width: 1.5; }
 .lc-floor .lc-sc-message > text { fill: var(--lc-paper); }
-.lc-floor .lc-sc-client { --lc-node: var(--lc-quiet); }
+${clientColorRule}
 .lc-sc-tie { stroke: var(--lc-node); stroke-width: 1.2; }
 .lc-sc-lost > .lc-sc-tie { stroke: var(--lc-trouble); }
 .lc-sc-lost > rect { fill: var(--lc-paper); stroke: var(--lc-trouble); }

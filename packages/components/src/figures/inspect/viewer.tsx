@@ -1,6 +1,6 @@
 /** Inspect: the runs of a play as space-time diagrams, and the details of the event at its cursor. Loaded on demand. */
 import { coneOf, draw, legendOf, noDifferences } from "@lightcone/diagrams/executions";
-import { type Instant, labeledRun } from "@lightcone/diagrams/scene";
+import { grayLanes, type Instant, labeledRun } from "@lightcone/diagrams/scene";
 import { useContext, useEffect, useEffectEvent, useMemo, useRef, useState } from "react";
 import { createPortal, flushSync } from "react-dom";
 import { withFormulas } from "../../ui/page/formulas.tsx";

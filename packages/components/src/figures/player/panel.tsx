@@ -2,11 +2,11 @@ import {
   type Floor,
   floorAttributes,
   floorOf,
+  type FloorSize,
   hasClock,
   type Moment,
   momentAt,
   pictureLabel,
-  type Size,
   sizeOf,
   type Staging,
 } from "@lightcone/diagrams/scene";
@@ -67,7 +67,7 @@ export function Panels({ play, width, touching, onPress }: PanelsProps) {
   );
 }
 
-type PanelProps = Size & {
+type PanelProps = FloorSize & {
   readonly name: string;
   readonly staging: Staging;
   readonly view: Staging["view"];
@@ -79,8 +79,12 @@ type PanelProps = Size & {
 };
 
 /** The drawing of one run at one moment. */
-export function Panel({ name, staging, view, moment, stateKey, width, height, touching }: PanelProps) {
-  const floor = useMemo(() => floorOf(staging, { width, height }, view), [staging, width, height, view]);
+export function Panel({ name, staging, view, moment, stateKey, touching, ...size }: PanelProps) {
+  const { width, height, isUpright, magnification } = size;
+  const floor = useMemo(
+    () => floorOf(staging, { width, height, isUpright, magnification }, view),
+    [staging, width, height, isUpright, magnification, view],
+  );
   const { marks, targets } = floor.front(moment);
   return (
     <div className="lc-sc-panel">

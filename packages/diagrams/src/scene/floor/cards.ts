@@ -17,22 +17,36 @@ import type { Seating } from "./seating.ts";
 /** Whether the first node is at the left or at the top, and whether the ellipse is squared off into two files. */
 type Arrangement = { readonly liesFlat: boolean; readonly isSquared: boolean };
 
+/** The loss if two cards change from side by side to one above the other, or back. It is almost that of a missing field. */
+const TURN = 2.9;
+
 const sizesWithFields = once((staging: Staging) => cardSizes(staging, staging.fields));
 
-export function cardSeating(staging: Staging, room: Box, sizes = sizesWithFields(staging)): Seating {
+export function cardSeating(
+  staging: Staging,
+  room: Box,
+  isUpright: boolean,
+  sizes = sizesWithFields(staging),
+): Seating {
   const servers = drawnServers(staging);
   const count = servers.length;
-  const isWide = room.width > 1.15 * room.height;
-  const arrangements: Arrangement[] = [
-    { liesFlat: isWide, isSquared: false },
-    ...(count === 2 ? [{ liesFlat: !isWide, isSquared: false }] : []),
-    ...(count >= 5 && count <= 8 ? [{ liesFlat: isWide, isSquared: true }] : []),
+  const liesFlat = !isUpright;
+  const arrangements = [
+    { liesFlat, isSquared: false, cost: 0 },
+    ...(count === 2 ? [{ liesFlat: !liesFlat, isSquared: false, cost: TURN }] : []),
+    ...(count >= 5 && count <= 8 ? [{ liesFlat, isSquared: true, cost: 0 }] : []),
   ];
   // The links of an ellipse are easier to follow, so it is squared off only if the cards then show more.
   const plans = sizes
-    .flatMap((size) => arrangements.map((arrangement) => ({ ...size, ...arrangement })))
+    .flatMap((size) =>
+      arrangements.map(({ cost, ...arrangement }) => ({ ...size, ...arrangement, loss: size.loss + cost })),
+    )
     .sort((a, b) => a.loss - b.loss || Number(a.isSquared) - Number(b.isSquared));
-  const plan = plans.find((one) => fits(count, room, one)) ?? { ...sizes.at(-1)!, ...arrangements[0]! };
+  const plan = plans.find((one) => fits(count, room, one)) ?? {
+    ...sizes.at(-1)!,
+    liesFlat,
+    isSquared: false,
+  };
   const boxes = boxesFor(count, room, plan);
   const seats = new Map(servers.map((node, place) => [node, boxes[place]!]));
   const { body } = plan;
@@ -67,12 +81,9 @@ const SPREAD = { x: 230, y: 120 };
 type Plan = CardSize & Arrangement;
 
 function boxesFor(count: number, room: Box, { width, height, liesFlat, isSquared }: Plan): Box[] {
-  const firstTurn = (liesFlat ? 0.75 : 0) + (count === 4 ? (liesFlat ? 0.125 : -0.125) : 0);
-  const points = Array.from({ length: count }, (_, place) => {
-    if (isSquared) return inFiles(place, count, liesFlat);
-    const angle = 2 * Math.PI * (firstTurn + place / count);
-    return { x: sin(angle), y: -cos(angle) };
-  });
+  const points = Array.from({ length: count }, (_, place) =>
+    isSquared ? inFiles(place, count, liesFlat) : onCircle(place, count, liesFlat),
+  );
   const spread = (axis: "x" | "y", size: number, available: number) => {
     const least = Math.min(...points.map((point) => point[axis]));
     const extent = Math.max(...points.map((point) => point[axis])) - least;
@@ -83,6 +94,20 @@ function boxesFor(count: number, room: Box, { width, height, liesFlat, isSquared
   const y = spread("y", height, room.height);
   const middle = middleOf(room);
   return points.map((point) => boxAround({ x: middle.x + x(point), y: middle.y + y(point) }, width, height));
+}
+
+/** The nodes go clockwise from the left or from the top. Four form a square. */
+function onCircle(place: number, count: number, liesFlat: boolean): Point {
+  const firstTurn = count === 4 ? 0.875 : liesFlat ? 0.75 : 0;
+  const angle = 2 * Math.PI * (firstTurn + place / count);
+  return { x: sin(angle), y: -cos(angle) };
+}
+
+/** Whether a card is nearer to the right edge than to the left one, or in an upright frame to the bottom. */
+export function isAtFarSide(place: number, count: number, isUpright: boolean): boolean {
+  const { x, y } = onCircle(place, count, !isUpright);
+  // Of five cards, the two in the middle belong to the far side of a flat frame, where the lines to them are free.
+  return isUpright ? y > 0.1 : x > -0.4;
 }
 
 /** The nodes go down one file and come back along the other. Of an odd number, the first stands before both. */
@@ -96,9 +121,9 @@ function inFiles(place: number, count: number, liesFlat: boolean): Point {
 /** The least distance between two cards in each direction. */
 function gapFor(count: number, room: Box, { body, height, isSquared }: Plan): Point {
   if (body === null) return { x: 3, y: 3 };
-  if (isSquared) return { x: 44, y: 44 };
+  if (isSquared) return { x: room.width < 480 ? 32 : 44, y: room.width < 400 ? 32 : 44 };
   if (height < HEAD) return { x: 24, y: 14 };
-  return count === 2 ? { x: 104, y: 44 } : { x: room.width < 400 ? 28 : 56, y: 36 };
+  return count === 2 ? { x: room.width < 360 ? 64 : 104, y: 44 } : { x: room.width < 400 ? 28 : 56, y: 36 };
 }
 
 function fits(count: number, room: Box, plan: Plan): boolean {

@@ -4,11 +4,11 @@ import type { Flight } from "../../cluster/scene.ts";
 import type { Point } from "../../space-time/drawing.ts";
 import { classes } from "../../state/rows.ts";
 import type { SvgElement } from "../../svg/element.ts";
-import { nodeClass } from "../../svg/style-sheet.ts";
 import { nodeName } from "../../words/message.ts";
 import { MOST_FLIGHTS } from "../drawn.ts";
 import { isOfClient } from "../speech.ts";
 import type { Staging } from "../staging.ts";
+import { actorClass } from "./colors.ts";
 import {
   isClearOf,
   LABEL_HEIGHT,
@@ -190,11 +190,9 @@ function arrowed(text: string, [from, to]: readonly [Point, Point]): string {
 }
 
 /** The labels lie above all dots. */
-export function drawFlights({ clients }: Staging, placed: readonly PlacedFlight[]): SvgElement[] {
-  const colorOf = (sender: number) =>
-    clients.some(({ node }) => node === sender) ? "lc-sc-client" : nodeClass(sender);
+export function drawFlights(staging: Staging, placed: readonly PlacedFlight[]): SvgElement[] {
   const markOf = ({ from, isLost }: Flight, shapes: readonly SvgElement[]) =>
-    group(classes("lc-sc-message", colorOf(from), isLost && "lc-sc-lost"), shapes);
+    group(classes("lc-sc-message", actorClass(staging, from), isLost && "lc-sc-lost"), shapes);
   const identified = ({ envelope }: Flight, mark: SvgElement) => ({
     ...mark,
     attributes: { ...mark.attributes, "data-envelope": envelope },

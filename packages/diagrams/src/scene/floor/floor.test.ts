@@ -11,7 +11,7 @@ import {
 import { describe, expect, test } from "vitest";
 import { model } from "../../../test/scenes.ts";
 import { floorOf, momentAt, sizeOf, stagingOf, storyOf } from "../../scene.ts";
-import { overlaps, textsIn } from "./marks.ts";
+import { contains, overlaps, textsIn } from "./marks.ts";
 
 const { broadcast, reply } = effects();
 const long = "an uncommonly long text that fits nowhere";
@@ -86,15 +86,20 @@ describe.each(Object.keys(views))("as %s", (name) =>
     const problems = new Set();
     let count = 0;
     for (const width of [326, 570, 858]) {
-      const floor = floorOf(staging, sizeOf([staging], width));
+      const size = sizeOf([staging], width);
+      const floor = floorOf(staging, size);
+      const frame = {
+        x: 0,
+        y: 0,
+        width: width / size.magnification,
+        height: size.height / size.magnification,
+      };
       for (const step of steps.filter((_, place) => place % Math.ceil(steps.length / 6) === 0)) {
         const moment = momentAt(staging, step, { since: 0, subject: step.subject });
         const texts = [floor.back(moment), floor.front(moment).marks].flatMap(textsIn);
         count += texts.length;
         texts.forEach((box, place) => {
-          const isInside =
-            box.x >= 0 && box.y >= 0 && box.x + box.width <= width && box.y + box.height <= floor.height;
-          if (!isInside) problems.add(`${width}: ${box.text} is outside`);
+          if (!contains(frame, box)) problems.add(`${width}: ${box.text} is outside`);
           for (const other of texts.slice(0, place))
             if (overlaps(box, other)) problems.add(`${width}: ${box.text} covers ${other.text}`);
         });

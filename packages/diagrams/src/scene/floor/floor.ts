@@ -1,13 +1,14 @@
 /** The drawing of a scene, in two layers: what changes with an event, and what moves all the time. */
 import { cos, sin } from "@lightcone/simulation/arithmetic";
 import { once } from "../../once.ts";
-import type { SvgElement } from "../../svg/element.ts";
+import { element, type SvgElement } from "../../svg/element.ts";
 import { nodeClass } from "../../svg/style-sheet.ts";
+import { drawnServers } from "../drawn.ts";
 import type { Moment } from "../moment.ts";
 import type { Staging } from "../staging.ts";
 import type { Thing } from "../../game/menus.ts";
 import { cardSeating } from "./cards.ts";
-import { drawClient, seatClients, sidesOf } from "./clients.ts";
+import { seatClients, sidesOf } from "./clients.ts";
 import { clockStrip } from "./clock-strip.ts";
 import { drawFlights, placeFlights } from "./flights.ts";
 import { drawLink, linkAlong } from "./links.ts";
@@ -15,6 +16,7 @@ import { logStrip } from "./log-strip.ts";
 import { loopAt } from "./loop.ts";
 import { type Box, boxAround, circle, contains, group, grown, path, pointIn, textsIn } from "./marks.ts";
 import { omittedNote } from "./omitted.ts";
+import { drawClient } from "./person.ts";
 import { ringSeating } from "./ring.ts";
 import { routeBetween, waysBetween } from "./route.ts";
 import { rowSeating } from "./rows.ts";
@@ -22,6 +24,13 @@ import type { Seating } from "./seating.ts";
 import { treeSeating } from "./tree.ts";
 
 export type Size = { readonly width: number; readonly height: number };
+
+export type FloorSize = Size & {
+  /** Whether the cast goes from top to bottom, as on a phone, and not from left to right. */
+  readonly isUpright: boolean;
+  /** Below 1, a view of states is drawn for a larger frame, and reduced to this size. */
+  readonly magnification: number;
+};
 
 /** A place that opens a menu. */
 export type Target = { readonly thing: Thing; readonly box: Box };
@@ -32,11 +41,13 @@ export type Floor = Size & {
   readonly front: (moment: Moment) => { readonly marks: SvgElement; readonly targets: readonly Target[] };
 };
 
-const seatings: Readonly<Record<Staging["stateView"], (staging: Staging, room: Box) => Seating>> = {
+type Seater = (staging: Staging, room: Box, isUpright: boolean) => Seating;
+
+const seatings: Readonly<Record<Staging["stateView"], Seater>> = {
   cards: cardSeating,
   logs: (staging, room) => rowSeating(staging, room, logStrip),
   clock: (staging, room) => rowSeating(staging, room, clockStrip),
-  ring: (staging, room) => ringSeating(staging, room) ?? cardSeating(staging, room),
+  ring: (staging, room, isUpright) => ringSeating(staging, room) ?? cardSeating(staging, room, isUpright),
   tree: treeSeating,
 };
 
@@ -44,32 +55,42 @@ const seatings: Readonly<Record<Staging["stateView"], (staging: Staging, room: B
 const MOST_TIMERS = 7;
 
 /** Divides a frame between the clients and the servers. */
-export function seatingIn(staging: Staging, size: Size) {
-  const margin = size.width < 600 ? 12 : 18;
-  const room = { x: margin, y: 14, width: size.width - 2 * margin, height: size.height - 28 };
-  const sides = sidesOf(staging, room);
-  return { room, sides, seating: seatings[staging.stateView](staging, sides.inner) };
+export function seatingIn(staging: Staging, { width, height, isUpright, magnification }: FloorSize) {
+  const frame = { x: 0, y: 0, width: width / magnification, height: height / magnification };
+  const margin = width < 600 ? 12 : 18;
+  const whole = { x: margin, y: 14, width: frame.width - 2 * margin, height: frame.height - 28 };
+  const omitted = omittedOf(staging, sidesOf(staging, whole, isUpright).omitted);
+  const hasNote = Object.values(omitted).some((count) => count > 0);
+  const room = { ...whole, height: whole.height - (hasNote ? NOTE : 0) };
+  const sides = sidesOf(staging, room, isUpright);
+  const seating = seatings[staging.stateView](staging, sides.inner, isUpright);
+  return { frame, room, sides, seating, omitted: { ...omitted, clients: sides.omitted } };
 }
 
-export function stateFloor(staging: Staging, size: Size): Floor {
-  const { execution, servers } = staging;
-  const { room, sides, seating } = seatingIn(staging, size);
+/** The room that the note about omitted nodes needs beyond the margin. */
+const NOTE = 8;
+
+function omittedOf(staging: Staging, omittedClients: number) {
+  const { execution, servers, clients } = staging;
+  return {
+    nodes: servers.length - drawnServers(staging).length,
+    idle: execution.nodes.length - servers.length - clients.filter(({ node }) => node !== null).length,
+    clients: omittedClients,
+  };
+}
+
+export function stateFloor(staging: Staging, size: FloorSize): Floor {
+  const { execution } = staging;
+  const { frame, room, sides, seating, omitted } = seatingIn(staging, size);
   const { seats } = seating;
-  const frame = { x: 0, y: 0, width: size.width, height: size.height };
   const clients = seatClients(sides, room, seating);
-  const idle =
-    execution.nodes.length - servers.length - staging.clients.filter(({ node }) => node !== null).length;
-  const note = omittedNote(
-    { nodes: servers.length - seats.size, idle, clients: sides.omitted },
-    size.height,
-    staging.t,
-  );
+  const note = omittedNote(omitted, frame.height, staging.t);
 
   /** The clients of a moment, with their lines. These depend on the sizes of the bubbles. */
   function clientsAt({ members }: Moment) {
     const people = clients.map((seat) => ({
       ...seat.client,
-      ...drawClient(seat, members[seat.client.node ?? -1]),
+      ...drawClient(seat.client, seat, members[seat.client.node ?? -1]),
     }));
     const solids = [...seating.obstacles, ...people.flatMap(({ covered }) => covered)];
     const boxOf = (node: number) => seats.get(node) ?? people.find((person) => person.node === node)?.body;
@@ -109,8 +130,7 @@ export function stateFloor(staging: Staging, size: Size): Floor {
   }
 
   let known: { readonly key: string; readonly still: ReturnType<typeof stillAt> } | undefined;
-  return {
-    ...size,
+  return magnified(size, {
     back: (moment) => stillAt(moment).drawing,
     front(moment) {
       // Messages move in every frame, but their surroundings change only with events and cuts.
@@ -148,6 +168,27 @@ export function stateFloor(staging: Staging, size: Size): Floor {
           })),
         ],
       };
+    },
+  });
+}
+
+function magnified(
+  { width, height, magnification: by }: FloorSize,
+  { back, front }: Omit<Floor, keyof Size>,
+): Floor {
+  if (by === 1) return { width, height, back, front };
+  const scaled = (marks: SvgElement) => element("g", { transform: `scale(${by})` }, [marks]);
+  const onScreen = ({ thing, box }: Target): Target => ({
+    thing,
+    box: { x: by * box.x, y: by * box.y, width: by * box.width, height: by * box.height },
+  });
+  return {
+    width,
+    height,
+    back: (moment) => scaled(back(moment)),
+    front(moment) {
+      const { marks, targets } = front(moment);
+      return { marks: scaled(marks), targets: targets.map(onScreen) };
     },
   };
 }

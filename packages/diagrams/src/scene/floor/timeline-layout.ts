@@ -8,7 +8,7 @@ import { roleLabelOf } from "../../state/role-label.ts";
 import { nodeName } from "../../words/message.ts";
 import { labelsOf } from "../labels.ts";
 import { idleNodes, SMALL_CLUSTER, type Staging } from "../staging.ts";
-import type { Size } from "./floor.ts";
+import type { FloorSize } from "./floor.ts";
 import { clamp } from "./marks.ts";
 
 export type Timeline = {
@@ -26,7 +26,9 @@ const ACROSS = { top: 20, leastGap: 15, mostGap: 84, bottom: 34, numbers: 22 };
 /** A frame with this much height for each lane has room for larger text. */
 const ROOMY = 56;
 
-const isUprightIn = ({ width, height }: Size) => width < 560 && height > 300;
+type Size = Omit<FloorSize, "magnification">;
+
+const isUprightIn = ({ isUpright, height }: Size) => isUpright && height > 300;
 
 /** The idle nodes that get no lane. The servers of a small cluster keep theirs, if there is room. */
 export function nodesWithoutLane({ execution, servers }: Staging, size: Size): ReadonlySet<number> {

@@ -15,7 +15,8 @@ import { sketchSvg } from "../../svg/svg.ts";
 import { textElement } from "../../svg/text.ts";
 import type { Moment } from "../moment.ts";
 import type { Staging } from "../staging.ts";
-import type { Floor, Size, Target } from "./floor.ts";
+import type { Floor, FloorSize, Target } from "./floor.ts";
+import { grayLanes } from "./colors.ts";
 import { boxAround, circle, clamp, group, line } from "./marks.ts";
 import { omittedNote } from "./omitted.ts";
 import { nodesWithoutLane, timelineOf } from "./timeline-layout.ts";
@@ -37,7 +38,7 @@ type Page = {
   readonly preview: SvgElement;
 };
 
-export function timelineFloor(staging: Staging, size: Size): Floor {
+export function timelineFloor(staging: Staging, size: FloorSize): Floor {
   const hidden = nodesWithoutLane(staging, size);
   const note = omittedNote({ idle: hidden.size }, size.height, staging.t);
   const height = size.height - 14 * note.length;
@@ -48,6 +49,7 @@ export function timelineFloor(staging: Staging, size: Size): Floor {
   const depth = isDown ? 28 : frame.start - 8;
   const last = Math.max(0, wholeOf(layout).to - length);
   const stride = 0.6 * (length - depth - margin);
+  const grays = grayLanes(staging);
   const pages = new Map<number, Page>();
 
   function front(moment: Moment): ReturnType<Floor["front"]> {
@@ -83,7 +85,7 @@ export function timelineFloor(staging: Staging, size: Size): Floor {
     const acting = events.findLast(({ node }) => moment.members[node]!.acts);
     const marks = element(
       "g",
-      { class: `lc-sc-timeline lc-${frame.orientation}`, transform: `scale(${magnification})` },
+      { class: `lc-sc-timeline lc-${frame.orientation} ${grays}`, transform: `scale(${magnification})` },
       [
         upTo(Infinity, isOver ? grid : [...grid, preview]),
         upTo(isOver ? Infinity : now, isOver || now > frame.start ? lines : []),
@@ -109,7 +111,7 @@ export function timelineFloor(staging: Staging, size: Size): Floor {
     }));
     return { marks, targets: [...heads, ...dots] };
   }
-  return { ...size, back: () => group("", note), front };
+  return { width: size.width, height: size.height, back: () => group("", note), front };
 }
 
 function pageOf(layout: Layout, from: number, to: number, depth: number, idle: readonly number[]): Page {

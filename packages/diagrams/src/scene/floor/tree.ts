@@ -52,6 +52,7 @@ export function treeSeating(staging: Staging, room: Box): Seating {
   const network = cardSeating(
     staging,
     { ...room, x: room.x + (room.width - width) / 2, width, height },
+    false,
     cardSizes(staging, []),
   );
   const below = { ...room, y: room.y + height + 16, height: room.height - height - 16 };

@@ -1,6 +1,6 @@
 /** The place of one field in a card, and the line with its name. */
 import type { SvgElement } from "../../../svg/element.ts";
-import { nodeClass } from "../../../svg/style-sheet.ts";
+import { actorClass } from "../colors.ts";
 import type { Staging } from "../../staging.ts";
 import { type Box, fitted, middleOf, widthOf, write } from "../marks.ts";
 import { fact } from "../node-head.ts";
@@ -29,9 +29,10 @@ export const band = (box: Box, height: number): Box => ({ ...box, y: middleOf(bo
 export const indented = (box: Box, by: number): Box => ({ ...box, x: box.x + by, width: box.width - by });
 
 /** The color of the node with this name, if there is one. */
-export function colorOf({ execution }: Staging, name: string | undefined): string | undefined {
+export function colorOf(staging: Staging, name: string | undefined): string | undefined {
+  const { execution } = staging;
   return name !== undefined && execution.nodes.includes(name)
-    ? nodeClass(execution.nodes.indexOf(name))
+    ? actorClass(staging, execution.nodes.indexOf(name))
     : undefined;
 }
 
