@@ -137,7 +137,7 @@ function Viewer({ play, player, panel, now, format, details }: ViewerProps) {
       ? (at) => player.press({ kind: "open", panel, of: play.part?.of ?? null, at })
       : null;
   return (
-    <div className="lc-space-time lc-viewer" lang="en">
+    <div className={`lc-space-time lc-viewer ${grayLanes(staging)}`} lang="en">
       {name !== "" && <p className="lc-run-name">{withFormulas(name)}</p>}
       <div ref={stage} className="lc-stage" {...pointing.handlers} {...stageInput(viewport, pointing, goTo)}>
         <div className="lc-views">
@@ -182,7 +182,7 @@ function Viewer({ play, player, panel, now, format, details }: ViewerProps) {
       <OtherParts execution={execution} open={open} />
       {details !== null &&
         createPortal(
-          <div className="lc-space-time lc-run-details" lang="en">
+          <div className={`lc-space-time lc-run-details ${grayLanes(staging)}`} lang="en">
             <MomentPanel
               run={name}
               layout={layout}
