@@ -21,6 +21,7 @@ function shopRun({ calls = "bank", people = ["Ann"], view = () => ({ role: "read
       Done: (n, { who }) => [n + 1, send(who, { type: "Receipt" })],
       Receipt: (n) => [n + 1],
     },
+    label: ({ type }) => (type === "Receipt" ? "order-17: receipt 1" : type),
     view: (n, { self }) => (people.includes(self) ? {} : view(n)),
   });
   const run = simulate(shop, { nodes: [...servers, ...people], model });
@@ -126,6 +127,16 @@ describe.each([
     for (const staging of [game, restaged(game, registerRun({ Bob: "B" }).execution)])
       for (const axis of [along, across])
         expect(orderOf(placesOf(staging, width), axis)).toEqual(orderOf(usual, axis));
+  });
+
+  test("each client has room for two lines of speech", () => {
+    const { back } = picturesOf(shopRun({ calls: "stock", people: ["Ann", "Mallory"] }), width).at(-1);
+    const speech = marksWith("lc-sc-bubble", back).map((bubble) =>
+      textsIn(bubble)
+        .map(({ text }) => text)
+        .join(" "),
+    );
+    expect(speech).toEqual(["✓ order-17: receipt 1", "✓ order-17: receipt 1"]);
   });
 
   test("no label covers a name or a bubble", () => {

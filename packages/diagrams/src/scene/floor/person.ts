@@ -118,7 +118,7 @@ function drawBubble({ text, look }: Words, pose: Pose) {
   const room = roomForBubble(pose);
   const inside = room.width - 14;
   const size = fitsOn(2, text, inside, "plain") ? "plain" : "small";
-  const most = BUBBLE_HEIGHTS.filter((height) => height <= room.height).length;
+  const most = BUBBLE_HEIGHTS.filter((height) => height <= Math.round(room.height)).length;
   const lines = wrapped(text, inside, size, most);
   const width = Math.max(...lines.map((one) => widthOf(one, size))) + 18;
   const { box, tail } = placeOfBubble(pose, room, width, BUBBLE_HEIGHTS[lines.length - 1]!);
