@@ -1,0 +1,67 @@
+/** What the figures of `cap` and `quorums` show for the settings that their texts ask readers to try. */
+import { afterAll, expect, test } from "vitest";
+import { loadLesson } from "../../src/course/load.ts";
+import { course } from "../../src/folders.ts";
+import { valueOf } from "./history.ts";
+import { openRunner } from "./saved-edits.ts";
+
+const { resultOf, end } = openRunner();
+afterAll(end);
+
+const lessons = {
+  cap: valueOf(await loadLesson(course, "cap")),
+  quorums: valueOf(await loadLesson(course, "quorums")),
+};
+
+async function figure(slug, id, values = {}) {
+  const lesson = lessons[slug];
+  const inputs = lesson.inputs.map((input) => ({ ...input, value: values[input.name] ?? input.value }));
+  const cell = lesson.cells.find((each) => each.id === id);
+  const { error, outputs } = await resultOf({ ...lesson, inputs }, cell, id);
+  expect(error).toBeNull();
+  return outputs[0].shown.data;
+}
+
+const captionsOf = ({ captions }) => captions.filter(({ event }) => event !== null).map(({ text }) => text);
+
+test.each([
+  ["wait", "Waiting is consistent, but not available."],
+  ["refuse", "refusing is consistent, but not available."],
+  ["guess", "Guessing is available, but not consistent."],
+])("if B chooses to %s, the scene names the promise that it breaks", async (whenCutOff, verdict) => {
+  const captions = captionsOf(await figure("cap", "careful-b", { whenCutOff }));
+  expect(captions).toHaveLength(4);
+  expect(captions.at(-1)).toContain(verdict);
+});
+
+test("Ann and her node come first in the proof, with a careful B, and at the cash machine", async () => {
+  const worlds = (await figure("cap", "two-worlds")).map(({ execution }) => execution);
+  for (const { nodes } of [...worlds, await figure("cap", "careful-b")])
+    expect(nodes).toEqual(["A", "B", "Ann", "Bob"]);
+  expect((await figure("cap", "overdraft")).nodes).toEqual(["Machine", "Bank", "Ann", "Bob"]);
+});
+
+const sizes = [1, 2, 3].flatMap((w) => [1, 2, 3].map((r) => [w, r]));
+
+test.each(sizes)("with W = %i and R = %i, Cem's address is new only if the quorums overlap", async (w, r) => {
+  const captions = captionsOf(await figure("quorums", "overlap", { writeQuorum: w, readQuorum: r }));
+  expect(captions).toHaveLength(3);
+  expect(captions.at(-1)).toContain(`Cem gets the ${w + r > 3 ? "new" : "old"} address`);
+});
+
+test.each(["wait", "refuse", "guess", "label"])(
+  "of the four options, only a guess is wrong: %s",
+  async (inDoubt) => {
+    const { verdict } = await figure("quorums", "game", { inDoubt });
+    expect(verdict.kind).toBe(inDoubt === "guess" ? "illegal" : "ok");
+  },
+);
+
+test("without its leader, etcd's larger side writes again after an election", async () => {
+  const writesAfter = async (cutForMs) => {
+    const { rows } = await figure("quorums", "store-quorums", { cutOff: "the leader", cutForMs });
+    return rows.at(-1)[1];
+  };
+  expect(await writesAfter(0)).toBe("no answer");
+  expect(await writesAfter(3000)).toBe("done");
+});
