@@ -16,9 +16,12 @@ import {
 import { decodeText, type CourseReader } from "@lightcone/lessons/load";
 import { Refusal } from "../grade/refusal.ts";
 import { loaded } from "../grade/subjects.ts";
+import { seedNameOf } from "./seed-name.ts";
 
 export type Entry = {
   readonly name: string;
+  /** The name that seeds its variants. By default it is `name`, but a question that has moved may keep its old one. */
+  readonly seedName?: string;
   /** Why students can know the answer; null if they cannot. */
   readonly exposure: string | null;
 } & (
@@ -57,7 +60,7 @@ export async function findEntry(name: string, reader: CourseReader, cwd: string)
     throw new Refusal(
       `The question "${name}" needs its lesson, so it cannot be printed. \`lightcone exam\` lists the others.`,
     );
-  return found;
+  return { ...found, seedName: seedNameOf(course, name, found.name) };
 }
 
 const standsAlone = (entry: Entry) => entry.kind !== "quiz" || !entry.question.needsLesson;

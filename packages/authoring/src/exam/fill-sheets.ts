@@ -41,7 +41,7 @@ export async function fillSheets(
 
   async function drawQuestion(sheet: number, place: number, isRedraw: boolean) {
     const entry = entries[place]!;
-    const seedOf = (draw: number) => privateSeed(secret, entry.name, sheet, draw);
+    const seedOf = (draw: number) => privateSeed(secret, entry.seedName ?? entry.name, sheet, draw);
     if (entry.kind === "problem") return (t: Wording) => printProblem(t, entry, questions[place]!.points);
     if (entry.kind === "drill") {
       const variant = await draws.next(entry, seedOf);
