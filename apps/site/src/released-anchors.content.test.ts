@@ -4,7 +4,9 @@ import { anchorsOf, formerLessonsOf } from "@lightcone/lessons";
 import { cutCellsOf } from "@lightcone/lessons/successors";
 import { expect, test } from "vitest";
 import { namesIn, partsOf, wordsIn } from "../tasks/released/parts.ts";
+import { embedAddresses, findEmbed, movedEmbeds } from "./embed/pages.ts";
 import { realCourse } from "./fixtures/real-course.ts";
+import { formerSlugs } from "./moved.tsx";
 import questionOptions from "./question-options.json" with { type: "json" };
 import released from "./released-anchors.json" with { type: "json" };
 import releasedNames from "./released-names.json" with { type: "json" };
@@ -45,6 +47,54 @@ test("every part of a released lesson can still be found under its old address, 
     expect(anchors, keepIds).toEqual(
       expect.arrayContaining([...wordsIn(parts.headings), ...wordsIn(parts.cells).map((id) => `cell-${id}`)]),
     );
+  }
+});
+
+/** Every released part of these kinds, as its lesson's slug at that time and its id. */
+const releasedParts = (...kinds) =>
+  Object.entries(released.lessons).flatMap(([slug, parts]) =>
+    kinds.flatMap((kind) => wordsIn(parts[kind]).map((id) => ({ slug, kind, id }))),
+  );
+
+test("every released cell and exercise keeps its embed and its oEmbed file", () => {
+  const moved = movedEmbeds(course);
+  const { files } = embedAddresses(course);
+  const embedded = releasedParts("cells", "exercises").filter(({ slug }) => slug !== course.opening.slug);
+  for (const { slug, id } of embedded) {
+    const path = `/embed/${slug}/${id}/`;
+    expect.soft(findEmbed(course, slug, id) ?? moved.get(path), path).toMatchObject({ id });
+    expect.soft(files.includes(`${path}oembed.json`), path).toBe(true);
+  }
+  expect(moved.get("/embed/fallacies/harden/").path).toBe("/embed/diagnosing-the-shop/harden/");
+});
+
+test("one lesson takes the saved answers, the progress and Review's schedule of a released task", () => {
+  const heirs = releasedParts("exercises", "questions", "drills").map(({ slug, kind, id }) => {
+    const takesWork = (lesson) => lesson.slug === slug || formerSlugs(course, lesson).includes(slug);
+    const lessons = texts.filter((lesson) => takesWork(lesson) && partsOf(lesson)[kind].includes(id));
+    expect
+      .soft(
+        lessons.map((lesson) => lesson.slug),
+        `${slug}/${id}`,
+      )
+      .toHaveLength(1);
+    return `${slug}/${id} in ${lessons[0]?.slug}`;
+  });
+  expect(heirs).toContain("cap/who-gets-an-answer in quorums");
+});
+
+test("only one page shows the saved edit of a cut cell, and no cell runs it", () => {
+  const cut = releasedParts("cells").filter(({ slug, id }) =>
+    successorsOf(slug).some((lesson) => cutCellsOf(lesson).includes(id)),
+  );
+  expect(cut.length).toBeGreaterThan(0);
+  for (const { slug, id } of cut) {
+    const pages = successorsOf(slug).flatMap((lesson) => {
+      const former = formerLessonsOf(lesson, course.successors).find((each) => each.slug === slug);
+      const ids = partsOf(lesson).cells.filter((each) => each === id && !former?.unrelated?.includes(id));
+      return ids.map(() => lesson.slug);
+    });
+    expect.soft(pages, `${slug}/${id}`).toHaveLength(1);
   }
 });
 

@@ -1,13 +1,14 @@
-/** Courses that include lessons which a release has split: `tcp` into three, and `clocks` off two others. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+/** Courses that include lessons which a release has split: `tcp` into three, `clocks` off two others, `cap` and `fallacies`. */
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { successorsIn, tasksOf, textsOf } from "@lightcone/lessons";
 import { loadWhole } from "@lightcone/lessons/load";
-import { expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { built } from "../../test/built.ts";
 import { releasedLessons, valueOf } from "../../test/releases/history.ts";
 import { loadCourse, openCourseAt } from "../course/load.ts";
+import { contentOf } from "../exam/content.ts";
 
 const from = (slug: string, more = {}) => ({ from: "lightcone", slug, ...more });
 const own = { slug: "clocks", path: "own.md" };
@@ -43,6 +44,8 @@ test.each([
   [[from("clocks", { path: "own.md" }), from("time-and-order")], "clocks time-and-order"],
   [[own, from("time-and-order")], "clocks time-and-order lightcone-clocks"],
   [[from("raft")], "raft"],
+  [[from("cap"), from("fallacies")], "cap quorums fallacies diagnosing-the-shop"],
+  [[{ ...own, slug: "quorums" }, from("cap")], "quorums cap lightcone-quorums"],
 ])("the entries %j give the lessons %s", async (lessons, slugs) => {
   expect(await slugsIn(courseWith(lessons))).toEqual(slugs.split(" "));
 });
@@ -86,6 +89,24 @@ test("a moved exercise keeps its points, its week and its secret solution", asyn
     { name, points: 5, answer: { lesson: "lightcone-clocks" }, exercise: { isGraded: true } },
   ]);
   expect(texts.at(-1)!.warnings).toEqual([]);
+});
+
+test("a moved exercise keeps its name if the included lesson has a prefix", async () => {
+  const lessons = [{ ...own, slug: "cap" }, from("lightcone-cap")];
+  const course = await tableOf(courseWith(lessons, assigning({ "lightcone-cap/say-so": 1 })));
+  expect(course.assignments![0]!.exercises).toEqual({ "quorums/say-so": 1 });
+});
+
+test("a course keeps a term and a paper that its included lessons no longer mention", async () => {
+  const syllabus = { summary: "S.", weeks: [{ title: "W", lessons: ["cap"], paper: "lamport78" }] };
+  const folder = courseWith([from("cap"), { slug: "own", path: "own.mdx" }], { syllabus });
+  writeFileSync(
+    join(folder, "own.mdx"),
+    '---\ntitle: Own\nsummary: Own.\n---\n\nTake a <Term id="lease" />.\n',
+  );
+  const { references } = valueOf(await loadWhole(openCourseAt(folder)));
+  expect(references.definitions.map(({ id }) => id)).toContain("lease");
+  expect(references.works.map(({ id }) => id)).toContain("lamport78");
 });
 
 test("an exercise cannot count under both of its names", { tags: "deep" }, async () => {
@@ -132,3 +153,53 @@ test(
     expect(Object.keys(points).map((name) => row![header!.indexOf(name)])).toEqual(["3", "7"]);
   },
 );
+
+describe("a class of release 1.2.0, which includes `cap` and `fallacies`", () => {
+  const fixture = join(import.meta.dirname, "../../test/fixtures/upgrades/38eabbb42-including");
+  const read = (...path: string[]) => readFileSync(join(...path), "utf8");
+
+  function restored(...files: string[]): string {
+    const cwd = courseWith([]);
+    for (const file of ["course.json", ...files])
+      cpSync(join(fixture, file), join(cwd, file), { recursive: true });
+    return cwd;
+  }
+
+  test("the old names of moved questions give the same sheets, codes and key", async () => {
+    const questions = [
+      "cap/who-gets-an-answer=2",
+      "cap/who-gets-an-answer=2",
+      "cap/third-node=1",
+      "cap/old-password=1",
+      "cap/perfect-cable=1",
+      "fallacies/wider-window=1",
+      "fallacies/mathis=1",
+      "fallacies/slow-report=1",
+      "fallacies/restart-cures-it=1",
+      "tcp/more-bandwidth=1", // it had already moved in that release
+    ];
+    const cwd = restored("exam/exam-seed.txt");
+    await lightcone(cwd, `exam ${questions.join(" ")}`);
+    const sectionsOf = (html: string) => html.split("<section").map(contentOf);
+    for (const page of ["sheet-A.html", "sheet-B.html", "key.html"])
+      expect
+        .soft(sectionsOf(read(cwd, "exam", page)), page)
+        .toEqual(sectionsOf(read(fixture, "exam", page.toLowerCase())));
+  });
+
+  test("a receipt earns all points under the old names, also for the variants of a moved drill", async () => {
+    const cwd = restored("receipts");
+    expect(await lightcone(cwd, "grade receipts --marks marks.csv")).not.toContain("has changed");
+    const [header, row] = read(cwd, "marks.csv")
+      .split(/\r?\n/)
+      .map((line) => line.split(","));
+    expect(Object.fromEntries(header!.map((name, place) => [name, row![place]]))).toMatchObject({
+      "fallacies/blame": "1",
+      "fallacies/harden": "2",
+      "cap/say-so": "3",
+      "cap/cash-machine": "4",
+      "cap/quorum-sizes": "5",
+      "cap/who-gets-an-answer": "6",
+    });
+  });
+});

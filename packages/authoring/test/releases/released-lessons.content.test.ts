@@ -1,5 +1,5 @@
 /** Compares today's lessons with all releases. `LIGHTCONE_SLUGS=tcp,etcd` limits the deep tests to these lessons. */
-import { releases } from "@lightcone/config/releases";
+import { latestRelease, releases } from "@lightcone/config/releases";
 import {
   anchorsOf,
   findSuccessors,
@@ -88,6 +88,18 @@ describe("all releases", { tags: "deep" }, () => {
       const kept = (await successorsOf(old.slug)).flatMap(namesOf);
       const lost = namesOf(old).filter((name) => !kept.includes(name));
       expect.soft(lost, `${old.slug} of ${old.release}`).toEqual([]);
+    }
+  });
+
+  test("the latest release has no exercise, drill or question that is missing today", async () => {
+    const tasksOf = ({ exercises, drills = [], questions }: LessonIR) =>
+      [...exercises, ...drills, ...questions].map(({ id }) => id);
+    const latest = released.filter(({ release }) => release === latestRelease.commit);
+    expect(latest.length).toBeGreaterThan(0);
+    for (const old of latest) {
+      const kept = (await successorsOf(old.slug)).flatMap(tasksOf);
+      const lost = tasksOf(old).filter((id) => !kept.includes(id));
+      expect.soft(lost, old.slug).toEqual([]);
     }
   });
 

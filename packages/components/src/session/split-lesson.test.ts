@@ -173,6 +173,21 @@ test("an edit that no cell takes over stays readable, also if its id now means o
   await page.leave();
 });
 
+test("a cut game's edit stays readable, and its mark goes to no other lesson", async () => {
+  const browser = fakeBrowser();
+  const old = await open(before, browser);
+  old.savedWork.type("timeouts", "const mine = 1;");
+  for (const id of ["won.timeouts.0", "won.election.0"]) old.savedWork.complete(id, { lesson: "models" });
+  await old.leave();
+  const heir = await open(second, browser);
+  expect(heir.work().solved).toEqual(["won.election.0"]);
+  await heir.leave();
+  const page = await open({ ...first, cells: [setup] }, browser);
+  const [readable] = await Promise.all([page.savedWork.editsWithoutCell(), page.calm()]);
+  expect(readable).toMatchObject([{ cell: "timeouts", source: "const mine = 1;" }]);
+  await page.leave();
+});
+
 test("an input that changes while the page reads earlier work keeps its value", async () => {
   const formerLessons = ["models", "networks"].map((slug) => ({ slug, shared: former.shared }));
   for (let moment = 0; moment < 8; moment += 1) {

@@ -44,10 +44,14 @@ export const adaptMentions = (text: string, both: BothReferences): string =>
       tag + ids.replace(oneId, (id) => freeId(both, element, id)),
   );
 
-/** The course's own references, and the built-in ones that these adapted texts mention. */
-export function mergeReferences(both: BothReferences, texts: readonly string[]): References {
+/** The course's own references, and the built-in ones that these adapted texts mention or that are among the `papers`. */
+export function mergeReferences(
+  both: BothReferences,
+  texts: readonly string[],
+  papers: readonly string[],
+): References {
   const { own, builtIn } = both;
-  const wanted = { Cite: new Set<string>(), Term: new Set<string>(), Claim: new Set<string>() };
+  const wanted = { Cite: new Set(papers), Term: new Set<string>(), Claim: new Set<string>() };
   for (const text of texts)
     for (const [, , element, ids] of text.matchAll(mention))
       for (const [id] of ids!.matchAll(oneId)) wanted[element as Element].add(id);

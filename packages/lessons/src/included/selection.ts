@@ -4,7 +4,7 @@ import { labName, labNames } from "../labs/names.ts";
 import { suggest } from "../diagnostics/nearest.ts";
 import { positionOf, withChanges } from "../diagnostics/positions.ts";
 import type { Loaded } from "../diagnostics/problem.ts";
-import { builtInFolder, isIncluded } from "./reuse.ts";
+import { builtInFolder, isIncluded, prefix } from "./reuse.ts";
 import { originalsOf, withSplitLessons, withSplitWeeks } from "./split-lessons.ts";
 
 /** The lessons and labs that a course takes from the built-in one. */
@@ -51,9 +51,9 @@ export function select(written: Course, builtIn: Course, file: string): Loaded<S
     if (entry !== course.opening && lessons.get(original.slug) !== original.slug)
       lessons.set(original.slug, entry.slug);
     // Saved work moves between the halves of a split lesson, but never out of an instructor's lesson with the same slug.
-    const inherited = original.formerSlugs?.filter(
-      (slug) => slug !== entry.slug && findLesson(course, slug)?.from !== undefined,
-    );
+    const inherited = original.formerSlugs
+      ?.flatMap((slug) => [slug, prefix + slug])
+      .filter((slug) => slug !== entry.slug && findLesson(course, slug)?.from !== undefined);
     return withChanges(entry, {
       path: isCopy ? entry.path : builtInFolder + original.path,
       formerSlugs: [...new Set([...(entry.formerSlugs ?? []), ...(inherited ?? [])])],

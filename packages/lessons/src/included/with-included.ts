@@ -62,9 +62,11 @@ export function withIncluded(
     if (chosen === null) return reader.references();
     const both = await bothReferences();
     if (!both.ok) return both;
-    const read = await Promise.all(reusedTexts(chosen.course).map(({ path }) => readText(adapted, path)));
+    // The course's own texts count too: they may rely on a term or a work that a reused lesson mentioned before an upgrade.
+    const read = await Promise.all(textsOf(chosen.course).map(({ path }) => readText(adapted, path)));
     const texts = read.flatMap((text) => (text.ok ? (text.value ?? []) : []));
-    return { ok: true, value: mergeReferences(both.value, texts) };
+    const papers = chosen.course.syllabus?.weeks.flatMap(({ paper }) => paper ?? []) ?? [];
+    return { ok: true, value: mergeReferences(both.value, texts, papers) };
   }
 
   return {

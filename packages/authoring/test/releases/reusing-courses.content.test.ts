@@ -1,0 +1,169 @@
+// @module-tag deep
+/**
+ * Courses that were written for the latest release, and that include or have copied its lessons.
+ * `LIGHTCONE_SLUGS=cap,tcp` limits the tests to these lessons.
+ */
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { copyReleasedFiles, latestRelease } from "@lightcone/config/releases";
+import { anchorsOf, findSuccessors, tasksOf, textsOf, type Course, type LessonIR } from "@lightcone/lessons";
+import { loadWhole } from "@lightcone/lessons/load";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { openCourseAt } from "../../src/course/load.ts";
+import { findEntry } from "../../src/exam/catalog.ts";
+import { course as folder } from "../../src/folders.ts";
+import { courseIn } from "../course-in.ts";
+import { valueOf } from "./history.ts";
+
+const chosen = process.env["LIGHTCONE_SLUGS"]?.split(",");
+const reader = openCourseAt(folder);
+const today = valueOf(await reader.course());
+
+let top: string;
+let released: Course;
+/** The released lessons whose text is different today. */
+const changed: LessonIR[] = [];
+
+beforeAll(async () => {
+  top = mkdtempSync(join(tmpdir(), "reusing-"));
+  copyReleasedFiles(latestRelease.commit, ["content", ":!content/labs"], top);
+  const releasedReader = openCourseAt(join(top, "content"));
+  released = valueOf(await releasedReader.course());
+  for (const entry of released.parts.flatMap(({ lessons }) => lessons)) {
+    if (chosen?.includes(entry.slug) === false) continue;
+    const old = valueOf(await releasedReader.lesson(entry));
+    const present = valueOf(await reader.lesson(findSuccessors(today, entry.slug)[0]!));
+    if (old.body !== present.body) changed.push(old);
+  }
+}, 3_600_000);
+afterAll(() => rmSync(top, { recursive: true }));
+
+/** Right after a release no lesson differs, and the tests have nothing to compare. */
+const unchanged = () => changed.length === 0 && chosen === undefined;
+
+const namesOf = ({ slug }: LessonIR, parts: readonly { id: string }[] = []) =>
+  parts.map(({ id }) => `${slug}/${id}`);
+
+/** A course that names everything in a released lesson. Its path has no minute to spare. */
+function courseUsing(old: LessonIR, entry: object = {}): string {
+  const { slug, needs, readingMinutes } = old;
+  const cwd = mkdtempSync(join(top, "course-"));
+  const exercises = namesOf(old, old.exercises);
+  const drills = namesOf(old, old.drills);
+  const assignment = {
+    id: "one",
+    title: "One",
+    exercises: Object.fromEntries(exercises.map((name) => [name, 1])),
+    drills: Object.fromEntries(drills.map((name) => [name, { points: 1, variants: 1 }])),
+  };
+  const hasTasks = exercises.length + drills.length > 0;
+  const lessons = [
+    { from: "lightcone", slug, ...entry },
+    { slug: "own", path: "own.mdx" },
+  ];
+  const course = {
+    title: "T",
+    description: "D.",
+    parts: [{ title: "P", summary: "S.", lessons }],
+    assumes: needs,
+    paths: [{ title: "Short", summary: "S.", minutes: readingMinutes, lessons: [slug] }],
+    assignments: hasTasks ? [assignment] : [],
+    syllabus: { summary: "S.", weeks: [{ title: "W", lessons: [slug], exercises }] },
+  };
+  const links = anchorsOf({ ...old, mentions: [] }).map((anchor) => `[Link](/lessons/${slug}/#${anchor})`);
+  const mentions = old.mentions
+    .filter(({ element }) => element !== "Claim")
+    .map(({ element, id }) => `See <${element} id="${id}" />.`);
+  const text = [...links, ...new Set(mentions)].join("\n\n");
+  writeFileSync(join(cwd, "course.json"), JSON.stringify(course));
+  writeFileSync(join(cwd, "own.mdx"), `---\ntitle: Own\nsummary: Own.\n---\n\n${text}\n`);
+  return cwd;
+}
+
+function courseCopying(old: LessonIR): string {
+  const { path } = textsOf(released).find(({ slug }) => slug === old.slug)!;
+  const cwd = courseUsing(old, { path: "copy/lesson.mdx" });
+  mkdirSync(join(cwd, "copy"));
+  cpSync(dirname(join(top, "content", path)), join(cwd, "copy"), { recursive: true });
+  return cwd;
+}
+
+test.for([
+  ["includes", courseUsing],
+  ["has copied", courseCopying],
+] as const)(
+  "a course that %s a lesson keeps its links, mentions, path and tasks",
+  async ([, make], { skip }) => {
+    // The test is skipped because no lesson has changed since the release.
+    skip(unchanged());
+    expect(changed.length).toBeGreaterThan(0);
+    for (const old of changed) {
+      const whole = await loadWhole(openCourseAt(make(old)));
+      expect.soft(whole.ok ? [] : whole.problems.map(({ message }) => message), old.slug).toEqual([]);
+      if (!whole.ok) continue;
+      const { course, texts } = whole.value;
+      const tasks = course.assignments!.flatMap((assignment) => tasksOf(assignment, texts, []));
+      expect
+        .soft(tasks.map(({ name }) => name))
+        .toEqual(namesOf(old, [...old.exercises, ...(old.drills ?? [])]));
+    }
+  },
+);
+
+/** The released lessons that have lost a part to a lesson which the release did not have. */
+const splitLessons = () =>
+  changed.filter(({ slug }) => findSuccessors(today, slug).length > findSuccessors(released, slug).length);
+
+test("a copy of a lesson that was split since then passes its check", async ({ skip }) => {
+  // The test is skipped because no lesson was split since the release.
+  skip(splitLessons().length === 0 && chosen === undefined);
+  expect(splitLessons().length).toBeGreaterThan(0);
+  for (const old of splitLessons()) {
+    const { status, printed } = await courseIn(courseCopying(old), ["check", "--quick"]);
+    expect.soft(status, printed.join("\n")).toBe(0);
+  }
+});
+
+test("an exam finds a moved question under its released name, with the same seed and the same words", async ({
+  skip,
+}) => {
+  // The test is skipped because no lesson was split since the release.
+  skip(splitLessons().length === 0 && chosen === undefined);
+  const onSheet = (part) =>
+    "source" in part ? part.source : [part.context, part.ask, part.options.map(({ label }) => label)];
+  const moved: string[] = [];
+  for (const old of splitLessons()) {
+    const printable = [...(old.drills ?? []), ...old.questions.filter(({ needsLesson }) => !needsLesson)];
+    const including = openCourseAt(courseUsing(old));
+    for (const part of printable) {
+      const name = `${old.slug}/${part.id}`;
+      expect.soft(await findEntry(name, reader, folder)).toMatchObject({ seedName: name });
+      const entry = await findEntry(name, including, folder);
+      expect.soft(entry.seedName).toBe(name);
+      if (entry.name === name) continue;
+      moved.push(name);
+      expect.soft(onSheet(entry.drill ?? entry.question), name).toEqual(onSheet(part));
+    }
+  }
+  expect(moved.length).toBeGreaterThan(0);
+});
+
+test("the assignments of our own course keep their tasks and points", () => {
+  const presentNames = (name: string) => {
+    const [slug, id] = name.split("/");
+    return findSuccessors(today, slug!).map((lesson) => `${lesson.slug}/${id}`);
+  };
+  expect(released.assignments!.length).toBeGreaterThan(0);
+  for (const { id, exercises, drills = {}, labs } of released.assignments!) {
+    const present = today.assignments!.find((assignment) => assignment.id === id)!;
+    const worth = { ...present.exercises, ...present.drills };
+    expect(present.labs).toEqual(labs);
+    expect(Object.keys(worth)).toHaveLength(Object.keys({ ...exercises, ...drills }).length);
+    for (const [name, points] of Object.entries({ ...exercises, ...drills }))
+      expect(
+        presentNames(name).flatMap((each) => worth[each] ?? []),
+        name,
+      ).toEqual([points]);
+  }
+});
