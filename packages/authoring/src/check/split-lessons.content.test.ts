@@ -169,6 +169,7 @@ describe("a class of release 1.2.0, which includes `cap` and `fallacies`", () =>
     const questions = [
       "cap/who-gets-an-answer=2",
       "cap/who-gets-an-answer=2",
+      "cap/three-moves=1",
       "cap/third-node=1",
       "cap/old-password=1",
       "cap/perfect-cable=1",
