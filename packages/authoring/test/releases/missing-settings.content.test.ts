@@ -40,7 +40,7 @@ test.for([
     "diagnosing-the-shop",
     "harden",
     "settings = { tries: 20, timeoutMs: 100 }",
-    /is violated\. .* used \{ remembersMs: 0, /,
+    /pays twice for one order\. .* used \{ remembersMs: 0, /,
   ],
   ["profile-call", "breaker", "breaker = { failures: 5 }", /good days\. .* used window: Infinity/],
   ["paxos", "endless-duel", "duel = { pauseMs: 100 }", /is chosen\. .* no headStartMs, so the test used 15/],

@@ -8,7 +8,7 @@ const _letters = (text: string) => text.toLowerCase().replace(/[^\p{L}\p{N}]/gu,
 
 function _unknown(answer: string) {
   const similar = fallacies.filter((fallacy) => _letters(fallacy).includes(_letters(answer)));
-  const advice = similar.length === 1 ? `Did you mean “${similar[0]}”?` : "Copy one from the headings above.";
+  const advice = similar.length === 1 ? `Did you mean “${similar[0]}”?` : "Copy one from the list in the task.";
   return `“${answer}” is not the full name of a fallacy. ${advice}`;
 }
 
@@ -25,5 +25,5 @@ function _check(name: (typeof _names)[number]) {
 }
 
 judge(
-  Object.fromEntries(_names.map((name) => [`${name}: “${incidents[name].complaint}”`, () => _check(name)])),
+  Object.fromEntries(_names.map((name) => [`${name}: “${complaints[name]}”`, () => _check(name)])),
 );

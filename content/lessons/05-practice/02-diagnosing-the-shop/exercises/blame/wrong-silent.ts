@@ -1,5 +1,5 @@
 /**
- * The stock was still at its old address, but one message did not arrive there. A later message to the same
+ * The inventory was still at its old address, but one message did not arrive there. A later message to the same
  * address did. What happened to the first one?
  */
 import { type Fallacy, type incidents } from "lightcone/protocols/shop";

@@ -1,5 +1,5 @@
 import { fails, judge } from "@lightcone/checkers/judge";
-import { careful, open, report } from "@lightcone/protocols/shop";
+import { careful, once, open, report } from "@lightcone/protocols/shop";
 import { crash, duplicate, type Fault } from "@lightcone/simulation";
 
 // Deleting one of these settings leaves it as in the starter. The other two are optional, as in right-defaults.ts.
@@ -42,10 +42,12 @@ const _wellTimed = _days(5, () => [
   }),
 ]);
 
-const _chargedTwice = (days: typeof _bad) => {
+const _chargedTwice = (days: typeof _bad, outside: Outside) => {
   const day = days.find(({ violations }) => violations.length > 0);
-  if (day === undefined || _missing.length === 0) return day ?? true;
-  return _fails(`“${day.violations[0]!.property}” is violated.`, { shows: day });
+  if (day === undefined) return true;
+  const { property } = day.violations[0]!;
+  const says = property === once ? "A customer pays twice for one order." : `“${property}” is violated.`;
+  return _fails(says, { shows: day.drawn(shopPicture(_used, outside)) });
 };
 /** A charge is a message, so it takes at least 10 ms to arrive. */
 const _isEverValid = (settings.validMs ?? Infinity) >= 10;
@@ -60,11 +62,11 @@ const _sellsAll = (days: typeof _bad, reason: string) => {
 };
 
 judge({
-  "no customer is charged twice if messages are lost": () => _chargedTwice(_ordinary),
+  "no customer is charged twice if messages are lost": () => _chargedTwice(_ordinary, {}),
   "no customer is charged twice if an attacker also repeats charges": () =>
-    _chargedTwice([..._bad, ..._wellTimed]),
+    _chargedTwice([..._bad, ..._wellTimed], { hasAttacker: true }),
   "every order is sold if messages are lost": () => _sellsAll(_ordinary, "not sold"),
-  "every order is sold if the stock also moves": () =>
+  "every order is sold if the inventory also moves": () =>
     _sellsAll(_bad, settings.looksUpAgain === false ? "not found" : "not sold"),
 
   "95 of 100 orders take at most 400 ms": () => {

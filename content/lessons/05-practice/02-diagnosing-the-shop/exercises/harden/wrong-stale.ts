@@ -1,5 +1,5 @@
 /**
- * After the stock has moved, no more orders are sold. Where does the front send its requests then?
+ * After the inventory has moved, no more orders are sold. Where does the front end send its requests then?
  */
 import { type Options } from "lightcone/protocols/shop";
 
