@@ -8,7 +8,8 @@ const _letters = (text: string) => text.toLowerCase().replace(/[^\p{L}\p{N}]/gu,
 
 function _unknown(answer: string) {
   const similar = fallacies.filter((fallacy) => _letters(fallacy).includes(_letters(answer)));
-  const advice = similar.length === 1 ? `Did you mean “${similar[0]}”?` : "Copy one from the list in the task.";
+  const advice =
+    similar.length === 1 ? `Did you mean “${similar[0]}”?` : "Copy one from the list in the task.";
   return `“${answer}” is not the full name of a fallacy. ${advice}`;
 }
 
@@ -24,6 +25,4 @@ function _check(name: (typeof _names)[number]) {
   );
 }
 
-judge(
-  Object.fromEntries(_names.map((name) => [`${name}: “${complaints[name]}”`, () => _check(name)])),
-);
+judge(Object.fromEntries(_names.map((name) => [`${name}: “${complaints[name]}”`, () => _check(name)])));
