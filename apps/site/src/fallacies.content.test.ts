@@ -1,0 +1,319 @@
+/** Repairs the tickets of the lesson on the fallacies, and reads the last caption of each scene. The game's repairs are stored beside the lesson. */
+import { library } from "@lightcone/cell-library";
+import { piecesOf } from "@lightcone/lessons";
+import { notebook, parseCell } from "@lightcone/notebook";
+import { moduleName } from "@lightcone/notebook/module-names";
+import { executeChain } from "@lightcone/runtime";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { runInNewContext } from "node:vm";
+import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { realLesson } from "./fixtures/real-course.ts";
+
+const lesson = await realLesson("fallacies");
+const text = readFileSync(
+  join(import.meta.dirname, "../../../content/lessons/05-practice/01-fallacies/lesson.mdx"),
+  "utf8",
+);
+const imports = lesson.cells.flatMap(({ source }) => parseCell(source).cell.imports);
+await library.load(imports.map(({ module }) => moduleName(module)));
+
+afterAll(() => vi.unstubAllGlobals());
+
+/** Replacements in the code of an open cell. */
+type Edit = [before: string | RegExp, after: string][];
+
+function edited(source: string, edit: Edit): string {
+  return edit.reduce((code, [before, after]) => {
+    expect(code).toMatch(before);
+    return code.replace(before, () => after);
+  }, source);
+}
+
+function sceneAfter(scene: string, cell: string, edit: Edit, inputs = {}) {
+  vi.stubGlobal("fetch", undefined); // services refuse to run beside a real network
+  const chosen = lesson.inputs.map((input) => ({ ...input, value: inputs[input.name] ?? input.value }));
+  const pieces = piecesOf({ ...lesson, inputs: chosen }).map((piece) =>
+    piece.id === cell ? { ...piece, source: edited(piece.source, edit) } : piece,
+  );
+  const chain = notebook(pieces)
+    .chainOf(scene)
+    .map((id) => pieces.find((piece) => piece.id === id));
+  const { seed, budget } = lesson.cells.find(({ id }) => id === scene);
+  const { error, outputs } = executeChain(
+    { chain, seed, budget },
+    { library, realm: runInNewContext("globalThis") },
+  );
+  expect(error).toBeNull();
+  const { opening, narration } = outputs[0].shown.data.appearance;
+  return { opening, verdict: narration.at(-1).text };
+}
+
+const settled = /^✓ The complaint is settled\./;
+const holds = /^✗ The complaint still holds\./;
+const isNew = /^✗ There's a new complaint\./;
+const returns = /^✗ On another day, the complaint returns\./;
+const isNewLater = /^✗ On another day, there's a new complaint\./;
+
+type Ticket = {
+  cell: string;
+  scene: string;
+  /** The first line of the function that answers Ann. */
+  head: string;
+  /** The right answer on the day of the ticket. */
+  answer: string;
+  /** The edit that the hint suggests. The hint must contain its code. */
+  hinted: Edit;
+  right: Record<string, Edit>;
+  wrong: Record<string, [RegExp, Edit]>;
+};
+
+const spend = `const url = \`http://bank/vouchers/\${voucher.id}\`;
+  const response = await fetch(url, { method: "POST" });
+  if (!response.ok) return "already spent";`;
+const afterSignature = /(?<=return "forged";)/;
+const ship = 'await fetch("http://stock/parcels", post);';
+const refund = 'await fetch("http://bank/refunds", post);';
+const beforeCount = /(?<=lampsLeft\(\) \{)/;
+const transferUrl = "`http://bank/transfers/${order}`";
+const waitingUrl = "`http://bank/transfers/${order}?wait`";
+
+const tickets: Record<string, Ticket> = {
+  "latency is zero": {
+    cell: "total-spent",
+    scene: "round-trips",
+    head: "totalSpent() {",
+    answer: "1147 dollars",
+    hinted: [["size=10", "size=100"]],
+    right: {
+      "all pages at once, in the reader's own words": [
+        [
+          /let total[^]*dollars`;/,
+          `const get = async (page) => (await fetch("http://bank/payments?size=20&page=" + page)).json();
+          const pages = await Promise.all([1, 2, 3, 4, 5, 6, 7, 8].map(get));
+          return "You have spent $" + pages.flatMap((page) => page.payments).reduce((a, b) => a + b) + ".";`,
+        ],
+      ],
+    },
+    wrong: {
+      "only the first page": [isNew, [["answer.nextPage", "null"]]],
+      "one large page": [
+        isNewLater,
+        [
+          ["size=10", "size=100"],
+          ["answer.nextPage", "null"],
+        ],
+      ],
+      "slightly larger pages": [returns, [["size=10", "size=25"]]],
+    },
+  },
+  "bandwidth is infinite": {
+    cell: "search",
+    scene: "whole-catalog",
+    head: "search(kind: string) {",
+    answer: "Arc, Halo, Luna",
+    hinted: [['"http://catalog/products"', "`http://catalog/products?kind=${kind}`"]],
+    right: {
+      "no filter in the shop": [
+        ['/products"', '/products?kind=" + kind'],
+        ["if (product.kind === kind)", ""],
+      ],
+    },
+    wrong: {
+      "only the first products": [isNew, [['/products"', '/products?limit=100"']]],
+      "always lamps": [isNewLater, [['/products"', '/products?kind=lamp"']]],
+      "quotes in place of backticks": [isNew, [['/products"', '/products?kind=${kind}"']]],
+      "a faster filter": [
+        holds,
+        [
+          [
+            /for \([^]*?\}/,
+            "names.push(...products.filter((one) => one.kind === kind).map((one) => one.name));",
+          ],
+        ],
+      ],
+    },
+  },
+  "the network is secure": {
+    cell: "redeem",
+    scene: "copied-voucher",
+    head: "address: string) {",
+    answer: "lamp sent",
+    hinted: [[afterSignature, spend]],
+    right: {
+      "an error for the copy": [
+        [
+          afterSignature,
+          spend.replace(
+            '!response.ok) return "already spent"',
+            'response.status === 409) throw new Error("spent")',
+          ),
+        ],
+      ],
+    },
+    wrong: {
+      "ignores the bank's answer": [holds, [[afterSignature, spend.replace(/if .*/, "")]]],
+      "drops the signature": [returns, [[/if \(!hasOur.*/, spend]]],
+      "looks first, and spends later": [
+        returns,
+        [
+          [
+            afterSignature,
+            `const url = "http://bank/vouchers/" + voucher.id;
+            if (await (await fetch(url)).json()) return "already spent";
+            await fetch(url, { method: "POST" });`,
+          ],
+        ],
+      ],
+      "blocks the thief's address": [
+        returns,
+        [[afterSignature, 'if (address === "Pier Road") return "no";']],
+      ],
+    },
+  },
+  "topology doesn't change": {
+    cell: "lamps-left",
+    scene: "moved-lamps",
+    head: "lampsLeft() {",
+    answer: "50 in stock",
+    hinted: [[beforeCount, "await this.start();"]],
+    right: {
+      "an address that expires": [
+        ["this.host = await response.json();", "this.host = await response.json(); this.since = Date.now();"],
+        [beforeCount, "if (Date.now() - this.since > 30_000) await this.start();"],
+      ],
+    },
+    wrong: {
+      "the new address for good": [returns, [["${this.host}", "depot"]]],
+      "a lookup without await": [holds, [[beforeCount, "this.start();"]]],
+      "a new lookup only if there are no lamps": [
+        returns,
+        [
+          [
+            beforeCount,
+            "if ((await (await fetch(`http://${this.host}/lamps`)).json()) === 0) await this.start();",
+          ],
+        ],
+      ],
+    },
+  },
+  "there is one administrator": {
+    cell: "buy",
+    scene: "short-hold",
+    head: "buy() {",
+    answer: "sold out",
+    hinted: [[ship, `const response = ${ship} if (!response.ok) { ${refund} return "sold out"; }`]],
+    right: {
+      "renews the hold while the bank works": [
+        [
+          'await fetch("http://bank/charges", post);',
+          `const renewal = setInterval(() => fetch("http://stock/holds", post), 500);
+          await fetch("http://bank/charges", post);
+          clearInterval(renewal);`,
+        ],
+      ],
+    },
+    wrong: {
+      "keeps her money": [holds, [[ship, `if (!(${ship.slice(0, -1)}).ok) return "sold out";`]]],
+      "refunds, but promises the lamp": [holds, [[ship, `if (!(${ship.slice(0, -1)}).ok) ${refund}`]]],
+      "expects an exception": [holds, [[ship, `try { ${ship} } catch { ${refund} return "sold out"; }`]]],
+      "always refunds": [isNewLater, [[/return "on its way";/, `${refund} return "sold out";`]]],
+      "gives the lamp away": [isNew, [['await fetch("http://bank/charges", post);', ""]]],
+    },
+  },
+  "transport cost is zero": {
+    cell: "await-transfer",
+    scene: "polling",
+    head: "awaitTransfer(order: string) {",
+    answer: "thank you",
+    hinted: [[transferUrl, waitingUrl]],
+    right: {
+      "one quick look, and then long polls": [
+        ["while (true)", 'for (let query = ""; ; query = "?wait")'],
+        [transferUrl, `${transferUrl} + query`],
+      ],
+    },
+    wrong: {
+      "a longer pause": [returns, [["sleep(100)", "sleep(2000)"]]],
+      "a much longer pause": [isNew, [["sleep(100)", "sleep(15000)"]]],
+      "one long poll, whatever its answer": [
+        isNewLater,
+        [
+          [transferUrl, waitingUrl],
+          ['if (status === "paid")', ""],
+        ],
+      ],
+      "guesses when the money comes": [
+        /^✗ That's not a repair\./,
+        [["while (true) {", 'while (true) { await sleep(8100); return "thank you";']],
+      ],
+    },
+  },
+  "the network is homogeneous": {
+    cell: "track",
+    scene: "rounded-number",
+    head: "track(order: string) {",
+    answer: "in the van",
+    hinted: [["details.parcel", "details.parcelText"]],
+    right: {
+      "reads the digits itself": [
+        ["await first.json()", "{ parcel: (await first.text()).match(/\\d+/)[0] }"],
+      ],
+    },
+    wrong: {
+      "converts the rounded number": [holds, [["details.parcel", "String(details.parcel)"]]],
+      "turns the text into a number": [holds, [["details.parcel", "Number(details.parcelText)"]]],
+      "adds one": [isNewLater, [["details.parcel", "BigInt(details.parcel) + 1n"]]],
+    },
+  },
+};
+
+const withoutSpaces = (code: string) => code.replaceAll(/\s/g, "");
+
+describe.each(Object.entries(tickets))(
+  "%s",
+  (fallacy, { cell, scene, head, answer, hinted, right, wrong }) => {
+    let original;
+    beforeAll(() => void (original = sceneAfter(scene, cell, [])));
+
+    function verdictOn(edit: Edit) {
+      const { opening, verdict } = sceneAfter(scene, cell, edit);
+      // After a new opening, the page would return to the first step instead of showing the verdict.
+      expect(opening).toBe(original.opening);
+      return verdict;
+    }
+    const beginningWith = (code: string): Edit => [[head, `${head} ${code}`]];
+
+    test("the lesson's code earns the complaint", () => expect(original.verdict).toMatch(holds));
+
+    test("the hint's repair settles it", () => {
+      const section = text.split("\n## ").find((one) => one.toLowerCase().startsWith(fallacy));
+      const hint = /<Question[^]*<\/Question>/.exec(section)[0];
+      for (const [, code] of hinted) expect(withoutSpaces(hint)).toContain(withoutSpaces(code));
+      expect(verdictOn(hinted)).toMatch(settled);
+    });
+
+    test.each(Object.entries(right))("right: %s", (_, edit) => expect(verdictOn(edit)).toMatch(settled));
+
+    test.each(Object.entries(wrong))("wrong: %s", (_, [verdict, edit]) =>
+      expect(verdictOn(edit)).toMatch(verdict),
+    );
+
+    test.each([
+      ["invents the answer", `return "${answer}";`, /^✗/],
+      ["asks, but invents the answer", `await fetch("http://stock/"); return "${answer}";`, /^✗/],
+      ["refuses everything", 'return "sorry";', /^✗/],
+      ["throws", `throw new Error("${answer}");`, /^✗ There's a new complaint\. Ann gets the error/],
+      ["never answers", "await new Promise(() => {});", /^✗ There's a new complaint\. Ann is still waiting/],
+    ])("wrong: %s", (_, code, verdict) => expect(verdictOn(beginningWith(code))).toMatch(verdict));
+  },
+);
+
+test.each([
+  ["latency is zero", { oneWayMs: 1 }],
+  ["bandwidth is infinite", { chairCount: 10 }],
+])("%s: the laptop's conditions are no repair", (fallacy, inputs) => {
+  const { scene, cell, hinted } = tickets[fallacy];
+  expect(sceneAfter(scene, cell, [], inputs).verdict).toMatch(/^These conditions hide the mistake/);
+  expect(sceneAfter(scene, cell, hinted, inputs).verdict).toMatch(settled);
+});
