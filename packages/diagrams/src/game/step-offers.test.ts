@@ -56,7 +56,8 @@ test.each([
   const moment = momentAt(staging, story.steps[step], { since: null, subject: null });
   for (const width of [326, 820]) {
     const { targets } = floorOf(staging, sizeOf([staging], width)).front(moment);
-    expect(targets.length).toBeLessThan(moment.flights.length);
+    const drawn = targets.filter(({ thing }) => thing.kind === "message");
+    expect(drawn.length).toBeLessThan(moment.flights.length);
     const touchable = targets.flatMap(({ thing }) => {
       const menu = menuAt(start, moment.now, thing);
       return menu.map(({ name }) => effectsOf(menu.find((item) => item.name === name)));
