@@ -192,6 +192,11 @@ const plays = [
     [],
   ],
   ["a refusal", () => runWith(views.checked, { workload: requests("ADD", "READ", "ASK?") }, refuses), []],
+  [
+    "a refusal in the author's words",
+    () => runWith(views.checked, { workload: requests("READ") }, refuses).drawn({ label: () => "NO" }),
+    [],
+  ],
   ["a moving cut", () => runWith(views.checked, { faults: movingCut }), []],
   [
     "a one-way cut",

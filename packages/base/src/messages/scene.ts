@@ -207,6 +207,7 @@ export const sceneMessages = {
 
     // For screen readers
     waitsFor: "waits for {request}",
+    whichIsError: "{answer}, which is a refusal or an error",
     whichIsWrong: "{answer}, which is wrong",
     linkIsCut: "The link between {nodes} is cut",
     isLost: "{message} is lost",

@@ -173,12 +173,12 @@ export const momentWords = (staging: Staging, moment: Moment): string =>
 function describeMoment(staging: Staging, { members, flights, links }: Moment): string {
   const name = (node: number) => members[node]!.name;
   const { t } = staging;
-  const bubble = ({ mood, text }: Speech, isWrong: boolean) =>
-    mood === "waits"
-      ? t("waitsFor", { request: text })
-      : isWrong
-        ? t("whichIsWrong", { answer: text })
-        : text;
+  function bubble({ mood, text, answer }: Speech, isWrong: boolean): string {
+    if (mood === "waits") return t("waitsFor", { request: text });
+    if (isWrong) return t("whichIsWrong", { answer: text });
+    const saysRefusal = answer !== undefined && text.endsWith(answer);
+    return mood === "refused" && !saysRefusal ? t("whichIsError", { answer: text }) : text;
+  }
   return [
     staging.servers.map((node) => memberWords(staging, members[node]!)),
     members.flatMap(({ node, speech, isToldWrong }) =>

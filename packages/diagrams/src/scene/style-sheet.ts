@@ -96,9 +96,8 @@ export const sceneStyleSheet = `
 .lc-floor .lc-sc-person { fill: var(--lc-quiet); }
 .lc-sc-device { fill: var(--lc-paper); stroke: var(--lc-quiet); stroke-width: 2.5; }
 .lc-sc-bubble { color: var(--lc-quiet); }
-.lc-sc-told { color: var(--lc-good); }
+.lc-sc-told { color: var(--lc-ink); }
 .lc-sc-wrong { color: var(--lc-trouble); }
-.lc-sc-refused { color: var(--lc-ink); }
 .lc-floor .lc-sc-bubble > :is(rect, path) { fill: var(--lc-paper); stroke: currentColor; stroke-width: 1.8; }
 .lc-sc-message > :is(rect, circle) { fill: var(--lc-node); stroke: var(--lc-ground); stroke-width: 1.5; }
 .lc-floor .lc-sc-message > text { fill: var(--lc-paper); }

@@ -136,7 +136,7 @@ describe.each([
         .map(({ text }) => text)
         .join(" "),
     );
-    expect(speech).toEqual(["✓ order-17: receipt 1", "✓ order-17: receipt 1"]);
+    expect(speech).toEqual(["order-17: receipt 1", "order-17: receipt 1"]);
   });
 
   test("no label covers a name or a bubble", () => {

@@ -101,15 +101,13 @@ function captionOnOneLine(name: string, role: Words, { at, area, speaks, isNamed
 /** How far the words of a client may reach into the margin of the frame. */
 const MARGIN = 8;
 
+/** No answer gets a check mark, because a scene only knows which answer a check has rejected. */
 function bubbleOf(member: Present | undefined): Words | null {
   if (!member?.speech) return null;
   const { mood, text } = member.speech;
   if (member.isToldWrong) return { text: `✗ ${text}`, look: "lc-sc-wrong" };
-  if (mood === "told") return { text: `✓ ${text}`, look: "lc-sc-told" };
-  return {
-    text: mood === "waits" ? `${text} …` : text,
-    look: mood === "waits" ? "lc-sc-waits" : "lc-sc-refused",
-  };
+  if (mood === "waits") return { text: `${text} …`, look: "lc-sc-waits" };
+  return { text: mood === "refused" ? `✗ ${text}` : text, look: "lc-sc-told" };
 }
 
 const BUBBLE_HEIGHTS = [31, 42, 54];
