@@ -1,9 +1,10 @@
 /** The code that an event has run. This file needs the parser, so it is loaded on demand. */
 import { type Execution, type Handler, handlerOf } from "@lightcone/diagrams/executions";
-import { type CellLines, readHandlers } from "@lightcone/notebook/handlers";
+import { type CellLines, readFetches, readHandlers, type SentCall } from "@lightcone/notebook/handlers";
 import type { StepMark } from "../ui/editor.ts";
 import type { CellSource } from "../session/result.ts";
 import { findHandler } from "./jump.ts";
+import { sentByService } from "./sent-calls.ts";
 
 /** Reads the cells of a run, its own last. The result gives the marks of an event, by the ids of their cells. */
 export function readStepCode(chain: readonly CellSource[]) {
@@ -22,7 +23,22 @@ export function readStepCode(chain: readonly CellSource[]) {
     }[handler[0]!];
     return functionsOf({ protocol: execution.protocol, handler, node: self, values: values ?? [] });
   }
+  const fetchOf = readFetches(chain);
+  /** A cell has one mark, so it covers only those later calls that touch the first one. */
+  function marksOfCalls(calls: readonly SentCall[], self: string): ReadonlyMap<string, StepMark> {
+    const marks = new Map<string, StepMark>();
+    for (const { cell, line, lastLine } of calls.flatMap((call) => fetchOf(call) ?? [])) {
+      const first = marks.get(cell) ?? { line, lastLine, label: `${self} sent this` };
+      const touches = line >= first.line && line <= first.lastLine + 1;
+      marks.set(cell, touches ? { ...first, lastLine: Math.max(first.lastLine, lastLine) } : first);
+    }
+    return marks;
+  }
   return (execution: Execution, event: number): ReadonlyMap<string, StepMark> => {
+    // The caption is about what a service sends, and the `await` that it has resumed belongs to an earlier call.
+    const sent = sentByService(execution, event);
+    if (sent !== null && (sent.calls.length > 0 || sent.hasAnswered))
+      return marksOfCalls(sent.calls, factsOf(execution, event).self);
     const handler = handlerOf(execution, event);
     if (handler === null) return new Map();
     const label = labelOf(handler, factsOf(execution, event));

@@ -2,6 +2,7 @@
 import { ancestorsOf, parentOf, treeOf } from "../habits/tree.ts";
 import { child, children, nameOf, type Node } from "../syntax.ts";
 import { functionsFrom } from "./calls.ts";
+import type { CellLines } from "./fetches.ts";
 import { onlyCallOf, usedNodes } from "./used-code.ts";
 import {
   absent,
@@ -15,6 +16,8 @@ import {
   writtenOf,
 } from "./values.ts";
 
+export { type CellLines, readFetches, type SentCall } from "./fetches.ts";
+
 export type HandledEvent = {
   /** The name of the run's protocol. */
   readonly protocol: string;
@@ -24,9 +27,6 @@ export type HandledEvent = {
   /** The handler's arguments. Objects may lack fields. */
   readonly values: readonly unknown[];
 };
-
-/** Lines of a cell, counted from 1. */
-export type CellLines = { readonly cell: string; readonly line: number; readonly lastLine: number };
 
 type Cell = { readonly id: string; readonly source: string };
 
