@@ -14,7 +14,7 @@ async function runEdit(cell: Cell, before: string, after: string, status?: RegEx
   await cell.run(status);
 }
 
-test("a figure that an edit breaks shows the lesson's version, and leads to the mistake", async ({
+test("the nearest figure shows the error of an edit, and another one leads to the mistake", async ({
   course,
   page,
 }) => {
@@ -22,17 +22,20 @@ test("a figure that an edit breaks shows the lesson's version, and leads to the 
   const code = course.cell("courier");
   const game = course.resultOf("loss");
   await runEdit(code, "[{ knows: true }] }", "[{ knows: yes }] }", /^fails in /);
-  await expect(noteOf(game)).toContainText(
-    "so this is the lesson’s version. See line 12 of “One messenger”.",
-  );
-  await game.scene.button("Lose a message").click();
-  await expect(game.scene.caption).toContainText("You win.");
-  expect(await barriersInBothPalettes(page)).toEqual([]);
-  await noteOf(game).getByRole("link").click();
-  await expect(code.locator.locator(".lc-light-input")).toBeFocused();
-  await game.button("Show the error").click();
   await expect(game.failure).toContainText("yes is not defined.");
   await expect(game.failure.locator("a[href='#cell-loss']")).toHaveCount(0);
+
+  const other = course.resultOf("late");
+  await other.locator.scrollIntoViewIfNeeded();
+  await expect(noteOf(other)).toContainText(
+    "so this is the lesson’s version. See line 12 of “One messenger”.",
+  );
+  await expect(other.locator.locator(".lc-output > :first-child")).toHaveClass("lc-origin");
+  expect(await barriersInBothPalettes(page)).toEqual([]);
+  await noteOf(other).getByRole("link").click();
+  await expect(code.locator.locator(".lc-light-input")).toBeFocused();
+  await other.button("Show the error").click();
+  await expect(other.failure).toContainText("yes is not defined.");
 
   await runEdit(code, "knows: yes", "knows: !false");
   await course.cell("late").scene.locator.scrollIntoViewIfNeeded();

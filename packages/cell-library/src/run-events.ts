@@ -1,4 +1,5 @@
 /** Connects the prints and the exceptions of a cell with the events of its runs. */
+import { readSite } from "@lightcone/base";
 import {
   emptySummary,
   merge,
@@ -22,7 +23,9 @@ import {
 } from "@lightcone/simulation/parts";
 
 /** The runtime's functions that describe a stack and a value. */
-export type Describer = { callersIn(stack: string): unknown; inspect(value: unknown): string };
+export type Describer = { callersIn(stack: string): readonly Place[]; inspect(value: unknown): string };
+
+type Place = { readonly cell: string; readonly line: number };
 
 const eventOf = (
   { state, message, ...event }: NonNullable<Thrown["during"]>,
@@ -33,11 +36,23 @@ const eventOf = (
   message: message === null ? null : inspect(message),
 });
 
+/** The errors of a run that have become the status 500. The stack of a rejection may lack the `await` that threw it. */
+function handlerErrorsOf(value: unknown, { callersIn }: Describer) {
+  const errors = value instanceof Run ? (value.trace?.handlerErrors ?? []) : [];
+  return errors.map(({ node, message, site, isAwaited, error }) => {
+    const stack = callersIn(thrownOf(error, null).stack);
+    const last = [readSite(site ?? "") ?? []].flat();
+    const places = isAwaited ? [...last, ...stack] : [...stack, ...last];
+    return { node, message, places: places.map(({ cell, line }) => ({ cell, line })) };
+  });
+}
+
 /** The sweep that threw last, with a function that repeats it and counts exceptions instead. */
 let failedSweep: { readonly error: unknown; readonly count: number; repeat(): Summary } | null = null;
 
 export const runEvents = {
   reportPrint,
+  handlerErrorsOf,
   printsOf(value: unknown) {
     if (!(value instanceof Run) || value.printCount === 0) return null;
     return { trace: value.trace, count: value.printCount, repeat: () => printsOf(value as Run) };
@@ -69,7 +84,8 @@ export const runEvents = {
 /** What a run that no cell shows has printed and thrown, such as one that a reader has changed. */
 export function outputOf(run: Run, describer: Describer | undefined): object {
   const prints = run.printCount > 0 && { prints: printsOf(run) };
-  if (run.exception === null) return { ...prints };
+  const handlerErrors = describer ? handlerErrorsOf(run, describer) : [];
+  if (run.exception === null) return { ...prints, ...(handlerErrors.length > 0 && { handlerErrors }) };
   const { error } = run.exception;
   const { text, stack, during } = thrownOf(error, run);
   const exception = describer && { callers: describer.callersIn(stack), during: eventOf(during!, describer) };

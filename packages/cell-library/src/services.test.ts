@@ -68,3 +68,21 @@ test("the type checker knows every global of services that the language lacks", 
   expect([...webNames, "compiled", "Date", "Math", "Promise", "structuredClone"].sort()).toEqual(
     Object.keys(web).sort(),
   ));
+
+test.each([
+  ["a rejected await", 'await null;\nawait new Response("gone").json();\nawait null;', "SyntaxError"],
+  ["a throw", 'await null;\nthrow new Error("no lamps");', "Error: no lamps"],
+  ["a timeout", 'await null;\nawait fetch("http://a/", { signal: AbortSignal.timeout(0) });', "TimeoutError"],
+])("%s that becomes the status 500 is listed with its line, but only on request", (_, body, message) => {
+  const services = `A() { fetch("http://b/"); return () => new Response() }, B: () => async () => new Response(await work())`;
+  const chain = [
+    { id: "a", source: `async function work() { ${body} }` },
+    { id: "b", source: `${running(services)}; run` },
+  ];
+  const shown = (more) =>
+    executeChain({ chain, seed: 1, budget: 1_000, ...more }, { library, realm: globalThis }).outputs[0];
+  const { handlerErrors, ...rest } = shown({ listsHandlerErrors: true });
+  expect(handlerErrors).toMatchObject([{ node: "B", message: expect.stringContaining(message) }]);
+  expect(handlerErrors[0].places[0]).toEqual({ cell: "a", line: 2 });
+  expect(shown({})).toEqual(rest);
+});

@@ -91,7 +91,7 @@ function runOnce(
 ): { readonly result: CellResult; readonly hasThrown: boolean } {
   const budget = openBudget(request.budget, (events, status) => host.onProgress?.(events, status));
   const emit = (output: Output) => host.emit?.(output);
-  const outputs = openOutputs(host.library, emit, askingOf(request, host), budget, request.sharesData);
+  const outputs = openOutputs(host.library, emit, askingOf(request, host), budget, request);
   const cell = request.chain.at(-1)?.id ?? "";
   const loops = openLoopWatch({
     lastCell: cell,

@@ -1,5 +1,5 @@
 import type { Divide } from "./division/work.ts";
-import type { Caller, EventPlace, FailedEvent, Level, Prints, Shown } from "./result.ts";
+import type { Caller, EventPlace, FailedEvent, HandlerError, Level, Prints, Shown } from "./result.ts";
 
 /**
  * Counts simulated events. `spend` throws if the budget is used up, and the host can report progress. `status`
@@ -69,6 +69,8 @@ export type RunEvents = {
   ): (EventPlace & { readonly seed: number; readonly trace: object | null }) | "captured" | null;
   /** Null unless the value is a run that has printed. `repeat` runs it again for its most important lines. */
   printsOf(value: unknown): { readonly trace: object; readonly count: number; repeat(): Prints } | null;
+  /** Empty unless the value is a run whose services have answered errors with the status 500. */
+  handlerErrorsOf?(value: unknown, describer: Describer): readonly HandlerError[];
   /** The event whose handler is running now; null outside of handlers. */
   runningEvent?(describer: Pick<Describer, "inspect">): FailedEvent | null;
   /** The event in which an error was thrown, and values that explain it; null if no handler threw it. */

@@ -5,7 +5,7 @@ import { cut } from "./inspect/text.ts";
 import type { Describer, Library, Meter, RunEvents } from "./library.ts";
 import { append } from "./pristine.ts";
 import { tableOf } from "./table.ts";
-import type { FailedEvent, Output, Prints, Shown } from "./result.ts";
+import type { FailedEvent, Output, Prints, RunRequest, Shown } from "./result.ts";
 
 /** The maximum output of a cell: console lines, characters, shown values and pictures. The rest is only counted. */
 const caps = { lines: 500, characters: 50_000, shown: 100, pictures: 20 };
@@ -40,7 +40,7 @@ export function openOutputs(
   emit: (output: Output) => void,
   asking: Asking | null = null,
   meter?: Meter,
-  sharesData = false,
+  { sharesData, listsHandlerErrors }: Pick<RunRequest, "sharesData" | "listsHandlerErrors"> = {},
 ): Outputs {
   const outputs: Output[] = [];
   const { runEvents } = library;
@@ -87,7 +87,11 @@ export function openOutputs(
     const place = pictures++;
     if (asking === null) {
       const prints = orNull(() => printedRuns.fieldsOf(value));
-      return put({ kind: "shown", caption, shown: known, ...prints, ...source });
+      const errors = listsHandlerErrors
+        ? orNull(() => runEvents?.handlerErrorsOf?.(value, describer!))
+        : null;
+      const listed = errors?.length ? { handlerErrors: errors } : {};
+      return put({ kind: "shown", caption, shown: known, ...prints, ...listed, ...source });
     }
     const answer = place === asking.shown ? asking.answer(value, describer) : null;
     if (answer !== null) put({ kind: "shown", caption, shown: answer });

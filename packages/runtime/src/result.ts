@@ -28,6 +28,13 @@ export type Prints = {
   readonly omitted: number;
 };
 
+/** An error that the handler of a service has thrown, and that has become the status 500. `places` begin with the innermost. */
+export type HandlerError = {
+  readonly node: string;
+  readonly message: string;
+  readonly places: readonly { readonly cell: string; readonly line: number }[];
+};
+
 export type Output =
   | {
       readonly kind: "console";
@@ -63,6 +70,8 @@ export type Output =
       readonly prints?: Prints | undefined;
       /** Whether the runtime added the picture to explain the cell's error. */
       readonly isOfError?: boolean | undefined;
+      /** Only if the request has `listsHandlerErrors`, and the run has some. */
+      readonly handlerErrors?: readonly HandlerError[] | undefined;
     };
 
 /** A line that was running when an error was thrown, with its code. */
@@ -140,6 +149,8 @@ export type RunRequest = {
   readonly excusedChecks?: readonly string[] | undefined;
   /** Whether the outputs also have the cell's values as data, because a component of the lesson draws them. */
   readonly sharesData?: boolean | undefined;
+  /** Whether pictures list the errors of their services. A page asks for them if the reader has edited code; a recording never does. */
+  readonly listsHandlerErrors?: boolean | undefined;
   /** Missing if the run is for the outputs. */
   readonly ask?: Ask | undefined;
 };

@@ -130,6 +130,12 @@ const prints = z.object({ lines: z.readonly(z.array(z.extend(z.partial(event), l
 
 const plain = z.union([z.object({ mistake: z.string() }), z.object({ value: z.unknown() })]);
 
+const handlerError = z.object({
+  node: z.string(),
+  message: z.string(),
+  places: z.readonly(z.array(z.object({ cell: z.string(), line: count }))),
+});
+
 const output = z.discriminatedUnion("kind", [
   z.object({
     kind: z.literal("console"),
@@ -152,6 +158,7 @@ const output = z.discriminatedUnion("kind", [
     run: z.optional(count),
     prints: z.optional(prints),
     isOfError: z.optional(z.boolean()),
+    handlerErrors: z.optional(z.readonly(z.array(handlerError))),
   }),
 ]) satisfies z.ZodMiniType<Output>;
 
@@ -201,6 +208,7 @@ const request = z.object({
   failingSeeds: z.optional(z.array(z.number())),
   excusedChecks: z.optional(z.array(z.string())),
   sharesData: z.optional(z.boolean()),
+  listsHandlerErrors: z.optional(z.boolean()),
   ask: z.optional(ask),
 }) satisfies z.ZodMiniType<RunRequest>;
 

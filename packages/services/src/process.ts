@@ -58,6 +58,8 @@ export class Process {
   /** Whether the generator of an async function has stopped at an `await`, rather than at a `yield`. */
   isAwaiting = false;
   awaitedAt: Site = null;
+  /** For each value that an async function has thrown, the place that ran last before it first did, and whether that `await` threw it. */
+  readonly throwSites = new Map<unknown, { readonly site: Site; readonly isAwaited: boolean }>();
   /** A bug that the service has caught and logged, as frameworks do before they answer with 500. */
   loggedBug: Error | null = null;
   rounds = 0;
@@ -86,6 +88,7 @@ export class Process {
     this.effects = [];
     this.site = null;
     this.resumedAt = null;
+    if (this.throwSites.size > 0) this.throwSites.clear();
     this.loggedBug = null;
     this.rounds = 0;
     this.newPromises = 0;

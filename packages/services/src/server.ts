@@ -129,7 +129,10 @@ export class Server {
         if (isBug(error)) process.stop(error);
         process.loggedBug = null;
         countError(process, "threw", error);
-        respond(new Response(wordsOf(error), { status: 500 }));
+        const message = wordsOf(error);
+        const place = process.throwSites.get(error) ?? { site: process.site, isAwaited: false };
+        process.run.keepError({ node: process.name, message, ...place, error });
+        respond(new Response(message, { status: 500 }));
       });
   }
 

@@ -1,7 +1,7 @@
 /** Leads from an error to the reader's own code. All functions are pure. */
 import { replaceSites } from "@lightcone/base";
 import type { LessonCell } from "@lightcone/lessons";
-import type { CellError, CellSource } from "./result.ts";
+import type { CellError, CellResult, CellSource, HandlerError } from "./result.ts";
 import type { LessonState } from "./lesson-state.ts";
 
 /** `isCertain`: the line was running. Otherwise, it is the first line that the reader has changed. */
@@ -21,6 +21,18 @@ export function mistakeIn(state: LessonState, edits: readonly CellSource[], erro
     edits.at(-1)!;
   return { cell: id, line: firstChangedLine(state, { id, source }), isCertain: false };
 }
+
+/** The errors in the reader's code that a service has answered with the status 500. Their run goes on, so it has no error of its own. */
+export function handlerMistakes(errors: readonly HandlerError[], edits: readonly CellSource[]): CellError[] {
+  return errors.flatMap(({ node, message, places }) => {
+    const place = places.find(({ cell }) => edits.some(({ id }) => id === cell));
+    const hint = `Nothing catches this error, so ${node} answers with the status 500.`;
+    return place === undefined ? [] : { kind: "runtime" as const, ...place, column: null, message, hint };
+  });
+}
+
+export const handlerErrorsIn = ({ outputs }: Pick<CellResult, "outputs">): HandlerError[] =>
+  outputs.flatMap((output) => (output.kind === "shown" && output.handlerErrors) || []);
 
 function firstChangedLine(state: LessonState, { id, source }: CellSource): number {
   const written = state.cells[id]!.original.split("\n");
@@ -68,10 +80,12 @@ export function outsideScenery(
   };
   if (!isScenery(error.cell)) return cleaned;
   const { cell, line, isCertain } = mistakeIn(state, edits, error);
-  const hint = `${error.hint ?? keepShapes} ${isCertain ? calledFromHere : onlyFirstChange}`;
+  const advice = error.kind === "budget" ? endRetries : (error.hint ?? keepShapes);
+  const hint = `${advice} ${isCertain ? calledFromHere : onlyFirstChange}`;
   return { ...cleaned, cell, line, column: null, hint, ...(!isCertain && { isLineGuessed: true }) };
 }
 
 const calledFromHere = "The error came from the lesson’s code, which this line calls.";
 const onlyFirstChange = "The error came when the lesson used your code; this line is your first change.";
 const keepShapes = "Check that your values have the fields and types of the lesson’s version.";
+const endRetries = "Check that every loop and every retry comes to an end.";

@@ -59,6 +59,7 @@ export function cellJobs(
             budget,
             ...(excusedChecks && { excusedChecks }),
             ...(sharesData && { sharesData }),
+            ...(edits.length > 0 && { listsHandlerErrors: true }),
           });
           return endWith(await explain(result, chain, sources));
         },

@@ -2,10 +2,11 @@ import { describe, expect, test, vi } from "vitest";
 import { cellOf, failure } from "../../test/examples/lesson.ts";
 import { fakeBrowser } from "../../test/fake-browser.ts";
 import { openLesson } from "../../test/open-lesson.ts";
+import { marksOf } from "../lesson/cell/marks.ts";
 import { withFirstChange } from "./blame.ts";
 import { cellName, withCellNames } from "./cell-name.ts";
 import { drawnRun } from "./lesson-state.ts";
-import { figureBrokenBy } from "./origin.ts";
+import { figureBrokenBy, isBehindFailure } from "./origin.ts";
 
 const at = (line, id, source, isFolded = true) => ({
   ...cellOf(id, source),
@@ -74,13 +75,21 @@ describe("a figure", () => {
     expect((await page.reload()).values()).toEqual(withMine);
   });
 
+  test("that is the nearest stays the effect of Run when it is up to date", async () => {
+    const page = await open(fakeBrowser(), []);
+    const onEffect = vi.fn();
+    await page.run("idea", mine);
+    await page.after(() => page.session.run("idea", onEffect));
+    expect(onEffect.mock.calls).toEqual([["near"]]);
+  });
+
   test("follows an answer that has passed, in spite of a mistake in code that it does not use", async () => {
     const page = await open();
     await page.run("idea", "const size = ;");
     await page.check("const double = (n) => n * n;");
     await page.check("const double = (n) => 0;");
     await page.run("double", "const double = (n) => 0;");
-    expect(page.values()).toEqual(["recorded", "recorded", "100"]);
+    expect(page.values()).toEqual(["recorded", undefined, "100"]);
     expect((await page.reload()).values()).toEqual(["recorded", "recorded", "100"]);
   });
 
@@ -103,20 +112,59 @@ describe("a figure", () => {
     ["const size = () => null;", 1],
     ["const renamed = () => 1;", 1],
     ["\n\nconst size = ;", 3],
-  ])("that %j breaks shows the lesson's version, and leads to line %i", async (source, line) => {
+  ])("that %j breaks shows the error in line %i if it is the nearest", async (source, line) => {
     const page = await open();
     await page.run("idea", source);
-    expect(page.values().slice(1)).toEqual(["recorded", "recorded"]);
-    expect(page.origin("near")).toMatchObject({ kind: "lesson", mistake: { cell: "idea", line } });
-    const broken = () => figureBrokenBy(page.state(), lesson.cells.slice(3), "idea");
-    expect(broken()).toBe("near");
-    await page.after(() => page.session.run("near"));
-    expect(broken()).toBe("near");
     expect(page.resultOf("near").error).toMatchObject({ cell: "idea", line });
     expect(JSON.stringify(page.resultOf("near").error)).not.toContain("scenery");
+    expect(page.origin("near")?.kind).not.toBe("lesson");
+    const broken = () => figureBrokenBy(page.state(), lesson.cells.slice(3), "idea");
+    expect(broken()).toBe("near");
     await page.run("idea", mine);
     expect(page.values()).toEqual(withMine);
     expect(broken()).toBeUndefined();
+  });
+
+  test("that is further from a broken edit shows the lesson's version, and leads to the mistake", async () => {
+    const page = await open();
+    await page.run("idea", 'const size = () => {\n  throw new Error("mine");\n};');
+    expect(page.values()).toEqual(["recorded", undefined, "recorded"]);
+    expect(page.origin("far")).toMatchObject({ kind: "lesson", mistake: { cell: "idea", line: 2 } });
+    await page.after(() => page.session.run("far"));
+    expect(page.resultOf("far").error).toMatchObject({ cell: "idea", line: 2 });
+    await page.after(() => page.session.showLesson("near", true));
+    expect(page.values()[1]).toBe("recorded");
+  });
+
+  test("counts as failed while an edit that hangs keeps it from following", async () => {
+    const page = await open();
+    await page.type("idea", mine);
+    await page.after(() => page.session.run("idea"));
+    await page.type("idea", "const size = () => 3;");
+    expect(isBehindFailure(page.state(), page.origin("near"))).toBe(false);
+    vi.spyOn(page.sandbox, "run").mockResolvedValue(failure("idea", { kind: "timeout", cell: "idea" }));
+    await page.after(() => page.session.run("idea"));
+    expect(isBehindFailure(page.state(), page.origin("near"))).toBe(true);
+  });
+
+  test("blames the reader's line for an error that a service has answered with the status 500", async () => {
+    const page = await open();
+    const { rerun } = page.sandbox;
+    const places = ["scenery", "idea"].map((cell) => ({ cell, line: 1 }));
+    const picture = {
+      kind: "shown",
+      shown: { type: "execution" },
+      handlerErrors: [{ node: "shop", message: "Error: no", places }],
+    };
+    vi.spyOn(page.sandbox, "rerun").mockImplementation(async (request) => ({
+      ...(await rerun(request)),
+      ...(request.listsHandlerErrors && { outputs: [picture] }),
+    }));
+    await page.run("idea", mine);
+    const blamed = () => [figureBrokenBy(page.state(), lesson.cells, "idea"), marksOf(page.state(), "idea")];
+    expect(blamed()).toEqual(["far", [{ line: 1, column: null, message: "Error: no" }]]);
+    await page.type("idea", "const size = () => 3;");
+    expect(blamed()).toEqual([undefined, []]);
   });
 
   test.each(["area +;", "arae;"])("keeps its picture after the typo %j", async (source) => {

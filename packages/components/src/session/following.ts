@@ -1,11 +1,11 @@
 /** Decides which cells of a lesson run by themselves, and learns from every run which code can be trusted with that. */
-import type { LessonCell } from "@lightcone/lessons";
 import { exerciseOfTest } from "@lightcone/notebook/exercises";
 import type { CellResult, CellSource } from "./result.ts";
 import { isLocked } from "./accepted.ts";
 import { isExpected } from "./blame.ts";
 import { sourceNow } from "./current-inputs.ts";
 import type { Lesson } from "./lesson.ts";
+import { linesBetween, nearestFigure } from "./nearest-figure.ts";
 import { firstReaders, outdatedCells } from "./outdated-cells.ts";
 import type { Ending, Jobs } from "./runner.ts";
 import type { Later } from "./saved-work/page-life.ts";
@@ -74,6 +74,20 @@ export function createFollowing(lesson: Lesson, store: Store, trust: Trust, late
     return written !== undefined && !isExpected(error, written) && canShowLesson(store.get(), cell, edits);
   }
 
+  /** The figures that use the edit of a cell without output, the nearest first. */
+  function figuresOf(id: string): string[] {
+    const cause = lesson.cells.find((cell) => cell.id === id);
+    if (cause === undefined || figures.includes(cause)) return [];
+    return figures
+      .filter((cell) => editsSeenBy(store.get(), cell.id).some((edit) => edit.id === id))
+      .sort((a, b) => linesBetween(a, cause) - linesBetween(b, cause))
+      .map((cell) => cell.id);
+  }
+
+  /** The reader takes the nearest figure for the result of such an edit, so nothing may stand in for its error. */
+  const isResultOfEdit = ({ result, edits = [] }: Ending) =>
+    edits.some(({ id }) => figuresOf(id)[0] === result.cell);
+
   return {
     mayRun,
     dueFigures,
@@ -83,16 +97,9 @@ export function createFollowing(lesson: Lesson, store: Store, trust: Trust, late
       const cells = new Set([...dueFigures(), ...outdatedCells(state), ...firstReaders(state, lesson.cells)]);
       return [...cells].filter(mayRun).sort((a, b) => Number(b === awaited) - Number(a === awaited));
     },
-    /** The nearest figure that has yet to show the edit of a cell without output. */
-    effectOf(id: string): string | undefined {
-      const state = store.get();
-      const cause = lesson.cells.find((cell) => cell.id === id);
-      if (cause === undefined || figures.includes(cause)) return undefined;
-      return figures
-        .filter((cell) => editsSeenBy(state, cell.id).some((edit) => edit.id === id))
-        .filter((cell) => isBehindCode(state, cell.id) && mayRun(cell.id))
-        .sort((a, b) => linesBetween(a, cause) - linesBetween(b, cause))[0]?.id;
-    },
+    /** The nearest figure that shows the code of a cell without output, also if it is up to date. */
+    effectOf: (id: string): string | undefined =>
+      figuresOf(id).find(mayRun) ?? nearestFigure(store.get(), lesson, id),
     /** The reader has done something, perhaps with an effect on this cell. */
     resume(cell?: string) {
       halted.clear();
@@ -115,7 +122,7 @@ export function createFollowing(lesson: Lesson, store: Store, trust: Trust, late
       inView.push(id);
       return () => void inView.splice(inView.indexOf(id), 1);
     },
-    /** The same jobs, whose runs grant and end trust. An automatic run that the reader's code breaks is set aside. */
+    /** The same jobs, whose runs grant and end trust. An automatic run that the reader's code breaks is set aside, unless it is that code's result. */
     supervise: <Tools>(jobs: Jobs<Tools>): Jobs<Tools> => ({
       ...jobs,
       run(id, isAutomatic) {
@@ -127,7 +134,7 @@ export function createFollowing(lesson: Lesson, store: Store, trust: Trust, late
           async perform(execute, tools) {
             if (isAutomatic) {
               const ending = await performUnasked(id, edits, () => job.perform(execute, tools));
-              return { ...ending, isSetAside: isBrokenByEdits(ending) };
+              return { ...ending, isSetAside: isBrokenByEdits(ending) && !isResultOfEdit(ending) };
             }
             const ending = await job.perform(execute, tools);
             learnFromAsked(ending);
@@ -138,8 +145,3 @@ export function createFollowing(lesson: Lesson, store: Store, trust: Trust, late
     }),
   };
 }
-
-const lastLine = ({ position, source }: LessonCell) => position.line + source.split("\n").length;
-
-export const linesBetween = (a: LessonCell, b: LessonCell) =>
-  Math.max(a.position.line - lastLine(b), b.position.line - lastLine(a));

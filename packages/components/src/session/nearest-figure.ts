@@ -1,5 +1,5 @@
+import type { LessonCell } from "@lightcone/lessons";
 import { isLocked } from "./accepted.ts";
-import { linesBetween } from "./following.ts";
 import type { Lesson } from "./lesson.ts";
 import type { LessonState } from "./lesson-state.ts";
 
@@ -17,3 +17,8 @@ export function nearestFigure(
     .filter((cell) => ancestors?.[cell.id]?.includes(id))
     .sort((a, b) => linesBetween(a, cause) - linesBetween(b, cause))[0]?.id;
 }
+
+const lastLine = ({ position, source }: LessonCell) => position.line + source.split("\n").length;
+
+export const linesBetween = (a: LessonCell, b: LessonCell) =>
+  Math.max(a.position.line - lastLine(b), b.position.line - lastLine(a));

@@ -2,7 +2,7 @@
 import type { LessonCell } from "@lightcone/lessons";
 import { exerciseOfTest } from "@lightcone/notebook/exercises";
 import { isLocked } from "./accepted.ts";
-import { isExpected, mistakeIn, type Mistake } from "./blame.ts";
+import { handlerErrorsIn, handlerMistakes, isExpected, mistakeIn, type Mistake } from "./blame.ts";
 import type { EndedRun, LessonState } from "./lesson-state.ts";
 import {
   canShowLesson,
@@ -46,6 +46,10 @@ export function originOf(state: LessonState, id: string): Origin | null {
     : { kind: "reader", cells, canShowLesson: canShowLesson(state, id, edits) };
 }
 
+/** Whether an output cannot follow the reader's code, because that code fails in its own cell. */
+export const isBehindFailure = (state: LessonState, origin: Origin): boolean =>
+  origin.kind === "behind" && origin.cells.some((cell) => failedRun(state, cell) !== null);
+
 /** The run of a cell, if it has failed because of the code that is on the screen. */
 function failedRun(state: LessonState, id: string): EndedRun | null {
   const { run } = state.cells[id]!;
@@ -62,9 +66,19 @@ export function figureBrokenBy(
   id: string,
 ): string | undefined {
   return cells.find((cell) => {
+    if (hasHandlerMistake(state, cell.id, id)) return true;
     const { edits, result } = runSetAside(state, cell.id) ?? failedRun(state, cell.id) ?? {};
     if (!edits || !result?.error || isExpected(result.error, cell) || exerciseOfTest(cell.id) !== null)
       return false;
     return mistakeIn(state, edits, result.error).cell === id;
   })?.id;
+}
+
+function hasHandlerMistake(state: LessonState, figure: string, edited: string): boolean {
+  const { run } = state.cells[figure]!;
+  if (run.phase !== "ended") return false;
+  const mistakes = handlerMistakes(handlerErrorsIn(run.result), run.edits ?? []);
+  if (!mistakes.some(({ cell }) => cell === edited)) return false;
+  const { from, isCurrent } = shownOutput(state, figure);
+  return from === "run" && isCurrent;
 }

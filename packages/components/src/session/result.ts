@@ -17,3 +17,4 @@ export type Output = CellResult["outputs"][number];
 export type WorkProgress = Parameters<NonNullable<NonNullable<Parameters<Sandbox["run"]>[1]>["onWork"]>>[0];
 export type Shown = Extract<Output, { kind: "shown" }>["shown"];
 export type Prints = NonNullable<Extract<Output, { kind: "shown" }>["prints"]>;
+export type HandlerError = NonNullable<Extract<Output, { kind: "shown" }>["handlerErrors"]>[number];

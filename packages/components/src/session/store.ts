@@ -1,3 +1,4 @@
+import { handlerErrorsIn } from "./blame.ts";
 import { runIn, type LessonState } from "./lesson-state.ts";
 import { isOfRun, reduce, type Action } from "./reduce.ts";
 
@@ -54,7 +55,7 @@ function soleCellOf(action: Action, before: LessonState, after: LessonState): st
   if (!isOfRun(action) || (action.type === "ended" && action.isSetAside)) return undefined;
   const hasFailed = (state: LessonState) => {
     const run = runIn(state, action.cell)!;
-    return run.phase === "ended" && run.result.error !== null;
+    return run.phase === "ended" && (run.result.error !== null || handlerErrorsIn(run.result).length > 0);
   };
   return hasFailed(before) || hasFailed(after) ? undefined : action.cell;
 }

@@ -5,6 +5,14 @@ import type { Prints } from "@lightcone/simulation/parts";
 export type ForkOutput = {
   /** The error's name and message. */
   readonly thrown?: string | undefined;
+  /** The errors that the handlers of services have answered with the status 500. */
+  readonly handlerErrors?:
+    | readonly {
+        readonly node: string;
+        readonly message: string;
+        readonly places: readonly { readonly cell: string; readonly line: number }[];
+      }[]
+    | undefined;
   readonly exception?:
     | {
         /** The lines of cells that led to it. */
@@ -34,6 +42,11 @@ const isLine = record({
 
 const isOutput = record({
   thrown: orAbsent(isText),
+  handlerErrors: orAbsent(
+    listOf(
+      record({ node: isText, message: isText, places: listOf(record({ cell: isText, line: isInteger })) }),
+    ),
+  ),
   exception: orAbsent(
     record({
       callers: listOf(record({ cell: isText, line: isInteger, code: isText })),
@@ -53,6 +66,6 @@ const isOutput = record({
 /** Empty if the data has another form. */
 export function readForkOutput(data: unknown): ForkOutput {
   if (!isOutput(data)) return {};
-  const { thrown, exception, prints } = data as ForkOutput;
-  return { thrown, exception, prints };
+  const { thrown, handlerErrors, exception, prints } = data as ForkOutput;
+  return { thrown, handlerErrors, exception, prints };
 }

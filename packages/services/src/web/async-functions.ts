@@ -35,6 +35,8 @@ export function drive(
   try {
     result = generators[method].call(steps, input);
   } catch (error) {
+    if (!process.throwSites.has(error))
+      process.throwSites.set(error, { site: process.site, isAwaited: method === "throw" && input === error });
     return listener.onError(error);
   }
   if (result.done) return listener.onEnd(result.value);

@@ -18,6 +18,15 @@ export type Strike = {
   readonly events: number;
 };
 
+export type HandlerError = {
+  readonly node: string;
+  readonly message: string;
+  /** The place that ran last before the error, such as "line 7 of front", and whether that `await` has thrown it. */
+  readonly site: string | null;
+  readonly isAwaited: boolean;
+  readonly error: unknown;
+};
+
 /**
  * Everything that happened in a run, in columns: one row per event, envelope and timer. A row takes 24 bytes, and
  * objects are created only when needed (`executionOf`). States and messages are stored as the handlers returned them.
@@ -34,6 +43,8 @@ export class Trace {
   readonly canceledAt = new Map<number, number>();
   /** What the events of services have finished, such as "saved “orders”", by event. */
   readonly deeds = new Map<number, Set<string>>();
+  /** The first errors that the handlers of services have thrown, and that have become the status 500. */
+  readonly handlerErrors: HandlerError[] = [];
   private readonly nodes: number;
   /** Each node's latest event before every `stride`th event. Computed when first needed. */
   private checkpoints: Int32Array[] | null = null;

@@ -6,16 +6,25 @@ import { RunPrints } from "../prints/console.tsx";
 import { linesOf } from "../prints/event-links.tsx";
 
 /** Where the code has thrown after the reader's moves, and what it has printed. The caption has the error's message. */
-export function RunOutput({ fork: { execution, exception, prints } }: { readonly fork: Fork }) {
+export function RunOutput({ fork }: { readonly fork: Fork }) {
+  const { execution, exception, handlerErrors, prints } = fork;
   const cell = useContext(ShownByContext)?.cell;
   const isLocated = exception !== undefined && cell !== undefined;
   const Exception = useLoaded(
     isLocated,
     async () => (await import("../../lesson/cell/exception.tsx")).Exception,
   );
-  if (!isLocated && prints === undefined) return null;
+  const hasFailures = handlerErrors !== undefined && cell !== undefined;
+  const HandlerFailures = useLoaded(
+    hasFailures,
+    async () => (await import("../../lesson/cell/handler-failures.tsx")).HandlerFailures,
+  );
+  if (!isLocated && !hasFailures && prints === undefined) return null;
   return (
     <div className="lc-scene-output">
+      {hasFailures && typeof HandlerFailures === "function" && (
+        <HandlerFailures errors={handlerErrors} cell={cell} />
+      )}
       {isLocated && typeof Exception === "function" && (
         <Exception callers={exception.callers} during={exception.during} cell={cell} isBrief />
       )}

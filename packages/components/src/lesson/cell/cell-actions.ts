@@ -1,7 +1,7 @@
 import type { RefObject } from "react";
 import { flushSync } from "react-dom";
 import { endOfRun } from "../../session/end-of-run.ts";
-import { changedCode, drawnOutput } from "../../session/shown-output.ts";
+import { changedCode, drawnOutput, isBehindCode } from "../../session/shown-output.ts";
 import { cellAnchor } from "../../ui/page/anchors.ts";
 import { useCells } from "../../ui/page/context.ts";
 import { scrollIntoView } from "../../ui/page/scroll.ts";
@@ -24,7 +24,14 @@ export function useRunActions(
     run.phase === "running" && (!run.isAutomatic || changedCode(drawnOutput(state, id), id).length === 0);
   return {
     run() {
-      session.run(id, (effect) => showEffect(effect, root.current));
+      session.run(id, (effect) => {
+        showEffect(effect, root.current);
+        // The new result may begin with an error, and have another height.
+        if (isBehindCode(session.store.get(), effect))
+          void endOfRun(session.store, effect).then(() =>
+            requestAnimationFrame(() => showEffect(effect, root.current)),
+          );
+      });
       if (editing && matchMedia(phone).matches)
         void endOfRun(session.store, id).then(() => showOwnResult(id, root.current));
     },
@@ -45,12 +52,16 @@ export function closeEditor(session: CellSession, id: string, root: RefObject<HT
   root.current?.querySelector<HTMLElement>(".lc-edit")?.focus();
 }
 
-/** Shows the output of a cell, unless the reader has left the cell that caused it while it ran. */
+/** Shows the output of a cell, or its error, unless the reader has left both it and the cell that caused it. */
 function showEffect(id: string, cause: HTMLElement | null): void {
-  const { top = 0, bottom = 0 } = cause?.getBoundingClientRect() ?? {};
-  if (bottom <= 0 || top >= innerHeight || cause!.closest("[data-beside]")) return;
   const result = document.querySelector(`#${cellAnchor(id)} .lc-result`);
-  scrollIntoView(result?.querySelector(".lc-interruption") ?? result);
+  if (cause === null || cause.closest("[data-beside]") || ![cause, result].some(isOnScreen)) return;
+  scrollIntoView(result?.querySelector(".lc-failure") ?? result);
+}
+
+function isOnScreen(element: Element | null): boolean {
+  const { top = 0, bottom = 0 } = element?.getBoundingClientRect() ?? {};
+  return bottom > 0 && top < innerHeight;
 }
 
 /** Waits for the page to draw the result. A cell without one leads to its effect instead. */

@@ -6,7 +6,8 @@ import { addGames } from "../../session/play/games.ts";
 import { SweepUnderWay } from "../../figures/shown/shown-view.tsx";
 import { useNotebook } from "../../ui/page/context.ts";
 import { isLocked } from "../../session/accepted.ts";
-import { originOf } from "../../session/origin.ts";
+import { handlerErrorsIn } from "../../session/blame.ts";
+import { isBehindFailure, originOf } from "../../session/origin.ts";
 import { isLesson, runsCells } from "../../session/session.ts";
 import { drawnRun, type LessonState } from "../../session/lesson-state.ts";
 import { drawnOutput, shownOutput } from "../../session/shown-output.ts";
@@ -16,6 +17,7 @@ import { EventLinks } from "../../figures/prints/event-links.tsx";
 import { CellInputs } from "./cell-inputs.tsx";
 import { useInputHost } from "./input-host.ts";
 import { Failure } from "./failure.tsx";
+import { HandlerFailures } from "./handler-failures.tsx";
 import { LargerBudget } from "./larger-budget.tsx";
 import { OriginNote } from "./origin-note.tsx";
 import { Outputs } from "./outputs.tsx";
@@ -40,7 +42,7 @@ export function CellOutput({ id, recorded, title, inputs, code }: CellOutputProp
   const origin = hasContent && isLesson(session) ? originOf(state, id) : null;
   // An output that only waits for the reader's code stays readable, and its note says so.
   const hasOldInputs = drawnOutput(state, id).changed.some((each) => each in state.inputs);
-  const isMarked = isOld && hasContent && (origin === null || hasOldInputs);
+  const isMarked = isOld && hasContent && (origin === null || hasOldInputs || isBehindFailure(state, origin));
   const note = hasContent && origin === null ? about.oldOutputMessage(state, id) : null;
   const isOwnRun = run.phase === "ended" && !run.isRecorded;
   const box = useHeldHeight(isRunning);
@@ -56,17 +58,17 @@ export function CellOutput({ id, recorded, title, inputs, code }: CellOutputProp
   const hints = help !== null && help !== "failed" && isOwnRun && shownOutput(state, id).from === "run" && (
     <help.ChainHints cell={id} chain={run.chain} edits={run.edits} result={run.result} />
   );
+  // Below the picture, this note would come after the sentences that it takes back.
+  const isStandIn = origin?.kind === "lesson" && origin.mistake !== null;
   const status =
-    origin !== null ? (
-      <OriginNote id={id} origin={origin} />
-    ) : (
-      note !== null && (
-        <p className="lc-old-output">
-          {t.node(note)}{" "}
-          {runsCells(session) && !isLocked(state, id) && <UpdateButton onClick={() => session.run(id)} />}
-        </p>
-      )
-    );
+    origin !== null
+      ? !isStandIn && <OriginNote id={id} origin={origin} />
+      : note !== null && (
+          <p className="lc-old-output">
+            {t.node(note)}{" "}
+            {runsCells(session) && !isLocked(state, id) && <UpdateButton onClick={() => session.run(id)} />}
+          </p>
+        );
   const { host, setInUse } = useInputHost(outputs);
   const hasTextFrame = host === "text" && Boolean(inputs || (!hasPictures && (title || code)));
   const parts = {
@@ -92,6 +94,7 @@ export function CellOutput({ id, recorded, title, inputs, code }: CellOutputProp
       aria-label={isMarked ? cellMessages.english.outOfDate : undefined}
       data-mark={note === null ? t("outOfDate") : undefined}
     >
+      {isStandIn && <OriginNote id={id} origin={origin} />}
       {!hasPictures && !hasTextFrame && host === "text" && status}
       {isInterrupted && error !== null && (
         <div className="lc-interruption">
@@ -102,6 +105,7 @@ export function CellOutput({ id, recorded, title, inputs, code }: CellOutputProp
         {isRunning && run.work !== null && <SweepUnderWay texts={run.work.texts} />}
         {/* The pictures of an exception explain it, so they come after it. */}
         {error?.during !== undefined && !isInterrupted && <Failure error={error} cell={id} />}
+        {!isOld && <HandlerFailures errors={handlerErrorsIn({ outputs })} cell={id} />}
         {hasPictures && hints}
         <ShownByContext value={shownBy}>
           <AskPictureContext value={ask}>

@@ -40,6 +40,8 @@ export function Exception({ kind, callers = [], during, cell, isBrief = false }:
   const handler =
     during && typeof find === "function" ? placeOf(find, during.handler, project.cells(), cell) : null;
   const isHidden = handler && isScenery(handler.cell);
+  // In a figure with folded code, the arguments would push the picture off the screen.
+  const areFolded = isBrief || isScenery(cell) === true;
   const visible = lacksHandler && handler && isVisible(handler) && !isHidden ? [handler, ...stack] : stack;
   return (
     <div className="lc-exception">
@@ -75,9 +77,13 @@ export function Exception({ kind, callers = [], during, cell, isBrief = false }:
         </ol>
       )}
       {during && (
-        <Argument label={`State of ${during.node} before the event`} text={during.state} isBrief={isBrief} />
+        <Argument
+          label={`State of ${during.node} before the event`}
+          text={during.state}
+          isBrief={areFolded}
+        />
       )}
-      {during?.message && <Argument label="Message" text={during.message} isBrief={isBrief} />}
+      {during?.message && <Argument label="Message" text={during.message} isBrief={areFolded} />}
     </div>
   );
 }

@@ -1,4 +1,5 @@
 import type { Mark } from "../../ui/editor.ts";
+import { handlerErrorsIn, handlerMistakes } from "../../session/blame.ts";
 import type { LessonState } from "../../session/lesson-state.ts";
 
 /**
@@ -15,11 +16,15 @@ export function marksOf(
   ];
   const marks = runs.flatMap((run): Mark[] => {
     if (run.phase !== "ended") return [];
-    const { error } = run.result;
-    if (error === null || error.line === null || error.cell !== id) return [];
     const ran = [...run.chain, ...(run.edits ?? [])].find((cell) => cell.id === id);
     if (ran !== undefined && ran.source !== cells[id]?.source) return [];
-    return [{ line: error.line, column: error.column, message: error.message }];
+    const errors = [
+      run.result.error ?? [],
+      handlerMistakes(handlerErrorsIn(run.result), run.edits ?? []),
+    ].flat();
+    return errors.flatMap(({ cell, line, column, message }) =>
+      cell === id && line !== null ? { line, column, message } : [],
+    );
   });
   if (marks.length === 0) return none;
   // Several cells may report the same error.

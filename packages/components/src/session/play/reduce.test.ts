@@ -31,3 +31,17 @@ test("after an edit, guided runs side by side skip to their end only if the read
   const begun = { ...unread, cursor: atStep(sceneOf(unread).story, 1) };
   expect(withPicture(begun, argument(), null).cursor.step).toBeGreaterThan(0);
 });
+
+test("after an error is repaired, the reader sees the last caption at once, but a new story begins at its start", () => {
+  function told(opening, origin) {
+    const drawn = `run.drawn({ opening: "${opening}", narrate: () => "Something happens." })`;
+    const chain = [{ id: "story", source: source.replace(/show\(.*/, drawn) }];
+    const { outputs } = executeChain({ chain, seed: 1, budget: 100_000 }, { library, realm: globalThis });
+    return { data: outputs[0].shown.data, origin };
+  }
+  const after = (origin) =>
+    withPicture(withPicture(undefined, told("It fails.", origin), null), told("Ann adds.", "cell"), null);
+  expect(after("cell").cursor.step).toBe(0);
+  const repaired = after("error");
+  expect(repaired.cursor.step).toBe(sceneOf(repaired).story.steps.length - 1);
+});

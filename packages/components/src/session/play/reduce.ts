@@ -174,7 +174,10 @@ function cursorInNewResult(before: Play, scene: Scene): Cursor {
   // Guided runs side by side make an argument, whose conclusion must not come first.
   const isArgument = positions.length > 1 && positions.every(({ execution }) => execution.captions?.length);
   if (isArgument && before.cursor.step === 0 && !story.isWon) return firstCursor(scene);
+  // The picture of an error has another first caption, although the story is the same.
   const isNewStory =
-    story.opening === 0 && story.steps[0]!.words() !== originalScene(before).story.steps[0]!.words();
+    before.picture.origin !== "error" &&
+    story.opening === 0 &&
+    story.steps[0]!.words() !== originalScene(before).story.steps[0]!.words();
   return !story.isWon && (isGame || isNewStory) ? firstCursor(scene) : atStep(story, story.decisive);
 }

@@ -4,6 +4,7 @@ import { type Surroundings, resumedAtIn } from "../../protocol/live.ts";
 import type { NodeView } from "../../protocol/property-types.ts";
 import type { NodeId } from "../../protocol/protocol.ts";
 import { type Incident, type ServiceCoverage, mergeServiceCoverage } from "../../sweep/facts-and-errors.ts";
+import type { HandlerError } from "../../trace/trace.ts";
 import { runningWorld } from "../printing.ts";
 import type { World } from "../world.ts";
 import { Connections } from "./connections.ts";
@@ -18,6 +19,8 @@ export type NodeReports = {
 
 /** Every state has the first two, and JSON asks for the third. */
 const notFacts = ["waitsFor", "resumedAt", "toJSON"];
+
+const MOST_HANDLER_ERRORS = 5;
 
 /** The `LiveRun` of the run that is processing events; null outside of runs. */
 export function liveRun(): LiveRun | null {
@@ -120,6 +123,13 @@ export class LiveRun {
   tell(deed: string): void {
     const { trace, step } = this.#world;
     trace?.deeds.set(step.event, (trace.deeds.get(step.event) ?? new Set<string>()).add(deed));
+  }
+
+  /** Keeps the first error of each place, so that a page can show its line. */
+  keepError(thrown: HandlerError): void {
+    const known = this.#world.trace?.handlerErrors;
+    if (known === undefined || known.length === MOST_HANDLER_ERRORS) return;
+    if (known.every(({ site }) => site !== thrown.site)) known.push(thrown);
   }
 
   /** A node's state for properties. It notes the facts that they read, and refuses values that JSON has lost. */
