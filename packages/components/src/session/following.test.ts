@@ -6,7 +6,7 @@ import { marksOf } from "../lesson/cell/marks.ts";
 import { withFirstChange } from "./blame.ts";
 import { cellName, withCellNames } from "./cell-name.ts";
 import { drawnRun } from "./lesson-state.ts";
-import { figureBrokenBy, isBehindFailure } from "./origin.ts";
+import { figureBrokenBy, hidesFailure } from "./origin.ts";
 
 const at = (line, id, source, isFolded = true) => ({
   ...cellOf(id, source),
@@ -141,10 +141,20 @@ describe("a figure", () => {
     await page.type("idea", mine);
     await page.after(() => page.session.run("idea"));
     await page.type("idea", "const size = () => 3;");
-    expect(isBehindFailure(page.state(), page.origin("near"))).toBe(false);
+    expect(hidesFailure(page.state(), lesson, "near")).toBe(false);
     vi.spyOn(page.sandbox, "run").mockResolvedValue(failure("idea", { kind: "timeout", cell: "idea" }));
     await page.after(() => page.session.run("idea"));
-    expect(isBehindFailure(page.state(), page.origin("near"))).toBe(true);
+    expect(hidesFailure(page.state(), lesson, "near")).toBe(true);
+  });
+
+  test("that is the nearest counts as failed while a statement that it does not use throws", async () => {
+    const page = await open();
+    const linked = { ...lesson, ancestors: { far: ["idea"], near: ["idea", "scenery"] } };
+    const hiding = () => figures.filter((id) => hidesFailure(page.state(), linked, id));
+    await page.run("idea", 'throw new Error("mine");\nconst size = () => 1;');
+    expect(hiding()).toEqual(["near"]);
+    await page.run("idea", mine);
+    expect(hiding()).toEqual([]);
   });
 
   test("blames the reader's line for an error that a service has answered with the status 500", async () => {

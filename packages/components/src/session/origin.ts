@@ -3,7 +3,9 @@ import type { LessonCell } from "@lightcone/lessons";
 import { exerciseOfTest } from "@lightcone/notebook/exercises";
 import { isLocked } from "./accepted.ts";
 import { handlerErrorsIn, handlerMistakes, isExpected, mistakeIn, type Mistake } from "./blame.ts";
+import type { Lesson } from "./lesson.ts";
 import type { EndedRun, LessonState } from "./lesson-state.ts";
+import { nearestFigure } from "./nearest-figure.ts";
 import {
   canShowLesson,
   changedCode,
@@ -46,14 +48,25 @@ export function originOf(state: LessonState, id: string): Origin | null {
     : { kind: "reader", cells, canShowLesson: canShowLesson(state, id, edits) };
 }
 
-/** Whether an output cannot follow the reader's code, because that code fails in its own cell. */
-export const isBehindFailure = (state: LessonState, origin: Origin): boolean =>
-  origin.kind === "behind" && origin.cells.some((cell) => failedRun(state, cell) !== null);
+/**
+ * Whether a figure would pass for the result of code that fails in its own cell. The figure may not follow that code, because
+ * it hangs, or because the figure does not use the statement that throws.
+ */
+export function hidesFailure(state: LessonState, lesson: Lesson, id: string): boolean {
+  if (failedRun(state, id) !== null) return false;
+  const origin = originOf(state, id);
+  if (origin?.kind === "lesson") return false;
+  const behind = origin?.kind === "behind" ? origin.cells : [];
+  return [...behind, ...(lesson.silentCells ?? [])].some(
+    (cell) =>
+      failedRun(state, cell) !== null && (behind.includes(cell) || nearestFigure(state, lesson, cell) === id),
+  );
+}
 
 /** The run of a cell, if it has failed because of the code that is on the screen. */
 function failedRun(state: LessonState, id: string): EndedRun | null {
-  const { run } = state.cells[id]!;
-  if (run.phase !== "ended" || run.result.error === null) return null;
+  const run = state.cells[id]?.run;
+  if (run?.phase !== "ended" || run.result.error === null) return null;
   if (run.result.error.kind === "stopped" || run.result.error.kind === "crashed") return null;
   const { from, isCurrent } = shownOutput(state, id);
   return from === "run" && isCurrent ? run : null;

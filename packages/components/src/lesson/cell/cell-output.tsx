@@ -7,7 +7,7 @@ import { SweepUnderWay } from "../../figures/shown/shown-view.tsx";
 import { useNotebook } from "../../ui/page/context.ts";
 import { isLocked } from "../../session/accepted.ts";
 import { handlerErrorsIn } from "../../session/blame.ts";
-import { isBehindFailure, originOf } from "../../session/origin.ts";
+import { hidesFailure, originOf } from "../../session/origin.ts";
 import { isLesson, runsCells } from "../../session/session.ts";
 import { drawnRun, type LessonState } from "../../session/lesson-state.ts";
 import { drawnOutput, shownOutput } from "../../session/shown-output.ts";
@@ -42,7 +42,8 @@ export function CellOutput({ id, recorded, title, inputs, code }: CellOutputProp
   const origin = hasContent && isLesson(session) ? originOf(state, id) : null;
   // An output that only waits for the reader's code stays readable, and its note says so.
   const hasOldInputs = drawnOutput(state, id).changed.some((each) => each in state.inputs);
-  const isMarked = isOld && hasContent && (origin === null || hasOldInputs || isBehindFailure(state, origin));
+  const isMisleading = isLesson(session) && hidesFailure(state, session.lesson, id);
+  const isMarked = hasContent && (isMisleading || (isOld && (origin === null || hasOldInputs)));
   const note = hasContent && origin === null ? about.oldOutputMessage(state, id) : null;
   const isOwnRun = run.phase === "ended" && !run.isRecorded;
   const box = useHeldHeight(isRunning);

@@ -3,6 +3,9 @@ import { useMemo } from "react";
 import { judgmentIn } from "../../session/judgment.ts";
 import { blockingCell } from "../../session/words.ts";
 import type { CellResult, CellSource } from "../../session/result.ts";
+import { lessonIn } from "../../session/session.ts";
+import { withCallers } from "../../session/with-callers.ts";
+import { useNotebook } from "../../ui/page/context.ts";
 import { useNamedCells } from "../../ui/page/named-cells.ts";
 import { cellName } from "../../session/cell-name.ts";
 import { LineLink } from "../../ui/page/line-link.tsx";
@@ -63,7 +66,11 @@ type ChainHintsProps = {
 
 /** Hints on the code that a cell has run. After a successful run, only certain mistakes appear. */
 export function ChainHints({ cell, chain, edits = chain, result }: ChainHintsProps) {
-  const problems = useMemo(() => hintsOnRun(edits, chain, result), [edits, chain, result]);
+  const lesson = lessonIn(useNotebook(null).session);
+  const problems = useMemo(
+    () => hintsOnRun(edits, lesson === null ? chain : withCallers(lesson, chain), result),
+    [edits, chain, result, lesson],
+  );
   return <ProblemList title="This code may not do what you expect" problems={problems} cell={cell} />;
 }
 
