@@ -59,7 +59,7 @@ describe("a run", () => {
       { id: "numbers", source: "const a = 5;" },
       { id: "sum", source: "a + 1;" },
     ];
-    expect(requests).toEqual([{ chain, seed: 1, budget: 1000 }]);
+    expect(requests).toEqual([{ chain, seed: 1, budget: 1000, listsHandlerErrors: true }]);
     expect(brought, "the entry points of the whole lesson").toEqual(["numbers,sum,alone"]);
     expect(runOf("sum").phase).toBe("running");
     finish(resultOf("sum", valueOf("6")));
