@@ -55,16 +55,21 @@ test.each([
 
 const bothSuspected = /Here that's right.*exactly the same, so it also takes B for dead/;
 
+const speaksFirst = {
+  "const monitor = pingingMonitor(waitMs, isDead);": `
+    import { effects } from "lightcone";
+    const usual = pingingMonitor(waitMs, isDead);
+    const greeting = [{ suspected: [] }, effects().send("A", { type: "Pong" })];
+    const monitor = { ...usual, init: (context) => (context.self === "B" ? greeting : usual.init(context)) };`,
+};
+
 test.each([
   ["is unchanged", {}, bothSuspected],
   ["is very patient", { "waitMs = 100": "waitMs = 8000" }, /20 seconds.*also takes B for dead/],
-  ["pings very often", { "2 * waitMs": "15", "waitMs = 100": "waitMs = 12" }, bothSuspected],
-  [
-    "lets B speak first",
-    { "[{ suspected: [] }]": '[{ suspected: [] }, send("A", { type: "Pong" })]' },
-    bothSuspected,
-  ],
-  ["suspects nobody", { 'suspected: ["B"]': "suspected: []" }, /still trusts it.*also trusts B/],
+  ["pings very often", { "waitMs = 100": "waitMs = 7" }, bothSuspected],
+  ["waits for three missed pings", { ">= 1": ">= 3" }, bothSuspected],
+  ["lets B speak first", speaksFirst, bothSuspected],
+  ["suspects nobody", { "missedPings >= 1": "false" }, /still trusts it.*also trusts B/],
 ])("slow and dead look the same to a monitor that %s", async (_, edit, conclusion) => {
   expect(await captionsAfter("system-models", "slow-or-dead", edit)).toMatch(conclusion);
 });

@@ -1,5 +1,5 @@
 import { fails, judge, overSeeds } from "@lightcone/checkers/judge";
-import { ping } from "@lightcone/protocols/ping";
+import { ping, type State } from "@lightcone/protocols/ping";
 import {
   crash,
   crashStop,
@@ -20,7 +20,32 @@ for (const name of ["periodMs", "timeoutMs"] as const) {
 
 const _model = systemModel({ timing: synchronous({ deltaMs: 40 }), failures: crashStop({ f: 1 }) });
 const _options = { nodes: 3, model: _model, until: { timeMs: 2000 } };
-const _detector = ping(settings);
+const _ping = ping(settings);
+
+/** The scenes of failed checks use the same words as the lesson's game. */
+const _detector: typeof _ping = {
+  ..._ping,
+  always: {
+    "A suspects no running node": (nodes) =>
+      nodes.every(({ id, up }) => !up || !nodes.some(({ state }) => state?.suspected.includes(id))),
+  },
+  label: ({ type }) => type,
+  view({ waitingFor, suspected }, { self }) {
+    if (self !== "A") return { role: "healthy" };
+    if (suspected.length > 1) return { role: "“B and C are dead”" };
+    if (suspected.length > 0) return { role: `“${suspected[0]} is dead”` };
+    return { role: waitingFor.length > 0 ? `waits for ${waitingFor.join(" and ")}` : "“both are alive”" };
+  },
+  picture: {
+    opening: "A pings B and C, and starts its timeout.",
+    narrate({ timer, state, message, from }) {
+      if (message?.type === "Pong") return `${from}'s answer arrives.`;
+      const { suspected } = state as State;
+      if (timer !== "timeout" || suspected.length === 0) return undefined;
+      return `After ${settings.timeoutMs} ms without an answer, A takes ${suspected.join(" and ")} for dead.`;
+    },
+  },
+};
 
 /** In the first rounds, every message to and from B is as slow as the model allows. */
 const _slowest = [1, 2, 3].flatMap((nth) => [

@@ -1,52 +1,12 @@
 /** A raises no false alarm, but it misses a real crash too. */
-import {
-  asynchronous,
-  defineProtocol,
-  effects,
-  partiallySynchronous,
-  synchronous,
-  type Timing,
-} from "lightcone/simulation";
-type Alarm = "timeout" | "next round";
-
+// How long A waits for the Pong that answers its Ping.
 const waitMs = 100;
-const { send, setTimer } = effects<Probe, Alarm>();
-const askB = [
-  send("B", { type: "Ping" }),
-  setTimer("timeout", { afterMs: waitMs }),
-  setTimer("next round", { afterMs: 2 * waitMs }),
-];
 
-const monitor = defineProtocol<Opinion, Probe, Alarm>({
-  name: "health check",
-  init({ self }) {
-    if (self === "A") {
-      return [{ isWaiting: true, suspected: [] }, ...askB];
-    }
-    return [{ suspected: [] }];
-  },
-  onMessage: {
-    Ping: (state) => [state, send("A", { type: "Pong" })],
-    Pong: () => [{ isWaiting: false, suspected: [] }],
-  },
-  onTimer: {
-    timeout(state) {
-      if (state.isWaiting) {
-        return [{ ...state, suspected: [] }];
-      }
-      return [{ ...state, suspected: [] }];
-    },
-    "next round"(state) {
-      const waiting = { ...state, isWaiting: true };
-      return [waiting, ...askB];
-    },
-  },
-});
+// A calls this whenever that time is up. missedPings counts the Pings
+// since B's last Pong.
+function isDead(missedPings: number) {
+  return missedPings < 0;
+}
 
-const watch = (timing: Timing) => healthCheck(monitor, timing, waitMs);
-const networks = {
-  "Delays up to 50 ms": watch(synchronous({ deltaMs: 50 })),
-  "Any delay": watch(asynchronous()),
-  "Any delay at first": watch(partiallySynchronous({ gstMs: 5 * waitMs, deltaMs: 50 })),
-};
-show({ runs: networks }, "One protocol, three networks.");
+const monitor = pingingMonitor(waitMs, isDead);
+show(onThreeNetworks(monitor, waitMs), "One protocol, three networks.");
