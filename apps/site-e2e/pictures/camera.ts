@@ -40,6 +40,14 @@ export class Camera {
     return camera;
   }
 
+  /** Scrolls another subject to the top of the picture. */
+  async turnTo(subject: Locator): Promise<void> {
+    await subject.evaluate(
+      (element, top) => scrollBy({ top: element.getBoundingClientRect().top - top, behavior: "instant" }),
+      this.clip.y,
+    );
+  }
+
   /** Shows the page as it is, without advancing its clock. If nothing has changed, the last frame lasts longer. */
   async hold(durationMs: number): Promise<void> {
     const png = await this.page.screenshot({ clip: this.clip, animations: "disabled" });

@@ -1,4 +1,4 @@
-/** Screenshots of the game in the introduction. */
+/** Screenshots of games. */
 import { type Cell, type Course, expect } from "../src/course.ts";
 import { button } from "../src/notebook/notebook.ts";
 import type { Scene } from "../src/scene.ts";
@@ -26,14 +26,19 @@ export async function game(course: Course): Promise<Buffer> {
 }
 
 export async function opponent(course: Course): Promise<Buffer> {
-  const cell = await openGame(course);
-  await loseCopy(cell.scene);
-  await cell.scene.touch(/^Node A/, "Crash A");
+  await course.open("lessons/system-models/");
+  const cell = course.cell("three-networks");
+  await cell.scene.wake();
+  await cell.scene
+    .button(/^Message Ping/)
+    .nth(1)
+    .click();
+  await cell.scene.item("Delay it").click();
   await expect(cell.scene.caption).toContainText("You win.");
-  await applyEdit(cell, hastyRepair);
+  await applyEdit(cell, { before: "waitMs = 100", after: "waitMs = 1000" });
   await button(cell.locator.locator(".lc-bar"), "Attack my code").click();
   await expect(cell.scene.caption).toContainText("The opponent wins.");
-  await expect(cell.locator).toContainText("Your code lost in two moves.");
+  await expect(cell.locator).toContainText("Your code lost in one move.");
   return closeUp(cell.locator);
 }
 

@@ -29,6 +29,24 @@ test.each([
   expect(notebook(pieces).dependentsOf(id)).toEqual([]);
 });
 
+test("the health check explains a rule that returns no verdict", async () => {
+  const lesson = await lessonWith("system-models");
+  const { id, source } = lesson.cells[0]!;
+  const { error } = await resultOf(lesson, { id, source: source.replace("return ", "") }, id);
+  expect(error?.message).toContain("isDead(0) returned undefined. It must return true or false.");
+});
+
+test("only the exercise offers to repair the introduction's plan", async () => {
+  const lesson = await lessonWith("introduction");
+  const game = lesson.cells[0]!;
+  const { outputs } = await resultOf(lesson, game, game.id);
+  expect(game.isFolded).toBe(true);
+  expect(outputs[0].shown.data.appearance.goal).toMatchObject({
+    attack: false,
+    repair: { exercise: "keep-the-photo" },
+  });
+});
+
 const edits = [
   {
     slug: "flp",

@@ -66,6 +66,8 @@ function run(path: string, part: RegExp, replacement: (move: number) => string):
     const source = (await cell.locator(".lc-listing code").allTextContents()).join("");
     if (!part.test(source)) throw new Error(`The first cell does not contain ${part}.`);
     await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+    const codeButton = cell.locator("[data-do=code]");
+    if ((await codeButton.count()) > 0) await codeButton.click();
     const editButton = cell.locator(".lc-bar button:text-is('Edit')");
     await editButton.click();
     await page.waitForTimeout(readingMs);
