@@ -57,7 +57,7 @@ const bothSuspected = /Here that's right.*exactly the same, so it also takes B f
 
 const speaksFirst = {
   "const monitor = pingingMonitor(waitMs, isDead);": `
-    import { effects } from "lightcone";
+    import { effects } from "lightcone/simulation";
     const usual = pingingMonitor(waitMs, isDead);
     const greeting = [{ suspected: [] }, effects().send("A", { type: "Pong" })];
     const monitor = { ...usual, init: (context) => (context.self === "B" ? greeting : usual.init(context)) };`,
