@@ -34,13 +34,24 @@ test("the lists are those that Git gives", { tags: "deep" }, async () => {
   });
 });
 
+/** An input goes with the cells that read it. It must stay while a saved edit that still runs may use it. */
+function isCutInput(slug, name) {
+  const cutCells = successorsOf(slug).flatMap(cutCellsOf);
+  const readers = releasedNames.lessons[slug]
+    .map((line) => line.split(/:|<-/).map(wordsIn))
+    .filter(([, , uses]) => uses.includes(name));
+  return readers.length > 0 && readers.every(([[id]]) => cutCells.includes(id));
+}
+
 test("every part of a released lesson can still be found under its old address, also if the lesson was renamed or split", () => {
   for (const [slug, parts] of Object.entries(released.lessons)) {
     const successors = successorsOf(slug);
     expect(successors, `No lesson has the slug or the former slug ${slug}`).not.toEqual([]);
     const today = successors.map(partsOf);
     for (const [kind, ids] of Object.entries(parts)) {
-      const missing = wordsIn(ids).filter((id) => !today.some((lesson) => lesson[kind].includes(id)));
+      const missing = wordsIn(ids)
+        .filter((id) => !today.some((lesson) => lesson[kind].includes(id)))
+        .filter((id) => kind !== "inputs" || !isCutInput(slug, id));
       expect({ slug, kind, missing }, keepIds).toEqual({ slug, kind, missing: [] });
     }
     const anchors = successors.flatMap(anchorsOf);

@@ -8,6 +8,7 @@ import {
   type LessonIR,
   type LessonQuestion,
 } from "@lightcone/lessons";
+import { cutCellsOf } from "@lightcone/lessons/successors";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { loadLesson, openCourseAt } from "../../src/course/load.ts";
 import { course as folder } from "../../src/folders.ts";
@@ -42,6 +43,12 @@ const namesOf = (lesson: LessonIR) => [
   ...anchorsOf({ ...lesson, mentions: [] }),
   ...lesson.inputs.map(({ name }) => `input ${name}`),
 ];
+
+/** An input goes with the code that reads it, if all of that was cut. */
+function isCutInput(old: LessonIR, name: string, cutCells: readonly string[]): boolean {
+  const readers = editsOf(old).filter(({ source }) => new RegExp(`\\b${name}\\b`).test(source));
+  return readers.length > 0 && readers.every(({ id }) => cutCells.includes(id));
+}
 
 /** Rewording a question changes none of this. */
 const shapeOf = ({ kind, options, range }: LessonQuestion) => [
@@ -85,8 +92,11 @@ describe("all releases", { tags: "deep" }, () => {
 
   test("every anchor and input is still in the lesson or in one of its successors", async () => {
     for (const old of released) {
-      const kept = (await successorsOf(old.slug)).flatMap(namesOf);
-      const lost = namesOf(old).filter((name) => !kept.includes(name));
+      const successors = await successorsOf(old.slug);
+      const kept = successors.flatMap(namesOf);
+      const cutCells = successors.flatMap(cutCellsOf);
+      const inputs = old.inputs.filter(({ name }) => !isCutInput(old, name, cutCells));
+      const lost = namesOf({ ...old, inputs }).filter((name) => !kept.includes(name));
       expect.soft(lost, `${old.slug} of ${old.release}`).toEqual([]);
     }
   });
