@@ -9,6 +9,7 @@ import {
   type LessonQuestion,
 } from "@lightcone/lessons";
 import { cutCellsOf } from "@lightcone/lessons/successors";
+import { parseCell } from "@lightcone/notebook";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { loadLesson, openCourseAt } from "../../src/course/load.ts";
 import { course as folder } from "../../src/folders.ts";
@@ -46,7 +47,10 @@ const namesOf = (lesson: LessonIR) => [
 
 /** An input goes with the code that reads it, if all of that was cut. */
 function isCutInput(old: LessonIR, name: string, cutCells: readonly string[]): boolean {
-  const readers = editsOf(old).filter(({ source }) => new RegExp(`\\b${name}\\b`).test(source));
+  const readers = editsOf(old).filter(({ source }) => {
+    const parsed = parseCell(source);
+    return parsed.ok && parsed.cell.references.some((reference) => reference.name === name);
+  });
   return readers.length > 0 && readers.every(({ id }) => cutCells.includes(id));
 }
 
