@@ -69,7 +69,7 @@ export type RunEvents = {
   ): (EventPlace & { readonly seed: number; readonly trace: object | null }) | "captured" | null;
   /** Null unless the value is a run that has printed. `repeat` runs it again for its most important lines. */
   printsOf(value: unknown): { readonly trace: object; readonly count: number; repeat(): Prints } | null;
-  /** Empty unless the value is a run whose services have answered errors with the status 500. */
+  /** Empty unless the value is a run whose services have answered errors with the status 500. @internal */
   handlerErrorsOf?(value: unknown, describer: Describer): readonly HandlerError[];
   /** The event whose handler is running now; null outside of handlers. */
   runningEvent?(describer: Pick<Describer, "inspect">): FailedEvent | null;

@@ -125,7 +125,7 @@ export class LiveRun {
     trace?.deeds.set(step.event, (trace.deeds.get(step.event) ?? new Set<string>()).add(deed));
   }
 
-  /** Keeps the first error of each place, so that a page can show its line. */
+  /** Keeps the first error of each place, so that a page can show its line. @internal */
   keepError(thrown: HandlerError): void {
     const known = this.#world.trace?.handlerErrors;
     if (known === undefined || known.length === MOST_HANDLER_ERRORS) return;
