@@ -33,14 +33,22 @@ export function historySvg({
   const state = dots.find((dot) => dot.state !== null)?.state;
   const colors = colorsOf(lanes);
   const groups = [
-    element("g", { class: "lc-lanes", ...hidden }, lanes.map((lane) => laneElement(lane, colors))),
+    element(
+      "g",
+      { class: "lc-lanes", ...hidden },
+      lanes.map((lane) => laneElement(lane, colors)),
+    ),
     element("g", { class: "lc-conflict", ...hidden }, conflict ? conflictElements(conflict) : []),
     element(
       "g",
       { class: "lc-bars", role: "list", "aria-label": "Operations" },
       bars.map((bar) => barElement(bar, bar === witness, colors)),
     ),
-    element("g", { class: "lc-effects", ...hidden }, dots.map((dot) => effectElement(dot, colors))),
+    element(
+      "g",
+      { class: "lc-effects", ...hidden },
+      dots.map((dot) => effectElement(dot, colors)),
+    ),
     element(
       "g",
       { class: "lc-refutation", ...hidden },
@@ -109,7 +117,9 @@ type Colors = ReadonlyMap<number, string>;
 
 /** The colors follow the names, so that they do not depend on who acts first. Short names come first, as c2 before c10. */
 function colorsOf(lanes: readonly HistoryLane[]): Colors {
-  const byName = [...lanes].sort((a, b) => a.fullName.length - b.fullName.length || (a.fullName < b.fullName ? -1 : 1));
+  const byName = [...lanes].sort(
+    (a, b) => a.fullName.length - b.fullName.length || (a.fullName < b.fullName ? -1 : 1),
+  );
   return new Map(byName.map(({ client }, place) => [client, nodeClass(place)]));
 }
 
