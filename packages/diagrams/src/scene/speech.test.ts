@@ -43,23 +43,27 @@ test.each([
 const textsOf = (mark) => (typeof mark === "string" ? [mark] : mark.children.flatMap(textsOf));
 
 test.each([
-  [200, "no", "B: no."],
-  [500, "✗ no", "B: no, which is a refusal or an error."],
-])("an answer with status %i that nobody has judged appears as %j", (status, bubble, spoken) => {
-  const answering = defineProtocol({
-    name: "answering",
-    init: ({ self }) => (self === "A" ? [0, effects().send("B", { type: "Answer", status })] : [0]),
-    onMessage: { Answer: (state) => [state] },
-    onTimer: {},
-  });
-  const run = simulate(answering, { nodes: 2, model }).drawn({ clients: ["B"], label: () => "no" });
-  const staging = stagingOf(executionOf(run));
-  const moment = momentAt(staging, storyOf(staging).steps.at(-1), { since: null, subject: null });
-  for (const width of [760, 340]) {
-    const floor = floorOf(staging, { width, height: 420 });
-    const texts = [floor.back(moment), floor.front(moment).marks].flatMap(textsOf);
-    const answers = texts.filter((text) => text.endsWith("no"));
-    expect(answers.map((text) => text.replace("B: ", ""))).toEqual([bubble]);
-  }
-  expect(momentWords(staging, moment)).toContain(spoken);
-});
+  [200, "no", "no", "B: no."],
+  [500, "no", "✗ no", "B: no, which is a refusal or an error."],
+  [500, "✗ no", "✗ no", "no, which is a refusal or an error."],
+])(
+  "an answer with status %i and the label %j, which nobody has judged, appears as %j",
+  (status, label, bubble, spoken) => {
+    const answering = defineProtocol({
+      name: "answering",
+      init: ({ self }) => (self === "A" ? [0, effects().send("B", { type: "Answer", status })] : [0]),
+      onMessage: { Answer: (state) => [state] },
+      onTimer: {},
+    });
+    const run = simulate(answering, { nodes: 2, model }).drawn({ clients: ["B"], label: () => label });
+    const staging = stagingOf(executionOf(run));
+    const moment = momentAt(staging, storyOf(staging).steps.at(-1), { since: null, subject: null });
+    for (const width of [760, 340]) {
+      const floor = floorOf(staging, { width, height: 420 });
+      const texts = [floor.back(moment), floor.front(moment).marks].flatMap(textsOf);
+      const answers = texts.filter((text) => text.endsWith("no"));
+      expect(answers.map((text) => text.replace("B: ", ""))).toEqual([bubble]);
+    }
+    expect(momentWords(staging, moment)).toContain(spoken);
+  },
+);

@@ -105,9 +105,10 @@ const MARGIN = 8;
 function bubbleOf(member: Present | undefined): Words | null {
   if (!member?.speech) return null;
   const { mood, text } = member.speech;
-  if (member.isToldWrong) return { text: `✗ ${text}`, look: "lc-sc-wrong" };
+  const marked = text.startsWith("✗") ? text : `✗ ${text}`; // an author's label may have the mark already
+  if (member.isToldWrong) return { text: marked, look: "lc-sc-wrong" };
   if (mood === "waits") return { text: `${text} …`, look: "lc-sc-waits" };
-  return { text: mood === "refused" ? `✗ ${text}` : text, look: "lc-sc-told" };
+  return { text: mood === "refused" ? marked : text, look: "lc-sc-told" };
 }
 
 const BUBBLE_HEIGHTS = [31, 42, 54];
