@@ -190,3 +190,15 @@ test("the menus of a reduced drawing are where its nodes are", () => {
   expect(drawing.attributes.transform).toBe("scale(0.8)");
   for (const key of ["x", "y", "width", "height"]) expect(box[key]).toBeCloseTo(0.8 * card[key], 0);
 });
+
+test.each(phone)(
+  "on a phone of %i pixels, two runs with clients stand side by side, and fit on one screen",
+  (width) => {
+    const staging = registerRun({ Ann: "A", Bob: "B" });
+    const { columns, height } = sizeOf([staging, staging], width);
+    expect(columns).toBe(2);
+    expect(height).toBeLessThanOrEqual(480);
+    const crowded = registerRun({ Ann: "A", Cem: "A", Bob: "B" });
+    expect(sizeOf([crowded, crowded], width).columns).toBe(1);
+  },
+);

@@ -135,7 +135,7 @@ function seatsInColumn(
     });
 }
 
-/** One client is in line with its server. Two stand back to back in the middle. */
+/** One client is in line with its server, or at the edge if its bubble needs the room. Two stand back to back in the middle. */
 function seatsInBand(
   clients: readonly Client[],
   serverOf: (client: Client) => Point,
@@ -150,7 +150,8 @@ function seatsInBand(
   return [...clients]
     .sort((a, b) => serverOf(a).x - serverOf(b).x)
     .map((client, place) => {
-      const x = isAlone ? serverOf(client).x : middle + (place - 0.5) * BUST;
+      const alone = room.width < 2 * SLIM.width ? room.x + BUST / 2 : serverOf(client).x;
+      const x = isAlone ? alone : middle + (place - 0.5) * BUST;
       const width = room.width / clients.length;
       const area = { x: room.x + place * width, y: top, width, height };
       const speaks = (isAlone ? x > middle - 1 : place === 0) ? "left" : "right";

@@ -33,7 +33,7 @@ export function sizeOf(
   isOnSlide = false,
 ): FloorSize & { readonly columns: number } {
   const isUpright = width < UPRIGHT;
-  const columns = isUpright ? 1 : columnsFor(stagings, width, isOnSlide);
+  const columns = isUpright ? uprightColumns(stagings) : columnsFor(stagings, width, isOnSlide);
   const rows = stagings.length / columns;
   const { least, most } = heightsFor(stagings, rows, isUpright, isOnSlide && !isUpright);
   // The served picture has the same height as the live one, so a typical width decides.
@@ -62,11 +62,22 @@ function columnsFor(stagings: readonly Staging[], width: number, isOnSlide: bool
   return stagings.every(fits) ? columns : 1;
 }
 
+/** Two runs with clients would need more than a phone's screen, one below the other. If each is a single file, they stand side by side. */
+function uprightColumns(stagings: readonly Staging[]): number {
+  const isFile = (staging: Staging) =>
+    staging.view === "cards" &&
+    staging.servers.length <= 2 &&
+    staging.clients.length > 0 &&
+    clientsBySide(staging, true).every((side) => side.length <= 1);
+  return stagings.length === 2 && stagings.every(isFile) ? 2 : 1;
+}
+
 /** The usual height of each drawing, and the limit up to which it grows if it then shows more. */
 function heightsFor(stagings: readonly Staging[], rows: number, isUpright: boolean, isLow: boolean) {
   const lowered = (height: number) => (isLow ? Math.min(height, height > 340 ? 290 : 270) : height);
   const count = stagings.length;
   if (count === 1) return { least: lowered(heightOf(stagings[0]!, isUpright)), most: isUpright ? 560 : 460 };
+  if (rows === 1 && isUpright) return { least: Math.max(...stagings.map(leastUprightHeight)), most: 480 };
   if (rows === 1) return { least: lowered(320), most: 460 };
   if (rows < count) return { least: lowered(340) / 2, most: 240 };
   const share = Math.floor(lowered(isUpright ? 500 : 400) / count) - TITLE;
