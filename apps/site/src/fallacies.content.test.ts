@@ -30,7 +30,7 @@ function edited(source: string, edit: Edit): string {
   }, source);
 }
 
-function sceneAfter(scene: string, cell: string, edit: Edit, inputs = {}) {
+function resultAfter(scene: string, cell: string, edit: Edit, inputs = {}) {
   vi.stubGlobal("fetch", undefined); // services refuse to run beside a real network
   const chosen = lesson.inputs.map((input) => ({ ...input, value: inputs[input.name] ?? input.value }));
   const pieces = piecesOf({ ...lesson, inputs: chosen }).map((piece) =>
@@ -40,10 +40,11 @@ function sceneAfter(scene: string, cell: string, edit: Edit, inputs = {}) {
     .chainOf(scene)
     .map((id) => pieces.find((piece) => piece.id === id));
   const { seed, budget } = lesson.cells.find(({ id }) => id === scene);
-  const { error, outputs } = executeChain(
-    { chain, seed, budget },
-    { library, realm: runInNewContext("globalThis") },
-  );
+  return executeChain({ chain, seed, budget }, { library, realm: runInNewContext("globalThis") });
+}
+
+function sceneAfter(scene: string, cell: string, edit: Edit, inputs = {}) {
+  const { error, outputs } = resultAfter(scene, cell, edit, inputs);
   expect(error).toBeNull();
   const { opening, narration } = outputs[0].shown.data.appearance;
   return { opening, verdict: narration.at(-1).text };
@@ -64,6 +65,8 @@ type Ticket = {
   answer: string;
   /** The edit that the hint suggests. The hint must contain its code. */
   hinted: Edit;
+  /** What the hint says, if it gives no code. */
+  hintWords?: string;
   right: Record<string, Edit>;
   wrong: Record<string, [RegExp, Edit]>;
 };
@@ -75,6 +78,11 @@ const afterSignature = /(?<=return "forged";)/;
 const ship = 'await fetch("http://stock/parcels", post);';
 const refund = 'await fetch("http://bank/refunds", post);';
 const beforeCount = /(?<=lampsLeft\(\) \{)/;
+const lookup = /const lookup[^]*?json\(\);/;
+const findHost = 'await (await fetch("http://catalog/hosts/lamps")).json()';
+const countAt = (host: string) => `await (await fetch(\`http://${host}/lamps\`)).json()`;
+const changingHost: Edit[number] = ["const host", "let host"];
+const spendingAt = (id: string): Edit => [[afterSignature, spend.replace("${voucher.id}", id)]];
 const transferUrl = "`http://bank/transfers/${order}`";
 const waitingUrl = "`http://bank/transfers/${order}?wait`";
 
@@ -86,16 +94,32 @@ const tickets: Record<string, Ticket> = {
     answer: "1147 dollars",
     hinted: [["size=10", "size=100"]],
     right: {
-      "all pages at once, in the reader's own words": [
+      "eight pages at once, in the reader's own words": [
         [
           /let total[^]*dollars`;/,
           `const get = async (page) => (await fetch("http://bank/payments?size=20&page=" + page)).json();
-          const pages = await Promise.all([1, 2, 3, 4, 5, 6, 7, 8].map(get));
+          const pages = [];
+          while (pages.at(-1)?.nextPage !== null)
+            pages.push(...(await Promise.all([1, 2, 3, 4, 5, 6, 7, 8].map((n) => get(pages.length + n)))));
           return "You have spent $" + pages.flatMap((page) => page.payments).reduce((a, b) => a + b) + ".";`,
         ],
       ],
     },
     wrong: {
+      "at most two large pages": [
+        isNewLater,
+        [
+          ["size=10", "size=100"],
+          ["page !== null", "page !== null && page <= 2"],
+        ],
+      ],
+      "too large a page, whose refusal counts as empty": [
+        /^✗ .* The bank has refused “GET \/payments”: size must be 1 to 100\.$/,
+        [
+          ["size=10", "size=1000"],
+          ["const answer =", 'if (!response.ok) return "0 dollars"; const answer ='],
+        ],
+      ],
       "only the first page": [isNew, [["answer.nextPage", "null"]]],
       "one large page": [
         isNewLater,
@@ -121,6 +145,7 @@ const tickets: Record<string, Ticket> = {
     },
     wrong: {
       "only the first products": [isNew, [['/products"', '/products?limit=100"']]],
+      "only ten of a kind": [isNewLater, [['/products"', '/products?limit=10&kind=" + kind']]],
       "always lamps": [isNewLater, [['/products"', '/products?kind=lamp"']]],
       "quotes in place of backticks": [isNew, [['/products"', '/products?kind=${kind}"']]],
       "a faster filter": [
@@ -154,15 +179,25 @@ const tickets: Record<string, Ticket> = {
     wrong: {
       "ignores the bank's answer": [holds, [[afterSignature, spend.replace(/if .*/, "")]]],
       "drops the signature": [returns, [[/if \(!hasOur.*/, spend]]],
-      "looks first, and spends later": [
+      "the whole voucher as its id": [
+        /^✗ There's a new .* refused “POST \/vouchers\/\[object Object\]”: no such voucher\.$/,
+        spendingAt("${voucher}"),
+      ],
+      "a misspelled id": [
+        /^✗ There's a new .* refused “POST \/vouchers\/undefined”: no such voucher\.$/,
+        spendingAt("${voucher.ID}"),
+      ],
+      "the same id for all": [/^✗ On another day, .* Bob has a voucher .* gets 0 lamps\.$/, spendingAt("7")],
+      "spends a forged voucher": [isNewLater, [[/(?=if \(!hasOur)/, spend]]],
+      "no method": [
+        /^✗ .* The bank has refused “GET \/vouchers\/7”: method must be POST\.$/,
+        [[afterSignature, 'await fetch("http://bank/vouchers/" + voucher.id);']],
+      ],
+      "one address for all": [
         returns,
         [
-          [
-            afterSignature,
-            `const url = "http://bank/vouchers/" + voucher.id;
-            if (await (await fetch(url)).json()) return "already spent";
-            await fetch(url, { method: "POST" });`,
-          ],
+          [afterSignature, spend],
+          ["body: address", 'body: address === "Mill Lane" ? address : "Elm Street"'],
         ],
       ],
       "blocks the thief's address": [
@@ -172,28 +207,44 @@ const tickets: Record<string, Ticket> = {
     },
   },
   "topology doesn't change": {
-    cell: "lamps-left",
+    cell: "start-shop",
     scene: "moved-lamps",
     head: "lampsLeft() {",
     answer: "50 in stock",
-    hinted: [[beforeCount, "await this.start();"]],
+    hinted: [
+      [lookup, ""],
+      [
+        beforeCount,
+        'const lookup = await fetch("http://catalog/hosts/lamps"); const host = await lookup.json();',
+      ],
+    ],
+    hintWords: "Move the two lines that find `host` to the top of `lampsLeft`",
     right: {
       "an address that expires": [
-        ["this.host = await response.json();", "this.host = await response.json(); this.since = Date.now();"],
-        [beforeCount, "if (Date.now() - this.since > 30_000) await this.start();"],
+        ["const host", "let since = Date.now(); let host"],
+        [beforeCount, `if (Date.now() - since > 30_000) { host = ${findHost}; since = Date.now(); }`],
       ],
     },
     wrong: {
-      "the new address for good": [returns, [["${this.host}", "depot"]]],
-      "a lookup without await": [holds, [[beforeCount, "this.start();"]]],
-      "a new lookup only if there are no lamps": [
+      "the new address for good": [returns, [["${host}", "depot"]]],
+      "a lookup for the first customer only": [
         returns,
         [
-          [
-            beforeCount,
-            "if ((await (await fetch(`http://${this.host}/lamps`)).json()) === 0) await this.start();",
-          ],
+          [lookup, "let host;"],
+          [beforeCount, `host ??= ${findHost};`],
         ],
+      ],
+      "a new lookup only if there are no lamps": [
+        returns,
+        [changingHost, [beforeCount, `if ((${countAt("${host}")}) === 0) host = ${findHost};`]],
+      ],
+      "the depot, unless it's empty": [
+        returns,
+        [changingHost, [beforeCount, `if ((${countAt("depot")}) > 0) host = "depot";`]],
+      ],
+      "the larger number": [
+        returns,
+        [[beforeCount, `return Math.max(${countAt("depot")}, ${countAt("stock")});`]],
       ],
     },
   },
@@ -211,10 +262,30 @@ const tickets: Record<string, Ticket> = {
           await fetch("http://bank/charges", post);
           clearInterval(renewal);`,
         ],
+        [ship, `if (!(${ship.slice(0, -1)}).ok) { ${refund} return "sold out"; }`],
       ],
     },
     wrong: {
-      "keeps her money": [holds, [[ship, `if (!(${ship.slice(0, -1)}).ok) return "sold out";`]]],
+      "keeps her money, and the expired hold is not blamed": [
+        /^✗ The complaint still holds\. .* gets no lamp\.$/,
+        [[ship, `if (!(${ship.slice(0, -1)}).ok) return "sold out";`]],
+      ],
+      "refunds without a method": [
+        /^✗ The complaint still holds\. .* The bank has refused “GET \/refunds”: method must be POST\.$/,
+        [
+          [
+            ship,
+            `if (!(${ship.slice(0, -1)}).ok) { await fetch("http://bank/refunds"); return "sold out"; }`,
+          ],
+        ],
+      ],
+      "ships first, whatever the stock answers": [
+        returns,
+        [
+          [ship, ""],
+          ["// lasts for a minute", ship],
+        ],
+      ],
       "refunds, but promises the lamp": [holds, [[ship, `if (!(${ship.slice(0, -1)}).ok) ${refund}`]]],
       "expects an exception": [holds, [[ship, `try { ${ship} } catch { ${refund} return "sold out"; }`]]],
       "always refunds": [isNewLater, [[/return "on its way";/, `${refund} return "sold out";`]]],
@@ -234,6 +305,10 @@ const tickets: Record<string, Ticket> = {
       ],
     },
     wrong: {
+      "the same order for all": [
+        /^✗ On another day, .* refused “GET \/transfers\/order-17”: no such order\.$/,
+        [[transferUrl, '"http://bank/transfers/order-17?wait"']],
+      ],
       "a longer pause": [returns, [["sleep(100)", "sleep(2000)"]]],
       "a much longer pause": [isNew, [["sleep(100)", "sleep(15000)"]]],
       "one long poll, whatever its answer": [
@@ -263,6 +338,13 @@ const tickets: Record<string, Ticket> = {
     wrong: {
       "converts the rounded number": [holds, [["details.parcel", "String(details.parcel)"]]],
       "turns the text into a number": [holds, [["details.parcel", "Number(details.parcelText)"]]],
+      "the same order for all": [
+        isNewLater,
+        [
+          ["details.parcel", "details.parcelText"],
+          ["${order}", "order-17"],
+        ],
+      ],
       "adds one": [isNewLater, [["details.parcel", "BigInt(details.parcel) + 1n"]]],
     },
   },
@@ -272,7 +354,7 @@ const withoutSpaces = (code: string) => code.replaceAll(/\s/g, "");
 
 describe.each(Object.entries(tickets))(
   "%s",
-  (fallacy, { cell, scene, head, answer, hinted, right, wrong }) => {
+  (fallacy, { cell, scene, head, answer, hinted, hintWords, right, wrong }) => {
     let original;
     beforeAll(() => void (original = sceneAfter(scene, cell, [])));
 
@@ -289,7 +371,8 @@ describe.each(Object.entries(tickets))(
     test("the hint's repair settles it", () => {
       const section = text.split("\n## ").find((one) => one.toLowerCase().startsWith(fallacy));
       const hint = /<Question[^]*<\/Question>/.exec(section)[0];
-      for (const [, code] of hinted) expect(withoutSpaces(hint)).toContain(withoutSpaces(code));
+      for (const words of hintWords ? [hintWords] : hinted.map(([, code]) => code))
+        expect(withoutSpaces(hint)).toContain(withoutSpaces(words));
       expect(verdictOn(hinted)).toMatch(settled);
     });
 
@@ -316,4 +399,30 @@ test.each([
   const { scene, cell, hinted } = tickets[fallacy];
   expect(sceneAfter(scene, cell, [], inputs).verdict).toMatch(/^These conditions hide the mistake/);
   expect(sceneAfter(scene, cell, hinted, inputs).verdict).toMatch(settled);
+});
+
+test.each<[string, Edit, string[], string[], string]>([
+  ["latency is zero", [["size=10", "size=1000"]], ["Ann"], ["delay", "calls"], "size must be 1 to 100"],
+  [
+    "topology doesn't change",
+    [[beforeCount, "await self.start();"]],
+    ["Ann"],
+    ["tells Ann", "lamps are at", "lamps"],
+    "any lamps?",
+  ],
+  [
+    "the network is secure",
+    [[afterSignature, spend.replace("const response", "response")]],
+    ["Ann", "Mallory"],
+    ["waits for", "sent", "spent"],
+    "voucher 7",
+  ],
+])("%s: a run that throws keeps its clients, cards and labels", (fallacy, edit, people, fields, label) => {
+  const { scene, cell } = tickets[fallacy];
+  const { error, outputs } = resultAfter(scene, cell, edit);
+  expect(error.cell).toBe(cell);
+  const { clients, views, labels } = outputs[0].shown.data.appearance;
+  expect(clients).toEqual(people);
+  expect(new Set(views.parts.map(([name]) => name))).toEqual(new Set(fields));
+  expect(labels).toContain(label);
 });
