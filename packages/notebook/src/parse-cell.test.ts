@@ -188,6 +188,8 @@ describe("code that a cell cannot contain", () => {
     ["const f = () => { const a = ; };", 1, 29, "Unexpected `;`.", null],
     ["const a = 1;\nconst b = ) 2", 2, 11, "Unexpected `)`.", null],
     ["f([\n  g(1)\n  g(2),\n]);", 3, 3, "Unexpected `g`.", /comma is probably missing/],
+    ["try {\n  f();\n} except {\n}", 3, 3, "TypeScript has no `except`.", /catch \(error\)/],
+    ["try {\n  f();\n}\nexcept:\n  g();", 4, 1, "TypeScript has no `except`.", /catch \(error\)/],
     ["f({ log: [] acks: 0 });", 1, 13, "Unexpected `acks`.", /comma is probably missing/],
     ["if (not done) {}", 1, 9, "Unexpected `done`.", null],
     ["f({ window=3 });", 1, 11, "A field of an object needs `:` instead of `=`.", /name: value/],

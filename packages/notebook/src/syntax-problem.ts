@@ -1,5 +1,5 @@
 import { exported, type CellProblem, type Unit } from "./rules.ts";
-import { parseProgram } from "./syntax.ts";
+import { parseProgram, type Position } from "./syntax.ts";
 import { openBracketIn, openTemplateIn, outdentedBracketIn } from "./unclosed.ts";
 
 type Words = Pick<CellProblem, "message" | "hint">;
@@ -30,11 +30,20 @@ export function problemOfError(error: unknown, source: string, unit: Unit): Cell
   if (error.message.startsWith("Not enough stack")) return tooDeep;
   const place = { line: loc.line, column: loc.column + 1 };
   if (/^Export '/.test(error.message)) return { ...place, ...exported[unit] };
+  const except = exceptAfterTry(error, source);
+  if (except !== null)
+    return {
+      ...except,
+      message: "TypeScript has no `except`.",
+      hint: "Write `try { … } catch (error) { … }`.",
+    };
   const template = openTemplateIn(source, pos);
   if (template !== null) return { ...template, message: "Unterminated template.", hint: endTemplate };
   const words = wordsOf(error, source.slice(pos), unit);
   const { message } = words;
   if (error.message.startsWith("Unexpected")) {
+    // A language hint says what to write instead.
+    if (isFString(source, pos)) return { ...place, message: "TypeScript has no f-strings.", hint: null };
     if (followsApostrophe(source, pos))
       return {
         ...place,
@@ -56,6 +65,19 @@ export function problemOfError(error: unknown, source: string, unit: Unit): Cell
 }
 
 const hintFor = (message: string) => hints.find(([pattern]) => pattern.test(message))?.[1] ?? null;
+
+/** The parser blames the `try`, when it has just read the word after its block. */
+function exceptAfterTry(
+  error: SyntaxError & { readonly raisedAt?: number },
+  source: string,
+): Position | null {
+  if (!error.message.startsWith("Missing catch")) return null;
+  const lines = source.slice(0, error.raisedAt).split("\n");
+  const column = lines.at(-1)!.search(/\bexcept$/) + 1;
+  return column === 0 ? null : { line: lines.length, column };
+}
+
+const isFString = (source: string, pos: number) => /\bf["']$/.test(source.slice(0, pos + 1));
 
 /** As in `'it doesn't'`. */
 const followsApostrophe = (source: string, pos: number) =>

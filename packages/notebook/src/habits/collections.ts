@@ -28,10 +28,25 @@ const isUsedAsIndex = (use: Node): boolean => {
   );
 };
 
+/** A key is a string, so code that reads any other field of it expects an item. */
+function isUsedAsItem(use: Node): boolean {
+  const access = parentOf(use)!;
+  if (access["object"] !== use) return false;
+  const field: unknown = fieldOf(access) || child(access, "property")!["value"];
+  return typeof field === "string" && /^\D/.test(field) && !(field in String.prototype);
+}
+
 const loopOverIndices: Rule = (node, tree) => {
-  if (node.type !== "ForInStatement" || kindOf(child(node, "right"), tree) !== "array") return null;
+  if (node.type !== "ForInStatement") return null;
   const variable = partOf(children(child(node, "left")!, "declarations")[0] ?? null, "id");
   const uses = variable && usesOf(variable, tree);
+  if (kindOf(child(node, "right"), tree) !== "array")
+    return (
+      uses?.some(isUsedAsItem) === true &&
+      certain(
+        "`for … in` gives indices or keys, not items. For the items of an array, write `for (const item of list)`.",
+      )
+    );
   if (uses !== null && (uses.length === 0 || uses.some(isUsedAsIndex))) return null;
   return certain(
     '`for … in` gives the indices of an array: "0", "1" and so on. For its items, write `for (const item of list)`.',

@@ -1,4 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { problemOfError } from "../syntax-problem.ts";
+import { parseProgram } from "../syntax.ts";
 import { languageHints, withExpectedTypes } from "./index.ts";
 
 const others = [
@@ -125,6 +127,19 @@ describe("language hints", () => {
   ])("accept %s", (body) => expect(hintsIn(body)).toEqual([]));
 });
 
+it("an f-string is not taken for a missing comma", () => {
+  const source = 'fetch(f"/items/{id}");';
+  expect.assertions(1);
+  try {
+    parseProgram(source);
+  } catch (error) {
+    expect(problemOfError(error, source, "cell")).toMatchObject({
+      message: "TypeScript has no f-strings.",
+      hint: null,
+    });
+  }
+});
+
 describe("in services", () => {
   const services = 'import { defineServices } from "lightcone/services";';
   const waiting = "async function wait() { await new Promise((resolve) => setTimeout(resolve, 50)); }";
@@ -176,6 +191,39 @@ describe("in services", () => {
     "return Response.json({ timeout: 5, data: 1 });",
     "const own = { status_code: 1 }; return own.status_code;",
   ])("the names are the reader's own in %s", (body) => expect(hintsInAsync(body)).toEqual([]));
+
+  const hintsInMethod = (body: string, parameters = "kind") =>
+    languageHints(
+      `class Shop { host = ""; async start() { this.host = await fetch("a"); } async get(${parameters}) {\n${body}\n} }`,
+      { others: [services] },
+    );
+
+  // A scene that ends badly is no failed run, so it shows only certain hints.
+  it.each([
+    ['return fetch("http://catalog/?kind={kind}");', "backticks"],
+    ['return fetch("http://catalog/?kind=${kind}");', "backticks"],
+    ['return fetch(f"http://catalog/?kind={kind}");', "backticks"],
+    ["return fetch(f`http://catalog/?kind=${kind}`);", "no `f`"],
+    ["await self.start();", "`this.start`"],
+    ["await self.start();", "no parameter", "self"],
+    ["const all = await kind.json(); for (const one in all) if (one.name) return 1;", "item of list"],
+    ['for (const one in await kind.json()) if (one["kind"]) return 1;', "item of list"],
+    ["this.start(); return this.host;", "Nothing waits for `start`"],
+  ])("the mistake is certain in %s", (body, advice, parameters?) =>
+    expect(hintsInMethod(body, parameters)).toMatchObject([
+      { line: 2, isCertain: true, message: expect.stringContaining(advice) },
+    ]),
+  );
+
+  it.each([
+    "await this.start(); return this.host;",
+    "const { host } = this; this.start(); return host;",
+    "const self = this; await self.start();",
+    'for (const key in kind) if (key.startsWith("a") || key[0] || kind[key].name) return key.length;',
+    'return ["2^{kind}", "/items/{id}", (id) => id];',
+  ])("no mistake is certain in %s", (body) =>
+    expect(hintsInMethod(body).filter(({ isCertain }) => isCertain)).toEqual([]),
+  );
 
   it("a missing sleep is replaced by a timer, not by an effect", () =>
     expect(languageHints("const wait = () => sleep(50);", { others: [services] })).toMatchObject([

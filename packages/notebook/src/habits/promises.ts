@@ -2,12 +2,16 @@
 import { child, children, nameOf, type Node } from "../syntax.ts";
 import {
   ancestorsOf,
+  certain,
   fieldOf,
   isFunction,
   likely,
+  memberAround,
   methodOf,
+  nodesIn,
   operatorOf,
   parentOf,
+  partOf,
   resultsOf,
   type Rule,
   type Tree,
@@ -17,12 +21,34 @@ import {
 
 const chains = /^(then|catch|finally)$/;
 
+/** The `b` of `this.b`; an empty string for other nodes. */
+const ownFieldOf = (node: Node | null): string =>
+  partOf(node, "object")?.type === "ThisExpression" ? fieldOf(node) : "";
+
+/** The function that `this.name()` calls. */
+function ownMethodOf(call: Node): Node | null {
+  const name = ownFieldOf(child(call, "callee"));
+  return name === "" ? null : partOf(memberAround(call, name) ?? null, "value");
+}
+
+/** Whether the caller goes on to use a field that the called method sets. */
+function isNeededLater(call: Node, caller: Node): boolean {
+  const method = ownMethodOf(call);
+  if (method === null) return false;
+  const assignments = nodesIn(method).filter(({ type }) => type === "AssignmentExpression");
+  const fields = new Set(assignments.map((assignment) => ownFieldOf(child(assignment, "left"))));
+  return nodesIn(caller).some(
+    (use) => ownFieldOf(use) !== "" && fields.has(ownFieldOf(use)) && use.start > call.start,
+  );
+}
+
 /** The name of the called function, if it is known to return a promise. */
 function promisingName(call: Node, tree: Tree): string | null {
   if (call.type !== "CallExpression") return null;
   const callee = child(call, "callee")!;
   const method = methodOf(call);
   if (chains.test(method)) return promisingName(child(callee, "object")!, tree);
+  if (returnsPromise(ownMethodOf(call))) return method;
   if (/^(json|text)$/.test(method)) return children(call, "arguments").length === 0 ? method : null;
   if (nameOf(child(callee, "object")) === "Promise")
     return /^(all|allSettled|any|race)$/.test(method) ? `Promise.${method}` : null;
@@ -71,12 +97,11 @@ const missingAwait: Rule = (node, tree) => {
       `\`${name}\` returns a promise, which this code uses as if it were the result. Wait for the result first: \`const result = await …\`.`,
     );
   const isDropped = parentOf(node)!.type === "ExpressionStatement" && !chains.test(methodOf(node));
-  return (
-    isDropped &&
-    ancestorsOf(node).find(isFunction)?.["async"] === true &&
-    likely(
-      `Nothing waits for \`${name}\`, so the code goes on at once. To wait, write \`await\` before the call.`,
-    )
+  const caller = ancestorsOf(node).find(isFunction);
+  if (!isDropped || caller?.["async"] !== true) return null;
+  const remark = isNeededLater(node, caller) ? certain : likely;
+  return remark(
+    `Nothing waits for \`${name}\`, so the code goes on at once. To wait, write \`await\` before the call.`,
   );
 };
 

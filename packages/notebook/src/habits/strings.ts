@@ -1,5 +1,6 @@
 /** Strings that were meant to contain values. */
-import { likely, parentOf, type Rule } from "./tree.ts";
+import { nameOf } from "../syntax.ts";
+import { certain, likely, parentOf, type Rule } from "./tree.ts";
 
 const placeholders = /\{(([a-z_]\w*)[\w.()[\]]*)\}/gi;
 
@@ -9,16 +10,25 @@ const unfilledPlaceholder: Rule = (node, tree) => {
   if (parentOf(parentOf(node))?.type === "TaggedTemplateExpression") return null;
   const text: unknown = isTemplate ? Object(node["value"]).raw : node["value"];
   if (typeof text !== "string") return null;
-  const code = [...text.matchAll(placeholders)].find(
+  const found = [...text.matchAll(placeholders)].find(
     ({ 2: name, index }) =>
       text[index - 1] === "$" || tree.named(name!).some((use) => tree.declarationOf(use) === use),
-  )?.[1];
-  return (
-    code !== undefined &&
-    likely(
-      `This text contains the letters \`{${code}}\`, and not the value. Write \`\${${code}}\`${isTemplate ? "" : ", and put backticks around the text instead of quotation marks"}.`,
-    )
+  );
+  if (found === undefined) return null;
+  const { 1: code, 2: name, index } = found;
+  const variable = tree.declarationOf(node, name);
+  // Formulas have braces too, as in `\frac{n}{k}` and `2^{n}`.
+  const mayBeFormula = /\\|[\w}^]$/.test(text.slice(0, index));
+  const remark = variable !== null && tree.nodes.includes(variable) && !mayBeFormula ? certain : likely;
+  return remark(
+    `This text contains the letters \`{${code}}\`, and not the value. Write \`\${${code}}\`${isTemplate ? "" : ", and put backticks around the text instead of quotation marks"}.`,
   );
 };
 
-export const stringRules = [unfilledPlaceholder];
+const prefixedTemplate: Rule = (node, tree) =>
+  nameOf(node) === "f" &&
+  parentOf(node)!["tag"] === node &&
+  tree.declarationOf(node) === null &&
+  certain("Backticks need no `f` before them. Write `${value}` between them.");
+
+export const stringRules = [unfilledPlaceholder, prefixedTemplate];

@@ -10,8 +10,8 @@ export type Tree = {
   readonly nodes: readonly Node[];
   /** Whether one of the sources imports the services, so that the code has timers and can wait. */
   readonly hasServices: boolean;
-  /** The identifier that declares the name of this one, in any of the sources; null if none does. */
-  declarationOf(identifier: Node): Node | null;
+  /** The identifier that declares the name of this one, in any of the sources; null if none does. With `name`, what that name means at any node. */
+  declarationOf(identifier: Node, name?: string): Node | null;
   /** All identifiers with this name, in any of the sources. */
   named(name: string): readonly Node[];
 };
@@ -40,9 +40,9 @@ export function treeOf(source: string, others: readonly string[] = []): Tree | n
     programs: [own, ...rest].map(([program]) => program),
     hasServices: usesServices([source, ...others].map((text) => ({ source: text }))),
     named: (name) => identifiers.get(name) ?? [],
-    declarationOf(identifier) {
+    declarationOf(identifier, name = nameOf(identifier)) {
       for (const scope of [...ancestorsOf(identifier), ...programs]) {
-        const found = declaredIn(scope).get(nameOf(identifier));
+        const found = declaredIn(scope).get(name);
         if (found !== undefined) return found;
       }
       return null;
@@ -139,6 +139,12 @@ export function isLabel(identifier: Node): boolean {
     !parent["shorthand"] &&
     ["key", "property", "label", "imported"].some((role) => parent[role] === identifier)
   );
+}
+
+/** The method or field with this name in the class around a node. */
+export function memberAround(node: Node, name: string): Node | undefined {
+  const body = ancestorsOf(node).find(({ type }) => type === "ClassBody");
+  return body && children(body, "body").find((member) => nameOf(child(member, "key")) === name);
 }
 
 /** The uses of a declared name. */

@@ -4,8 +4,10 @@ import { kindOf } from "./kinds.ts";
 import {
   ancestorsOf,
   certain,
+  fieldOf,
   isLabel,
   likely,
+  memberAround,
   methodOf,
   operatorOf,
   parentOf,
@@ -65,6 +67,23 @@ const foreignName: Rule = (node, tree) => {
   // A lowercase name that is not called is more likely a forgotten variable.
   const isMeant = /^[A-Z]|^math$/.test(name) || parentOf(node)!["callee"] === node;
   return isMeant && certain(`TypeScript has no \`${name}\`. Write \`${globals.get(name)}\`.`);
+};
+
+const selfForThis: Rule = (node, tree) => {
+  const field = fieldOf(node);
+  const object = child(node, "object");
+  if (field === "" || nameOf(object) !== "self") return null;
+  const advice = `Write \`this.${field}\` instead of \`self.${field}\`.`;
+  const declaration = tree.declarationOf(object!);
+  if (declaration === null)
+    return ancestorsOf(node).some(({ type }) => type === "ClassBody") && certain(advice);
+  const isParameter = parentOf(parentOf(declaration))?.type === "MethodDefinition";
+  return (
+    isParameter &&
+    partOf(declaration, "typeAnnotation") === null &&
+    memberAround(node, field) !== undefined &&
+    certain(`A method needs no parameter \`self\`. ${advice}`)
+  );
 };
 
 const listMethods = table({
@@ -151,4 +170,4 @@ const assignedConstant: Rule = (node, tree) => {
   );
 };
 
-export const vocabularyRules = [foreignName, foreignMethod, undeclaredName, assignedConstant];
+export const vocabularyRules = [foreignName, selfForThis, foreignMethod, undeclaredName, assignedConstant];
