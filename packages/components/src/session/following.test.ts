@@ -6,7 +6,7 @@ import { marksOf } from "../lesson/cell/marks.ts";
 import { withFirstChange } from "./blame.ts";
 import { cellName, withCellNames } from "./cell-name.ts";
 import { drawnRun } from "./lesson-state.ts";
-import { figureBrokenBy, hidesFailure } from "./origin.ts";
+import { figureBrokenBy, hidesFailure, isBehindRun, showsError } from "./origin.ts";
 
 const at = (line, id, source, isFolded = true) => ({
   ...cellOf(id, source),
@@ -134,6 +134,34 @@ describe("a figure", () => {
     expect(page.resultOf("far").error).toMatchObject({ cell: "idea", line: 2 });
     await page.after(() => page.session.showLesson("near", true));
     expect(page.values()[1]).toBe("recorded");
+  });
+
+  test("is behind a run from the start of that run until it has followed, but not behind typed code", async () => {
+    const page = await open(fakeBrowser(), []);
+    const behind = () => figures.filter((id) => isBehindRun(page.state(), id, page.origin(id)));
+    await page.type("idea", mine);
+    expect(behind()).toEqual([]);
+    const seen = new Set();
+    const { dispatch } = page.session.store;
+    vi.spyOn(page.session.store, "dispatch").mockImplementation((...given) => {
+      dispatch(...given);
+      if (behind().includes("near")) seen.add(page.state().cells["idea"].run.phase);
+    });
+    await page.after(() => page.session.run("idea"));
+    expect(seen).toEqual(new Set(["running", "ended"]));
+    expect(behind()).toEqual(["far"]);
+    await page.after(() => page.session.watch("far"));
+    expect(behind()).toEqual([]);
+  });
+
+  test("repeats a syntax error of the edited cell, but not an error that only the figure meets", async () => {
+    const page = await open();
+    const isRepeated = () => showsError(page.state(), "idea", page.resultOf("near").error);
+    await page.run("idea", "const size = () => 1; }");
+    await page.after(() => page.session.run("near"));
+    expect(isRepeated()).toBe(true);
+    await page.run("idea", 'const size = () => {\n  throw new Error("mine");\n};');
+    expect(isRepeated()).toBe(false);
   });
 
   test("counts as failed while an edit that hangs keeps it from following", async () => {

@@ -6,6 +6,7 @@ import { handlerErrorsIn, handlerMistakes, isExpected, mistakeIn, type Mistake }
 import type { Lesson } from "./lesson.ts";
 import type { EndedRun, LessonState } from "./lesson-state.ts";
 import { nearestFigure } from "./nearest-figure.ts";
+import type { CellError } from "./result.ts";
 import {
   canShowLesson,
   changedCode,
@@ -62,6 +63,27 @@ export function hidesFailure(state: LessonState, lesson: Lesson, id: string): bo
       failedRun(state, cell) !== null && (behind.includes(cell) || nearestFigure(state, lesson, cell) === id),
   );
 }
+
+/** The run whose result a cell shows, if it has ended. */
+function shownRun(state: LessonState, id: string): EndedRun | null {
+  const run = state.cells[id]?.run;
+  return run?.phase === "ended" && shownOutput(state, id).from === "run" ? run : null;
+}
+
+/** Whether the output of the cell `id` shows this error, which another cell has met in its code. */
+export function showsError(state: LessonState, id: string, error: CellError): boolean {
+  const own = shownRun(state, id)?.result.error;
+  return own?.cell === error.cell && own.line === error.line && own.message === error.message;
+}
+
+/** Whether a cell shows a run of the code that is on the screen. */
+export const hasRun = (state: LessonState, id: string): boolean =>
+  shownRun(state, id) !== null && shownOutput(state, id).isCurrent;
+
+/** Whether an output is from before changes that the reader has run, and not only typed. */
+export const isBehindRun = (state: LessonState, id: string, origin: Origin | null): boolean =>
+  origin?.kind === "behind" &&
+  [id, ...origin.cells].some((cell) => state.cells[cell]?.run.phase === "running" || hasRun(state, cell));
 
 /** The run of a cell, if it has failed because of the code that is on the screen. */
 function failedRun(state: LessonState, id: string): EndedRun | null {

@@ -9,6 +9,8 @@ type Loan = {
   readonly cell: string;
   /** The element that gets the result; null if the borrower draws it. */
   readonly slot: HTMLElement | null;
+  /** The cell whose own output is right above the result. */
+  readonly borrower?: string;
 };
 
 export const loans = createCellRequests<Loan>();
@@ -30,23 +32,28 @@ export function LendableResult({ cell, children }: { readonly cell: string; read
 }
 
 /** Shows the result of another cell beside code that has none of its own. */
-export function BorrowedResult({ cell }: { readonly cell: string }) {
+export function BorrowedResult({ cell, borrower }: { readonly cell: string; readonly borrower: string }) {
   const t = useMessages(cellMessages);
   const slot = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const element = slot.current!;
-    borrow(cell, element);
+    borrow(cell, element, borrower);
     return () => loans.end(element);
-  }, [cell]);
+  }, [cell, borrower]);
   return (
     <>
       <div className="lc-borrowed" ref={slot} />
-      <Away cell={cell} text={t.node("figureElsewhere")} onWanted={() => borrow(cell, slot.current!)} />
+      <Away
+        cell={cell}
+        text={t.node("figureElsewhere")}
+        onWanted={() => borrow(cell, slot.current!, borrower)}
+      />
     </>
   );
 }
 
-const borrow = (cell: string, slot: HTMLElement) => loans.make(slot, [{ cell, slot }]);
+const borrow = (cell: string, slot: HTMLElement, borrower: string) =>
+  loans.make(slot, [{ cell, slot, borrower }]);
 
 type AwayProps = { readonly cell: string; readonly text: ReactNode; readonly onWanted: () => void };
 

@@ -1,5 +1,14 @@
 import { cellMessages } from "@lightcone/base";
-import { memo, useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
+import {
+  memo,
+  useCallback,
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+  useSyncExternalStore,
+} from "react";
 import { AskPictureContext, ShownByContext, type AskPicture } from "../../figures/context.ts";
 import { type CellParts, CellPartsContext } from "../../figures/frame.tsx";
 import { addGames } from "../../session/play/games.ts";
@@ -7,13 +16,14 @@ import { SweepUnderWay } from "../../figures/shown/shown-view.tsx";
 import { useNotebook } from "../../ui/page/context.ts";
 import { isLocked } from "../../session/accepted.ts";
 import { handlerErrorsIn } from "../../session/blame.ts";
-import { hidesFailure, originOf } from "../../session/origin.ts";
-import { isLesson, runsCells } from "../../session/session.ts";
+import { hasRun, hidesFailure, isBehindRun, originOf, showsError } from "../../session/origin.ts";
+import { isLesson, runsCells, type Session } from "../../session/session.ts";
 import { drawnRun, type LessonState } from "../../session/lesson-state.ts";
 import { drawnOutput, shownOutput } from "../../session/shown-output.ts";
 import type { CellResult, Output } from "../../session/result.ts";
 import { useLoaded } from "../../ui/use-loaded.ts";
 import { EventLinks } from "../../figures/prints/event-links.tsx";
+import { loans } from "./borrowed-result.tsx";
 import { CellInputs } from "./cell-inputs.tsx";
 import { useInputHost } from "./input-host.ts";
 import { Failure } from "./failure.tsx";
@@ -43,7 +53,15 @@ export function CellOutput({ id, recorded, title, inputs, code }: CellOutputProp
   // An output that only waits for the reader's code stays readable, and its note says so.
   const hasOldInputs = drawnOutput(state, id).changed.some((each) => each in state.inputs);
   const isMisleading = isLesson(session) && hidesFailure(state, session.lesson, id);
-  const isMarked = hasContent && (isMisleading || (isOld && (origin === null || hasOldInputs)));
+  const isAwaited = useFact(session, (now) => isBehindRun(now, id, origin));
+  const isMarked = hasContent && (isMisleading || (isOld && (origin === null || hasOldInputs || isAwaited)));
+  const borrower = loans.useRequestTo(id)?.borrower;
+  const isToldAbove = useFact(
+    session,
+    (now) => error !== null && borrower !== undefined && showsError(now, borrower, error),
+  );
+  const hasHintsAbove = useFact(session, (now) => borrower !== undefined && hasRun(now, borrower));
+  const failure = error !== null && !isToldAbove && <Failure error={error} cell={id} />;
   const note = hasContent && origin === null ? about.oldOutputMessage(state, id) : null;
   const isOwnRun = run.phase === "ended" && !run.isRecorded;
   const box = useHeldHeight(isRunning);
@@ -56,9 +74,19 @@ export function CellOutput({ id, recorded, title, inputs, code }: CellOutputProp
   useEffect(() => addGames(session.plays, id, outputs), [session, id, outputs]);
   const hasPictures = outputs.some(({ kind }) => kind === "shown");
   const help = useLoaded(isOwnRun, () => import("./language-help.tsx"));
-  const hints = help !== null && help !== "failed" && isOwnRun && shownOutput(state, id).from === "run" && (
-    <help.ChainHints cell={id} chain={run.chain} edits={run.edits} result={run.result} />
-  );
+  const hints = !isToldAbove &&
+    help !== null &&
+    help !== "failed" &&
+    isOwnRun &&
+    shownOutput(state, id).from === "run" && (
+      <help.ChainHints
+        cell={id}
+        chain={run.chain}
+        edits={run.edits}
+        result={run.result}
+        cellAbove={hasHintsAbove ? borrower : undefined}
+      />
+    );
   // Below the picture, this note would come after the sentences that it takes back.
   const isStandIn = origin?.kind === "lesson" && origin.mistake !== null;
   const status =
@@ -93,19 +121,15 @@ export function CellOutput({ id, recorded, title, inputs, code }: CellOutputProp
       data-old={isMarked}
       role={isMarked ? "group" : undefined}
       aria-label={isMarked ? cellMessages.english.outOfDate : undefined}
-      data-mark={note === null ? t("outOfDate") : undefined}
+      data-mark={note === null && !isToldAbove ? t("outOfDate") : undefined}
     >
       {isStandIn && <OriginNote id={id} origin={origin} />}
       {!hasPictures && !hasTextFrame && host === "text" && status}
-      {isInterrupted && error !== null && (
-        <div className="lc-interruption">
-          <Failure error={error} cell={id} />
-        </div>
-      )}
+      {isInterrupted && failure && <div className="lc-interruption">{failure}</div>}
       <PredictFirst id={id}>
         {isRunning && run.work !== null && <SweepUnderWay texts={run.work.texts} />}
         {/* The pictures of an exception explain it, so they come after it. */}
-        {error?.during !== undefined && !isInterrupted && <Failure error={error} cell={id} />}
+        {error?.during !== undefined && !isInterrupted && failure}
         {!isOld && <HandlerFailures errors={handlerErrorsIn({ outputs })} cell={id} />}
         {hasPictures && hints}
         <ShownByContext value={shownBy}>
@@ -117,14 +141,18 @@ export function CellOutput({ id, recorded, title, inputs, code }: CellOutputProp
             </EventLinks>
           </AskPictureContext>
         </ShownByContext>
-        {error !== null && error.during === undefined && !isInterrupted && (
-          <Failure error={error} cell={id} />
-        )}
+        {error?.during === undefined && !isInterrupted && failure}
         {!hasPictures && hints}
         <LargerBudget cell={id} />
       </PredictFirst>
     </div>
   );
+}
+
+/** A fact about the runs of other cells, which `useNotebook(id)` does not follow. */
+function useFact({ store }: Session, holdsIn: (state: LessonState) => boolean): boolean {
+  const read = () => holdsIn(store.get());
+  return useSyncExternalStore(store.subscribe, read, read);
 }
 
 /** Folded code hides the cell's own Run button. The style sheet shows this one only then. */

@@ -136,7 +136,9 @@ export function Cell({ id, recorded, imports, isFolded, children }: CellProps) {
   const output = (
     <div className="lc-result">
       <CellOutput id={id} recorded={recorded} title={titleInFrame} inputs={children} code={codeButton} />
-      {isBeside && figure !== undefined && workbench.Dialog === null && <BorrowedResult cell={figure} />}
+      {isBeside && figure !== undefined && workbench.Dialog === null && (
+        <BorrowedResult cell={figure} borrower={id} />
+      )}
     </div>
   );
   const outputInPage = workbench.Dialog === null && <LendableResult cell={id}>{output}</LendableResult>;

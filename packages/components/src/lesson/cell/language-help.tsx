@@ -1,5 +1,6 @@
 import { languageHints } from "@lightcone/notebook/habits";
 import { useMemo } from "react";
+import { handlerErrorsIn, handlerMistakes } from "../../session/blame.ts";
 import { judgmentIn } from "../../session/judgment.ts";
 import { blockingCell } from "../../session/words.ts";
 import type { CellResult, CellSource } from "../../session/result.ts";
@@ -62,21 +63,26 @@ type ChainHintsProps = {
   /** In a lesson, only the reader's code gets hints. */
   readonly edits?: readonly CellSource[] | undefined;
   readonly result: CellResult;
+  /** A cell that shows its certain mistakes itself, right above these hints. */
+  readonly cellAbove?: string | undefined;
 };
 
 /** Hints on the code that a cell has run. After a successful run, only certain mistakes appear. */
-export function ChainHints({ cell, chain, edits = chain, result }: ChainHintsProps) {
+export function ChainHints({ cell, chain, edits = chain, result, cellAbove }: ChainHintsProps) {
   const lesson = lessonIn(useNotebook(null).session);
   const problems = useMemo(
     () => hintsOnRun(edits, lesson === null ? chain : withCallers(lesson, chain), result),
     [edits, chain, result, lesson],
   );
-  return <ProblemList title="This code may not do what you expect" problems={problems} cell={cell} />;
+  const untold = problems.filter((problem) => problem.cell !== cellAbove || !problem.isCertain);
+  return <ProblemList title="This code may not do what you expect" problems={untold} cell={cell} />;
 }
 
-function hintsOnRun(own: readonly CellSource[], chain: readonly CellSource[], result: CellResult): Problem[] {
+function hintsOnRun(own: readonly CellSource[], chain: readonly CellSource[], result: CellResult) {
   const hasFailed =
-    /syntax|name|runtime/.test(result.error?.kind ?? "") || judgmentIn(result)?.passes === false;
+    /syntax|name|runtime/.test(result.error?.kind ?? "") ||
+    judgmentIn(result)?.passes === false ||
+    handlerMistakes(handlerErrorsIn(result), own).length > 0;
   // One mistake may block hundreds of cells, which need not all examine their whole chain again.
   const blocking = result.error && blockingCell(result.error, result.cell);
   if ((hasFailed && blocking === null) || clean.size > mostClean) clean.clear();
