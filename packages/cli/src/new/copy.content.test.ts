@@ -11,7 +11,7 @@ const table = `{
   "labs": [{ "from": "lightcone", "slug": "raft" }],
   "parts": [{ "title": "All", "summary": "All.", "lessons": [
     { "from": "lightcone", "slug": "raft" },
-    { "from": "lightcone", "slug": "cap" }
+    { "from": "lightcone", "slug": "two-generals" }
   ] }]
 }
 `;
@@ -42,28 +42,32 @@ test(
   async () => {
     const checked = await lightcone("check");
     expect(checked).toMatch(/^0 ✓ raft {2}from Lightcone/);
-    expect(checked).toContain("course.json:6:28  warning: `cap` builds on");
+    expect(checked).toContain("course.json:6:28  warning: `two-generals` builds on");
     expect(checked).toContain(
       "course.json:3:35  warning: the lab `raft` builds on Lightcone's lesson `raft-clients`",
     );
-    expect(await lightcone("record --lesson cap --again")).toBe("0 ✓ cap  from Lightcone, not run again\n");
-    expect(await lightcone("new exercise cap More")).toMatch(/^2 .*lightcone copy cap/);
+    expect(await lightcone("record --lesson two-generals --again")).toBe(
+      "0 ✓ two-generals  from Lightcone, not run again\n",
+    );
+    expect(await lightcone("new exercise two-generals More")).toMatch(/^2 .*lightcone copy two-generals/);
     expect(await readdir(cwd)).toEqual(["course.json"]);
   },
 );
 
 test("a copy shows the same text even if ids collide, and is never overwritten", async () => {
-  const { id } = (await lesson("cap")).mentions.find(({ element }) => element === "Term")!;
+  const { id } = (await lesson("two-generals")).mentions.find(({ element }) => element === "Term")!;
   await write("glossary.json", JSON.stringify({ [id]: { term: "Wort", definition: "Anders." } }));
-  const { body } = await lesson("cap");
-  expect(await lightcone("copy cap")).toMatch(/^0 Copied the lesson to lessons\/cap/);
-  expect(await read("course.json")).toBe(table.replace('"cap"', '$&, "path": "lessons/cap/lesson.mdx"'));
-  expect(await lesson("cap")).toMatchObject({ body, reuse: "copied" });
-  await write("lessons/cap/lesson.mdx", "Edited");
-  expect(await lightcone("copy cap")).toMatch(/^2 .*already has its own lesson/);
+  const { body } = await lesson("two-generals");
+  expect(await lightcone("copy two-generals")).toMatch(/^0 Copied the lesson to lessons\/two-generals/);
+  expect(await read("course.json")).toBe(
+    table.replace('"two-generals"', '$&, "path": "lessons/two-generals/lesson.mdx"'),
+  );
+  expect(await lesson("two-generals")).toMatchObject({ body, reuse: "copied" });
+  await write("lessons/two-generals/lesson.mdx", "Edited");
+  expect(await lightcone("copy two-generals")).toMatch(/^2 .*already has its own lesson/);
   await write("course.json", table);
-  expect(await lightcone("copy cap")).toMatch(/^2 .*exists already/);
-  expect(await read("lessons/cap/lesson.mdx")).toBe("Edited");
+  expect(await lightcone("copy two-generals")).toMatch(/^2 .*exists already/);
+  expect(await read("lessons/two-generals/lesson.mdx")).toBe("Edited");
 });
 
 test(
@@ -86,12 +90,12 @@ test(
 );
 
 test("answers to included exercises are graded", { tags: "deep" }, async () => {
-  const { id, solution, start } = (await lesson("cap")).exercises[0]!;
+  const { id, solution, start } = (await lesson("two-generals")).exercises[0]!;
   await mkdir(join(cwd, "in"));
   const receipt = {
     format: "lightcone-receipt",
     version: 2,
-    lesson: "cap",
+    lesson: "two-generals",
     exercise: id,
     cells: [],
     seed: 1,
