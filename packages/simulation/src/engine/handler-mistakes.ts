@@ -3,6 +3,7 @@ import { checkDelay } from "../protocol/delay.ts";
 import type { Effect } from "../protocol/effects.ts";
 import type { AnyProtocol, NodeId } from "../protocol/protocol.ts";
 import { freezeValue } from "../values/canonical.ts";
+import { isRecord } from "../values/is-record.ts";
 import { Mistake, withDetail } from "../values/mistake.ts";
 
 /**
@@ -62,10 +63,11 @@ function noStep(result: unknown, call: HandlerCall): never {
 function checkEffect(effect: Effect | null | undefined, call: HandlerCall): void {
   switch (effect?.type) {
     case "send":
-      return freezeValue(effect.message, () => ({
+      freezeValue(effect.message, () => ({
         noun: "message",
         origin: `that ${describeHandler(call)} sent`,
       }));
+      return requireType(effect.message, call);
     case "setTimer":
       requireTimer(effect.timer, call);
       return checkDelay(effect.delay, `setTimer("${effect.timer}") in ${describeHandler(call)}`);
@@ -85,6 +87,15 @@ function checkEffect(effect: Effect | null | undefined, call: HandlerCall): void
     default:
       noEffect(effect, call);
   }
+}
+
+function requireType(message: unknown, call: HandlerCall): void {
+  if (isRecord(message) && message["type"] !== undefined) return;
+  const [example = "Ping"] = Object.keys(call.protocol.onMessage);
+  refuseCall(
+    call,
+    `sent ${JSON.stringify(message)}, which has no type: a message is a record whose type names a handler in onMessage, such as { type: "${example}" }.`,
+  );
 }
 
 export function noEffect(effect: unknown, call: HandlerCall): never {

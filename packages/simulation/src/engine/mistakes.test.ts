@@ -193,6 +193,11 @@ const mistakes: [string, () => unknown, string][] = [
     () => withInit(0, send("Q", { type: "Note", text: "" })),
     'init sent a message to "Q", which is not a node of this run: the nodes are A, B.',
   ],
+  ...["where is Ann?", 7, null, ["Note"], { text: "hi" }].map((given): (typeof mistakes)[number] => [
+    `${JSON.stringify(given)} as a message`,
+    () => withInit(0, send("B", given as never)),
+    `init of "notes" at node A sent ${JSON.stringify(given)}, which has no type: a message is a record whose type names a handler in onMessage, such as { type: "Note" }.`,
+  ]),
   [
     "a timer without a handler",
     () => withInit(0, setTimer("tock" as never, { afterMs: 1 })),
