@@ -1,4 +1,6 @@
 /** What the figures of `cap` and `quorums` show for the settings that their texts ask readers to try. */
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { loadLesson } from "../../src/course/load.ts";
 import { course } from "../../src/folders.ts";
@@ -39,6 +41,44 @@ test("Ann and her node come first in the proof, with a careful B, and at the cas
   for (const { nodes } of [...worlds, await figure("cap", "careful-b")])
     expect(nodes).toEqual(["A", "B", "Ann", "Bob"]);
   expect((await figure("cap", "overdraft")).nodes).toEqual(["Machine", "Bank", "Ann", "Bob"]);
+});
+
+test("Ann asks for nothing in the execution in which she stays", async () => {
+  const [, stays] = await figure("cap", "two-worlds");
+  const { nodes, envelopes } = stays.execution;
+  expect(envelopes.map(({ from }) => nodes[from])).toEqual(["Bob", "B"]);
+});
+
+test("an overdraft has no invisible character, which a scene would draw as an escape", async () => {
+  const drawn = JSON.stringify(await figure("cap", "overdraft"));
+  expect(drawn).toContain("balance −$50");
+  expect(drawn).not.toMatch(/\p{Cf}/u);
+});
+
+test("a cash machine that throws keeps the lesson's cards", async () => {
+  const { solution } = lessons.cap.exercises.find(({ id }) => id === "cash-machine");
+  const source = solution.text.replace("bankBalance - memory.paidOut", "memory.missing.paidOut");
+  const { error, outputs } = await resultOf(lessons.cap, { id: "cash-machine", source }, "overdraft");
+  expect(error.message).toContain("paidOut");
+  const drawn = JSON.stringify([error, outputs]);
+  expect(drawn).toContain("paid out $50");
+  expect(drawn).not.toContain("The balance becomes");
+});
+
+test("the code in CAP's hint runs when it is pasted, and keeps Bob waiting", async () => {
+  const hints = await readFile(
+    join(course, "lessons/03-impossibility/05-cap/repairs/eager/hints.md"),
+    "utf8",
+  );
+  const [read, handlers, types] = [...hints.matchAll(/```ts\n([^`]+)```/g)].map(([, code]) => code);
+  const source = lessons.cap.cells[0].source
+    .replace("return [stored, reply(id, stored)];", read)
+    .replace("onMessage: {", `onMessage: {${handlers}`)
+    .replace(/type Message = .*/, types);
+  const { error, outputs } = await resultOf(lessons.cap, { id: "eager", source }, "two-worlds");
+  expect(error).toBeNull();
+  const [, stays] = outputs[0].shown.data;
+  expect(captionsOf(stays.execution).at(-1)).toContain("Bob gets no answer");
 });
 
 const sizes = [1, 2, 3].flatMap((w) => [1, 2, 3].map((r) => [w, r]));

@@ -82,8 +82,9 @@ function _check(flawIn: typeof _wrongDecision) {
     if (run.exception) return run;
     const flaw = flawIn(run, day);
     if (!flaw) continue;
+    // The failure is the step in which the machine or the bank decides, not the one in which Ann hears of it.
     const event = executionOf(run).events.findLastIndex(
-      ({ kind, at }) => kind === "message" && at <= flaw.at,
+      ({ kind, node, at }) => kind === "message" && node < run.nodes.length && at <= flaw.at,
     );
     return fails(flaw.says, { reason: flaw.reason, shows: run as Run, event });
   }
