@@ -166,6 +166,10 @@ const tickets: Record<string, Ticket> = {
     answer: "lamp sent",
     hinted: [[afterSignature, spend]],
     right: {
+      "a set of its own": [
+        ["async function redeem", "const used = new Set();\nasync function redeem"],
+        [afterSignature, 'if (used.has(voucher.id)) return "already spent"; used.add(voucher.id);'],
+      ],
       "an error for the copy": [
         [
           afterSignature,
