@@ -1,7 +1,6 @@
-// A handler returns the next state, and then what A does:
-// sellTo("B") sells the lamp, and startTimer(30) calls onTimeout 30 ms
-// later. A bid looks like { bidder: "B", dollars: 20 }, and `bidders`
-// like ["B", "C"]. Add to the state whatever you need.
+// A handler returns a list: the state, and then what A does, if anything.
+// For example, [state, startTimer(30)] calls onTimeout 30 ms later.
+// sellToBestSoFar does nothing if the lamp is sold or no bid has come.
 type Auction = { bids: Bid[]; isOverdue: boolean; isSold: boolean };
 
 const auctioneer: Auctioneer<Auction> = {
@@ -10,18 +9,13 @@ const auctioneer: Auctioneer<Auction> = {
     return [state, startTimer(2 * deltaMs)];
   },
   onBid(state, bid, { bidders }) {
-    const next = { ...state, bids: [...state.bids, bid] };
-    const hasAll = next.bids.length === bidders.length;
-    if (hasAll || next.isOverdue) return sellToBest(next);
-    return [next];
+    state.bids.push(bid);
+    const hasAllBids = state.bids.length === bidders.length;
+    if (hasAllBids || state.isOverdue) return sellToBestSoFar(state);
+    return [state];
   },
   onTimeout(state) {
-    return sellToBest({ ...state, isOverdue: true });
+    state.isOverdue = true;
+    return sellToBestSoFar(state);
   },
 };
-
-function sellToBest(state: Auction): AuctionStep<Auction> {
-  const best = state.bids.toSorted((a, b) => b.dollars - a.dollars)[0];
-  if (state.isSold || best === undefined) return [state];
-  return [{ ...state, isSold: true }, sellTo(best.bidder)];
-}

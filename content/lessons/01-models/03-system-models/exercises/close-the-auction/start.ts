@@ -1,19 +1,20 @@
-// A handler returns the next state, and then what A does:
-// sellTo("B") sells the lamp, and startTimer(30) calls onTimeout 30 ms
-// later. A bid looks like { bidder: "B", dollars: 20 }, and `bidders`
-// like ["B", "C"]. Add to the state whatever you need.
-type Auction = { bids: Bid[] };
+// A handler returns a list: the state, and then what A does, if anything.
+// For example, [state, startTimer(30)] calls onTimeout 30 ms later.
+// sellToBestSoFar does nothing if the lamp is sold or no bid has come.
+type Auction = { bids: Bid[]; isOverdue: boolean; isSold: boolean };
 
 const auctioneer: Auctioneer<Auction> = {
   onStart({ deltaMs }) {
-    const state = { bids: [] };
+    const state = { bids: [], isOverdue: false, isSold: false };
     return [state];
   },
   onBid(state, bid, { bidders }) {
-    const next = { ...state, bids: [...state.bids, bid] };
-    return [next, sellTo(bid.bidder)];
+    state.bids.push(bid);
+    const hasAllBids = state.bids.length === bidders.length;
+    return sellToBestSoFar(state);
   },
   onTimeout(state) {
+    state.isOverdue = true;
     return [state];
   },
 };

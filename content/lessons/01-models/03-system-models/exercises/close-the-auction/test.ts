@@ -18,8 +18,15 @@ function _lineups(prices: number[], delays: _Delays[]): Participant[][] {
   );
 }
 
+const _arrivalMs = ({ delaysMs }: Participant) => (delaysMs ? delaysMs[0] + delaysMs[1] : Infinity);
+const _tiesIn = (all: Participant[]) => all.length - new Set(all.map(_arrivalMs)).size;
+
+/** Auctions in which bids arrive together come last, because a hasty sale is hard to see in them. */
 const _auctions = (timing: Timing, deltaMs: number, delays: _Delays[]) =>
-  _prices.flatMap((prices) => _lineups(prices, delays)).map((all) => ({ timing, deltaMs, all }));
+  _prices
+    .flatMap((prices) => _lineups(prices, delays))
+    .toSorted((a, b) => _tiesIn(a) - _tiesIn(b))
+    .map((all) => ({ timing, deltaMs, all }));
 
 const _bounded = [50, 130].flatMap((deltaMs) =>
   _auctions(synchronous({ deltaMs }), deltaMs, [[10, 10], [deltaMs, deltaMs], null]),
@@ -34,8 +41,6 @@ _bounded.push({
   })),
 });
 const _unbounded = _auctions(asynchronous(), 50, [[10, 10], [10, 300], [400, 500], null]);
-
-const _arrivalMs = ({ delaysMs }: Participant) => (delaysMs ? delaysMs[0] + delaysMs[1] : Infinity);
 
 const _sellsOnce: _Rule = ([sale, again], all) => {
   if (!sale) {

@@ -1,8 +1,4 @@
 /** @like wrong-last-bid */
-// A handler returns the next state, and then what A does:
-// sellTo("B") sells the lamp, and startTimer(30) calls onTimeout 30 ms
-// later. A bid looks like { bidder: "B", dollars: 20 }, and `bidders`
-// like ["B", "C"]. Add to the state whatever you need.
 type Auction = { bids: Bid[]; isOverdue: boolean; isSold: boolean };
 
 const auctioneer: Auctioneer<Auction> = {
