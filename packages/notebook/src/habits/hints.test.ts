@@ -79,7 +79,10 @@ describe("language hints", () => {
     ["for t in a:", "item of list"],
     ["try:", "catch (error)"],
     ["const prices = []; prices.append(x);", "push(item)"],
-    ["state.votes.append(x);", "[...list, item]"],
+    [
+      "state.votes.append(x);",
+      "`[...list, item]` for a new list, or `list.push(item)` if this one may change",
+    ],
     ['const host = "a"; return () => { host = x; };', "`let` in line 2"],
     ["const { term } = state; term++;", "`let`"],
     ['return "/payments/${state.id}";', "backticks"],

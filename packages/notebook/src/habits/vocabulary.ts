@@ -134,7 +134,10 @@ const foreignMethod: Rule = (node, tree) => {
   const isOwn = tree.named(method).some((name) => parentOf(name)!["key"] === name);
   const isImported = parentOf(tree.declarationOf(receiver))?.type.startsWith("Import") === true;
   if (code === undefined || isOwn || isImported) return null;
-  return (isList ? certain : likely)(`There is no method \`${method}()\`. Write \`${code}\`.`);
+  const inPlace = mayChange ? undefined : mutatingMethods.get(method);
+  const alternative =
+    inPlace === undefined ? "" : ` for a new list, or \`${inPlace}\` if this one may change`;
+  return (isList ? certain : likely)(`There is no method \`${method}()\`. Write \`${code}\`${alternative}.`);
 };
 
 const undeclaredName: Rule = (node, tree) => {
