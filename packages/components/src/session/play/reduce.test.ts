@@ -45,3 +45,14 @@ test("after an error is repaired, the reader sees the last caption at once, but 
   const repaired = after("error");
   expect(repaired.cursor.step).toBe(sceneOf(repaired).story.steps.length - 1);
 });
+
+test("saved faults are repeated in a new result, but not in the picture of an error", () => {
+  const { fingerprint } = sceneOf(withPicture(undefined, argument(), null)).positions[0].execution;
+  const edits = [{ edit: { kind: "crash", node: "A", atMs: 1 } }];
+  const kept = { of: fingerprint, panel: 1, edits, without: [], turns: null };
+  expect(withPicture(undefined, argument(), kept).request).toMatchObject({ kind: "repeat", edits });
+  expect(withPicture(undefined, { ...argument(), origin: "error" }, kept)).toMatchObject({
+    request: null,
+    kept,
+  });
+});

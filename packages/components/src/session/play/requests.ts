@@ -42,6 +42,8 @@ export function panelOfKept(play: Play): number {
 export function requestKept(play: Play, kind: "repeat" | "transfer"): Play {
   const { kept } = play;
   if (kept === null || kept.edits.length === 0) return play;
+  // Runs side by side can have the same fingerprint, so the faults may belong to another one than that which has thrown.
+  if (kind === "repeat" && play.picture.origin === "error") return play;
   const panel =
     kind === "repeat" ? panelOfKept(play) : Math.min(kept.panel, originalScene(play).panels.length - 1);
   if (panel === -1) return play;
