@@ -1,4 +1,4 @@
-// A handler returns a list: the state, and then what A does, if anything.
+// A handler returns a list: the state, and then any actions of A.
 // For example, [state, startTimer(30)] calls onTimeout 30 ms later.
 // sellToBestSoFar does nothing if the lamp is sold or no bid has come.
 type Auction = { bids: Bid[]; isOverdue: boolean; isSold: boolean };
