@@ -84,7 +84,7 @@ export function createFollowing(lesson: Lesson, store: Store, trust: Trust, late
       .map((cell) => cell.id);
   }
 
-  /** The reader takes the nearest figure for the result of such an edit, so nothing may stand in for its error. */
+  /** Readers see the nearest figure as the result of such an edit, so it must show the error, and not the lesson's version. */
   const isResultOfEdit = ({ result, edits = [] }: Ending) =>
     edits.some(({ id }) => figuresOf(id)[0] === result.cell);
 

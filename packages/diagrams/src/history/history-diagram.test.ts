@@ -207,7 +207,7 @@ describe("what is drawn", () => {
   });
 });
 
-it("gives a client the same color, whoever acts first", () => {
+it("gives a client the same color in any order of operations", () => {
   const colorsOf = (first: string, second: string) => {
     const history = historyOf([write(first, 1, 0, 1), read(second, 1, 2, 3)]);
     const lanes = standaloneHistorySvg(history, null).matchAll(/"lc-lane (lc-node-\d)">\s*<title>(\w+)/g);

@@ -20,7 +20,7 @@ export type Sides = {
   /** The room that remains for the servers. */
   readonly inner: Box;
   readonly omitted: number;
-  /** Whether the room is too low for all clients to stand at their own sides. */
+  /** Whether the frame is so low that some clients have to change sides. */
   readonly isCrowded: boolean;
 };
 
@@ -135,7 +135,7 @@ function seatsInColumn(
     });
 }
 
-/** One client is in line with its server, or at the edge if its bubble needs the room. Two stand back to back in the middle. */
+/** One client is in line with its server, or at the edge if its bubble needs the room. Two are back to back in the middle. */
 function seatsInBand(
   clients: readonly Client[],
   serverOf: (client: Client) => Point,

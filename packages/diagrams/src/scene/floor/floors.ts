@@ -62,7 +62,7 @@ function columnsFor(stagings: readonly Staging[], width: number, isOnSlide: bool
   return stagings.every(fits) ? columns : 1;
 }
 
-/** Two runs with clients would need more than a phone's screen, one below the other. If each is a single file, they stand side by side. */
+/** Two runs with clients would need more than a phone's screen, one below the other. If each fits into one column, they are drawn side by side. */
 function uprightColumns(stagings: readonly Staging[]): number {
   const isFile = (staging: Staging) =>
     staging.view === "cards" &&
