@@ -4,7 +4,6 @@ import {
   type Evidence,
   hasFailed,
   type Operation,
-  operationWords,
   type Verdict,
   wrongAnswerWords,
 } from "@lightcone/histories";
@@ -13,9 +12,8 @@ import { culpritOf, failurePictureOf, isIdleTimer } from "@lightcone/simulation/
 import { briefEventWords, typeOf } from "../causes/event-words.ts";
 import { isLost, missedMessages } from "../causes/missed-messages.ts";
 import { leadingName } from "../causes/participant-name.ts";
-import { answerAt } from "../causes/requests.ts";
+import { repeatAdvice } from "../causes/repeat-advice.ts";
 import { deadlineOf } from "../shrink/absence.ts";
-import { ms } from "../shrink/story/words.ts";
 import type { Account } from "./judgment.ts";
 
 /** What a check knows about its failing run. Without a headline or a history, the first violation is the failure. */
@@ -136,21 +134,6 @@ function noLongerHolds(property: string, execution: Execution, event: number): s
   const lost = missedMessages(execution, event, null).filter((one) => isLost(one) && one.sentBy < event);
   const loss = lost.length === 1 ? `the message ${typeOf(execution, lost[0]!)} is lost and ` : "";
   return `After ${loss}${briefEventWords(execution, event)}, “${property}” no longer holds.`;
-}
-
-function repeatAdvice(execution: Execution, event: number, verdict?: Verdict): string | null {
-  const repeat = answerAt(execution, event, verdict)?.repeat;
-  if (!repeat) return null;
-  const { events, nodes } = execution;
-  const [first, second] = repeat.events.map((index) => {
-    const { node, at } = events[index]!;
-    return { node: nodes[node]!, time: ms(Math.round(at / 1000) * 1000) };
-  });
-  const name = `Request ${repeat.request.id}, ${operationWords(repeat.request.arguments)},`;
-  const fact = repeat.isStored
-    ? `${name} was stored twice by ${first!.node}: at ${first!.time} and at ${second!.time}.`
-    : `${name} was handled twice: by ${first!.node} at ${first!.time}, and by ${second!.node} at ${second!.time}.`;
-  return `${fact} A repeated request has the same id: check that it takes effect only once.`;
 }
 
 const withPeriod = (text: string): string => (/[.?!]$/.test(text) ? text : `${text}.`);
