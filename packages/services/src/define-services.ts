@@ -36,6 +36,7 @@ const passedOn = [
   "onStep",
   "monitors",
   "assumes",
+  "explain",
   "view",
   "picture",
 ] as const;

@@ -46,6 +46,7 @@ export type { Untyped } from "./values/untyped.ts";
 export { nameNodes } from "./protocol/node-names.ts";
 export { signaturesIn } from "./protocol/signature.ts";
 export { canonicalText, Digest, flawOfArray, freezeValue, freezeValue as seal } from "./values/canonical.ts";
+export { sceneEvents } from "./views/scene-event.ts";
 export { readView } from "./views/read-view.ts";
 export type { Allowed } from "./views/allowed.ts";
 export type { StoredGoal } from "./views/goal.ts";

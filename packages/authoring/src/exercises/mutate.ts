@@ -43,7 +43,7 @@ const otherMethods = new Map(
 );
 
 /** The fields of a protocol that do not affect its runs. */
-const cosmetic = new Set(["name", "view", "label"]);
+const cosmetic = new Set(["name", "view", "label", "explain"]);
 
 /** All different mutants of a source, in the order of their positions. Types, imports and what the cell shows stay as they are. */
 export function mutantsOf(source: string): Mutant[] {

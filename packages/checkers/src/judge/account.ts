@@ -13,12 +13,16 @@ import { briefEventWords, typeOf } from "../causes/event-words.ts";
 import { isLost, missedMessages } from "../causes/missed-messages.ts";
 import { leadingName } from "../causes/participant-name.ts";
 import { repeatAdvice } from "../causes/repeat-advice.ts";
+import type { Counterexample } from "../explore/exploration.ts";
 import { deadlineOf } from "../shrink/absence.ts";
+import { type Explaining, explanationOfCounterexample, explanationOfRun } from "./explanation.ts";
 import type { Account } from "./judgment.ts";
 
 /** What a check knows about its failing run. Without a headline or a history, the first violation is the failure. */
 export type Told = {
   readonly headline?: string | undefined;
+  /** The violated property, if the headline says no more than its name. */
+  readonly property?: string;
   readonly advice?: string | undefined;
   readonly clues?: string | undefined;
   readonly event?: number | undefined;
@@ -62,6 +66,7 @@ export function accountOfRun(run: Run, told: Told, shown: Execution | readonly H
   const advice = usual ?? (clues && clues.length <= longestAdvice ? clues : null);
   return {
     headline,
+    ...(!evidence && run.exception?.event !== event && accountOfViolation(run, told)),
     ...(advice && { advice }),
     ...(clues && clues !== advice && { clues }),
     event,
@@ -72,6 +77,22 @@ export function accountOfRun(run: Run, told: Told, shown: Execution | readonly H
   };
 }
 
+/** Empty if the check has a sentence of its own. */
+function accountOfViolation(run: Run, told: Told): Pick<Account, "violation" | "explanation"> {
+  const { headline, property: named = headline } = told;
+  const violation = run.violations.find(
+    ({ property }) => named === undefined || named === property || isBareViolation(named, property),
+  );
+  if (violation === undefined) return {};
+  const { property } = violation;
+  const deadlineMs = deadlineOf(run, property);
+  const explanation = explanationOfRun(run, violation);
+  return {
+    ...(explanation && { explanation: asSentence(explanation, run.names) }),
+    violation: { property, ...(deadlineMs !== null && { deadlineMs }) },
+  };
+}
+
 /** A write that is refused after its effect was seen. Until then, no client has been told anything wrong. */
 function lateRefusalIn({ blocking, conflict }: Evidence): Operation | null {
   const other = conflict?.operation;
@@ -79,13 +100,24 @@ function lateRefusalIn({ blocking, conflict }: Evidence): Operation | null {
 }
 
 /** The account of a counterexample that an exploration found. */
-export function accountOfCounterexample(property: string, execution: Execution): Account {
+export function accountOfCounterexample(
+  protocol: Explaining,
+  counterexample: Counterexample<unknown>,
+  execution: Execution,
+): Account {
+  const { property, loopsTo } = counterexample;
   const index = execution.violations[0]?.event ?? execution.events.length - 1;
   const headline =
     execution.violations.length > 0
       ? noLongerHolds(property, execution, index)
       : `This order of events violates “${property}”.`;
-  return { headline, event: index + (execution.skipped ?? 0) };
+  const explanation = explanationOfCounterexample(protocol, counterexample, index);
+  return {
+    headline,
+    ...(explanation && { explanation: asSentence(explanation, execution.nodes) }),
+    violation: { property, ...(loopsTo !== null && { deadlineMs: null }) },
+    event: index + (execution.skipped ?? 0),
+  };
 }
 
 /** In a run with more events, the last ones are often idle, such as heartbeats. */

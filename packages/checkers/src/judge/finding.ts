@@ -239,7 +239,9 @@ function wordsOfExploration(exploration: Exploration<unknown>): Words {
         ? `“${property}” is violated from the start.`
         : `An order of events violates “${property}”: ${path} there.${told}`;
     const shown = execution && ({ type: "execution", data: execution, story } as const);
-    const account = execution && { account: accountOfCounterexample(property, execution) };
+    const account = execution && {
+      account: accountOfCounterexample(exploredIn(exploration) ?? {}, verdict.counterexample, execution),
+    };
     return { ...failed(says, property, shown, codeOf(property)), ...account };
   }
   const [never] = unreached;

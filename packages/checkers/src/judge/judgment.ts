@@ -17,6 +17,14 @@ export type Shown = {
 export type Account = {
   /** One sentence about what went wrong in the shown run or history. */
   readonly headline: string;
+  /** The failure in the words of the task, such as a protocol's `explain` gives. Pages show it instead of the headline. */
+  readonly explanation?: string;
+  /** Present if the headline only names a violated property. Pages word that themselves. */
+  readonly violation?: {
+    readonly property: string;
+    /** For an `eventually` property: its deadline, or null if an exploration found that it never holds. */
+    readonly deadlineMs?: number | null;
+  };
   /** What to look for: the usual cause of such a failure, or else a short clue. */
   readonly advice?: string;
   /** More sentences about the end of a run in which something did not happen. */

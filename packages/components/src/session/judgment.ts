@@ -136,8 +136,8 @@ function findingOf(value: unknown): Finding {
   };
 }
 
-const accountOf = ({ headline, advice, clues, event, execution, checked }: Fields): Account => ({
-  headline: textOr(headline, "This check fails."),
+const accountOf = ({ headline, explanation, advice, clues, event, execution, checked }: Fields): Account => ({
+  headline: textOr(explanation ?? headline, "This check fails."),
   ...(typeof advice === "string" && { advice }),
   ...(typeof clues === "string" && { clues }),
   ...(Number.isInteger(event) && { event: event as number }),

@@ -3,7 +3,16 @@ import { checkedOptions } from "../values/options.ts";
 import type { AnyProtocol, Protocol, Tagged } from "./protocol.ts";
 
 const functions = ["init", "onRequest", "durable", "onRestart", "view", "label"] as const;
-const records = ["onMessage", "onTimer", "onChoice", "always", "sometimes", "onStep", "assumes"] as const;
+const records = [
+  "onMessage",
+  "onTimer",
+  "onChoice",
+  "always",
+  "sometimes",
+  "onStep",
+  "assumes",
+  "explain",
+] as const;
 const parts = ["name", ...functions, ...records, "eventually", "monitors", "picture"];
 const required: readonly string[] = ["init", "onMessage", "onTimer"];
 const goalRules = { withinMs: "number", afterMs: "number", holds: "function" } as const;

@@ -1,4 +1,5 @@
 import type { Untyped } from "../values/untyped.ts";
+import type { SceneEvent } from "../views/scene-event.ts";
 import type { Assumptions } from "./assumptions.ts";
 import type { NodeId } from "./protocol.ts";
 
@@ -44,4 +45,11 @@ export type Properties<State> = {
   readonly eventually?: Readonly<Record<string, Eventually<State>>>;
   readonly onStep?: Readonly<Record<string, OnStep<State>>>;
   readonly monitors?: Readonly<Record<string, Monitor<State, Untyped>>>;
+  /**
+   * For a property's name, the sentence that a failed check shows about its violation. The function gets the nodes and the
+   * event of that moment. If it returns undefined or throws, the check quotes the name. It changes no run and no verdict.
+   */
+  readonly explain?: Readonly<
+    Record<string, (nodes: readonly NodeView<State>[], event: SceneEvent<State>) => string | undefined>
+  >;
 };

@@ -50,7 +50,13 @@ export function noProgressIn(run: Run, trial: Trial, { scenario }: Rules): Probl
   }
   const missed = missedDeadlineIn(run, trial);
   return (
-    missed && { kind: "progress", reason: missed.property, says: missed.says, event: () => missed.event }
+    missed && {
+      kind: "progress",
+      reason: missed.property,
+      says: missed.says,
+      told: { property: missed.property },
+      event: () => missed.event,
+    }
   );
 }
 
