@@ -25,8 +25,13 @@ const explain = { [quiet]: ([a], { node, before }) => `${node} goes from ${befor
 const model = systemModel({ timing: synchronous({ deltaMs: 5 }), failures: crashStop({ f: 1 }) });
 const options = { nodes: 2, model, until: { timeMs: 200 } };
 const workload = scripted([{ client: "Ann", atMs: 0, at: "A", operation: { f: "read" } }]);
-const asService = (protocol) =>
-  testService(protocol, { specification: null, nodes: 2, seeds: 0, scenarios: { calm: { workload } } });
+const asService = (protocol, scenario = {}) =>
+  testService(protocol, {
+    specification: null,
+    nodes: 2,
+    seeds: 0,
+    scenarios: { calm: { workload, ...scenario } },
+  });
 const judged = (check) => judge({ "it works": check });
 const accountOf = (check) => judged(check).findings[0].account;
 
@@ -83,4 +88,16 @@ it.each([(protocol) => simulate(protocol, options), asService])(
 it("a test's own sentence is not replaced", () => {
   const shows = simulate({ ...alarm, explain }, options);
   expect(accountOf(() => fails("Too loud.", { shows }))).toEqual({ headline: "Too loud.", event: 2 });
+});
+
+it.each([
+  (failure) => failure({ shows: simulate(alarm, options) }),
+  (failure) => overSeeds(alarm, options, { count: 1, wrong: () => failure() }),
+  (failure) => asService({ ...alarm, always: {} }, { wrong: () => failure() }),
+])("a test's advice is apart from its headline, and the text has both (%#)", (check) => {
+  const failure = (details) => fails("Too loud.", { advice: "Which timer rings?", ...details });
+  expect(judged(() => check(failure)).findings[0]).toMatchObject({
+    says: expect.stringMatching(/Too loud\. Which timer rings\?$/),
+    account: { headline: "Too loud.", advice: "Which timer rings?" },
+  });
 });

@@ -74,6 +74,8 @@ export type FailureDetails = {
    * Readers do not see it, so a word or two that never change are enough.
    */
   readonly reason?: string | null;
+  /** What to look for. It follows the sentence, in smaller type above a scene. The feedback of a wrong answer replaces it there. */
+  readonly advice?: string | undefined;
   /** A run or history that shows the failure. */
   readonly shows?: Run | readonly HistoryEvent[] | null;
   /** Whether a smaller run fails in the same way. Without it, shrinking keeps the violated property. */
@@ -187,7 +189,8 @@ function wordsOfFailure(
   };
   const violated = run.violations[0]?.property;
   // The events and operations of the original run have other numbers.
-  const known = source.retell?.(run) ?? (run === shows ? told : { headline: told.headline });
+  const known =
+    source.retell?.(run) ?? (run === shows ? told : { headline: told.headline, advice: told.advice });
   return {
     ...(reason !== null || violated === undefined
       ? failed(says, reason, shown, code)

@@ -191,7 +191,11 @@ const functionsFor = (verbs: Host) => ({
  *     timeoutMs >= 40 || fails("The answer may take 40 ms.", { reason: "too short" }),
  * });
  */
-export const fails = (says: string, details: FailureDetails = {}): Failure => new Failure(says, details);
+export const fails = (says: string, details: FailureDetails = {}): Failure => {
+  const { advice, reason } = details;
+  if (!advice) return new Failure(says, details);
+  return new Failure(`${says} ${advice}`, details, reason, { told: { headline: says, advice } });
+};
 
 /** The plain library functions, and those that a host needs to divide a sweep. */
 export const verbs = { simulate, sweep, shrink, merge, summaryToJson, summaryFromJson };
