@@ -13,7 +13,7 @@ import type { Failure } from "../finding.ts";
 import type { SeedChoice } from "../seed-choice.ts";
 import type { Invariant } from "./invariants.ts";
 
-/** How a service is run and judged. A scenario can replace each field, and adds its invariants to the common ones. */
+/** How a service is run and judged. A scenario can replace each field, and adds its invariants and advice to the common ones. */
 export type ServiceSetting<State> = {
   /** The history must be linearizable for this object. Null if other checks judge the history. */
   readonly specification?: AnySpecification | null;
@@ -74,6 +74,11 @@ export type ServiceSetting<State> = {
   readonly wrongHistory?: (history: readonly HistoryEvent[]) => string | Failure | null;
   /** Says what else is wrong with a whole run. It may rely on the scenario's faults, so such a run is not shrunk. */
   readonly wrong?: (run: Run<State>) => string | Failure | null;
+  /**
+   * What to look for, by the reason of a failure: "not linearizable", "no progress", the name of an invariant, or a reason
+   * from `wrong`. A failure that has advice of its own keeps it.
+   */
+  readonly advice?: Readonly<Record<string, string>>;
 };
 
 /** The options of one seed. Its faults are added to the scenario's. */

@@ -30,6 +30,7 @@ const settingRules = {
   vary: "function",
   wrongHistory: "function",
   wrong: "function",
+  advice: "object",
   seeds: "any",
   harsh: "any",
   mayRefuse: "any",
@@ -69,8 +70,9 @@ export function readScenarios(
     refuseUnknownKeys(scenario, Object.keys(scenarioRules), `The scenario "${id}"`);
     checkedOptions(`scenarios["${id}"]`, scenario, scenarioRules);
     const invariants = { ...common.invariants, ...scenario.invariants };
+    const advice = { ...common.advice, ...scenario.advice };
     const usualSeeds = (scenario.crashAfterMessages ?? common.crashAfterMessages) ? 40 : leastSeeds;
-    return { ...common, id, sentence: id, seeds: usualSeeds, harsh: [], ...scenario, invariants };
+    return { ...common, id, sentence: id, seeds: usualSeeds, harsh: [], ...scenario, invariants, advice };
   });
   const faults = common.targets?.length === 0 ? "faults of the network alone" : "faults";
   if (seeds > 0)
@@ -101,6 +103,7 @@ function checkScenario({
   sometimes = {},
   crashAfterMessages = false,
   supplied = [],
+  advice = {},
 }: FullScenario): void {
   requireRanges("testService", {
     seeds: [seeds, whole(1)],
@@ -116,6 +119,10 @@ function checkScenario({
     throw new Mistake("testService({ crashAfterMessages }) takes true or false.");
   if (!Array.isArray(supplied) || supplied.some((name) => typeof name !== "string"))
     throw new Mistake('testService({ supplied }) takes a list of names, such as ["controller"].');
+  if (Object.values(advice).some((each) => typeof each !== "string"))
+    throw new Mistake(
+      'testService({ advice }) takes a sentence for each reason, such as { "no progress": "Is a timer missing?" }.',
+    );
   if (workload !== null && typeof specification !== "object")
     throw new Mistake(
       'testService needs a specification, such as register or keyValue from "lightcone/checkers". Give null if other checks judge the history, or workload: null if there are no clients.',

@@ -55,7 +55,7 @@ export function runScenario(
     const again = original === run ? found : problemIn(original, trial, rules);
     const problem = (original.exception ? again : (impurity ?? again)) ?? unrepeatable;
     const small = smallest(original, problem, trial, rules);
-    return failureOf(small, seed, { ...origin, run: small.run, original });
+    return failureOf(small, scenario, seed, { ...origin, run: small.run, original });
   }
   const tried =
     choice.seed === undefined ? `In ${plainCount(seeds.length, "run")}.` : `With seed ${choice.seed}.`;
@@ -71,7 +71,12 @@ export function runScenario(
   );
 }
 
-function failureOf({ run, problem }: { run: Run; problem: Problem }, seed: number, origin: Origin): Failure {
+function failureOf(
+  { run, problem }: { run: Run; problem: Problem },
+  { advice }: FullScenario,
+  seed: number,
+  origin: Origin,
+): Failure {
   const { kind, says, reason, told } = problem;
   const event = problem.event?.();
   // A run that was cut at its failure may end before a fact is reported.
@@ -87,7 +92,7 @@ function failureOf({ run, problem }: { run: Run; problem: Problem }, seed: numbe
       origin,
       seed,
       event,
-      told: { headline: says, ...told, clues, event },
+      told: { headline: says, ...told, advice: told?.advice ?? advice?.[reason], clues, event },
     },
   );
 }
