@@ -1,11 +1,13 @@
-// Another design: classes, one deadline for each request, and lookups that carts share.
+// Another design: classes, one deadline for each request, lookups that carts share, and a backlog of transfers.
 // oxlint-disable no-restricted-globals, no-restricted-properties -- a service gets a simulated Date and Math.random
 type Order = { order: string; card: string; items: string[]; total: number };
+type Notice = { payment: string; order: string };
 type Quote = { cents: number; askedAt: number };
 
 const ATTEMPT_MS = 500;
 const REQUEST_MS = 4_700;
 const FRESH_MS = 9_000;
+const BACKLOG_MS = 20_000;
 
 class UnknownFormat extends Error {}
 
@@ -100,8 +102,22 @@ class Catalog {
 
 const reply = (status: number, body = {}) => new Response(JSON.stringify(body), { status });
 
+async function shipIfPaid(context: Context, notice: Notice) {
+  const response = await context.send(`http://bank/payments/${encodeURIComponent(notice.payment)}`);
+  if (response.status === 404) return;
+  const { order, status } = await json<{ order: string; status: string }>(response);
+  if (status === "paid" && order === notice.order)
+    await context.post("http://stock/shipments", { order }, order);
+}
+
 export function shop() {
   const catalog = new Catalog();
+  const receipts = new Map<string, object>();
+  const unansweredCharges = new Set<string>();
+  const backlog: Notice[] = [];
+
+  const settle = (notice: Notice) => shipIfPaid(new Context(), notice).catch(() => backlog.push(notice));
+  setInterval(() => backlog.splice(0).forEach(settle), BACKLOG_MS);
 
   const routes: Record<string, (context: Context, request: Request) => Promise<Response>> = {
     async "GET /cart"(context, request) {
@@ -113,24 +129,28 @@ export function shop() {
 
     async "POST /checkout"(context, request) {
       const { order, card, items, total } = (await request.json()) as Order;
-      const prices = await Promise.all(items.map((item) => catalog.current(context, item)));
-      if (prices.reduce((a, b) => a + b, 0) !== total) return reply(409);
+      if (receipts.has(order)) return reply(200, receipts.get(order));
+      const purchase = JSON.stringify([order, items, total]);
+      if (!unansweredCharges.has(purchase)) {
+        const prices = await Promise.all(items.map((item) => catalog.current(context, item)));
+        if (prices.reduce((a, b) => a + b, 0) !== total) return reply(409);
+      }
       const reservation = await context.post("http://stock/reservations", { order, items }, order);
       if (!reservation.ok) return reply(409);
+      unansweredCharges.add(purchase);
       const charge = await context.post(
         "http://bank/charges",
         { order, card, amount: total },
         `charge:${order}`,
       );
-      return charge.status === 402 ? reply(402) : reply(200, await json<object>(charge));
+      unansweredCharges.delete(purchase);
+      if (charge.status === 402) return reply(402);
+      receipts.set(order, await json<object>(charge));
+      return reply(200, receipts.get(order));
     },
 
-    async "POST /paid"(context, request) {
-      const notice = (await request.json()) as { payment: string; order: string };
-      const response = await context.send(`http://bank/payments/${encodeURIComponent(notice.payment)}`);
-      const { order, status } = await json<{ order: string; status: string }>(response);
-      if (status === "paid" && order === notice.order)
-        await context.post("http://stock/shipments", { order }, order);
+    async "POST /paid"(_, request) {
+      void settle((await request.json()) as Notice);
       return new Response(null, { status: 204 });
     },
   };

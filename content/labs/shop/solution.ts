@@ -42,6 +42,17 @@ async function fetchWithRetries(url: string, options: RequestInit) {
   }
 }
 
+// Outlasts a partition, so use it only if no customer is waiting.
+async function keepCalling(url: string, options: RequestInit = {}) {
+  while (true) {
+    try {
+      return await call(url, options);
+    } catch {
+      await sleep(2000);
+    }
+  }
+}
+
 function centsOf({ version, price }: Product) {
   if (version === 1) return Number(price);
   // Without rounding, "19.99" would be 1998.9999999999998 cents.
@@ -54,6 +65,7 @@ export function shop() {
   // Variables that you declare here last from request to request.
   let catalog = "catalog1";
   const cache = new Map<string, { price: number; askedAt: number }>();
+  const maybePaid = new Set<string>(); // purchases sent to the bank
 
   async function callCatalog(path: string) {
     const tried = catalog; // another request may change it meanwhile
@@ -106,9 +118,14 @@ export function shop() {
   }
 
   async function checkout({ order, card, items, total }: Order) {
-    const current = await currentTotal(items);
-    if (current !== total) {
-      return answer(409, { error: "wrong total", total: current });
+    // If the bank may have the money, a new price must not refuse the
+    // order. The repeated charge then brings back the same receipt.
+    const purchase = JSON.stringify([order, items, total]);
+    if (!maybePaid.has(purchase)) {
+      const current = await currentTotal(items);
+      if (current !== total) {
+        return answer(409, { error: "wrong total", total: current });
+      }
     }
 
     const reservation = await call("http://stock/reservations", {
@@ -120,6 +137,7 @@ export function shop() {
     }
     if (!reservation.ok) throw new Error("the stock has failed");
 
+    maybePaid.add(purchase);
     const charge = await call("http://bank/charges", {
       method: "POST",
       headers: {
@@ -129,6 +147,7 @@ export function shop() {
       body: JSON.stringify({ order, card, amount: total }),
     });
     if (charge.status === 402) {
+      maybePaid.delete(purchase);
       return answer(402, { error: "card declined" });
     }
 
@@ -137,14 +156,15 @@ export function shop() {
   }
 
   // Anybody can send a notice, so it is only a reason to ask the bank.
+  // The bank sends its notice only once, so the shop must not give up.
   async function paid(notice: Notice) {
     const id = encodeURIComponent(notice.payment);
-    const response = await call(`http://bank/payments/${id}`);
+    const response = await keepCalling(`http://bank/payments/${id}`);
     if (response.status === 404) return answer(200, {});
     const payment = await read<Payment>(response);
     if (payment.status !== "paid") return answer(200, {});
 
-    const shipment = await call("http://stock/shipments", {
+    const shipment = await keepCalling("http://stock/shipments", {
       method: "POST",
       body: JSON.stringify({ order: payment.order }),
     });

@@ -1,6 +1,15 @@
 /** Advice that follows from the calls of a run, so that it fits any design. `work` is the shop's calls during one visit. */
 import { type Call, isRepeatOf, waitMsIn } from "./calls.ts";
-import { type Cart, catalogAt, type Checkout, type Day, isCatalog, slowestCallMs, totalAt } from "./day.ts";
+import {
+  type Cart,
+  catalogAt,
+  type Checkout,
+  type Day,
+  firstTryOf,
+  isCatalog,
+  slowestCallMs,
+  totalAt,
+} from "./day.ts";
 import { counted, dollars, duration, hostName, kilobytes, productName, quoted } from "./words.ts";
 
 /** Why the shop could not serve a visit; null if its calls do not show that. */
@@ -104,25 +113,67 @@ export function adviceOnTotal({ kind, items, atMs, expects }: Cart | Checkout, t
     return "Does the shop wait for every price, and count each item once, in cents?";
   if (kind === "checkout") return "A checkout needs the current price.";
   return expects === "last known total"
-    ? "The shop can't know the new price, but it knows that its own is old. Does the customer?"
+    ? "The shop can't know the new price, but it knows that its own is old. Why isn't the cart marked as stale?"
     : "The price changed more than ten seconds ago. When does the shop stop trusting a price that it remembers?";
 }
 
-/** Why a visit should have been refused. It continues a sentence after "although". */
-export function whyNotForSale({ outage }: Day, { kind, items, atMs, expects }: Cart | Checkout): string {
-  if (expects === "declined") return "the bank declines this card.";
+/** Why an order fails when its customer sends it again; null if the first try does not explain that. */
+export function adviceOnSecondTry(
+  day: Day,
+  visit: Cart | Checkout,
+  status: number,
+  work: readonly Call[],
+): string | null {
+  const first = firstTryOf(day, visit);
+  if (first?.expects === "receipt" && status === 409 && first.total !== totalAt(visit.items, visit.atMs))
+    return "The price changed after the sale. How can the shop recognize a paid order before it compares the totals?";
+  const skipped = day.outage?.hosts.find((host) => work.every(({ to }) => to !== host));
+  if (first?.expects === "error" && skipped)
+    return `The shop doesn't call ${hostName(skipped)} again, although it is reachable now. Does the shop still remember the earlier failure?`;
+  return null;
+}
+
+/** Why a visit should have been refused. The obstacle continues a sentence after "although". */
+export function whyNotForSale(
+  { outage }: Day,
+  { kind, items, atMs, expects }: Cart | Checkout,
+): { obstacle: string; advice: string } {
+  if (expects === "declined")
+    return { obstacle: "the bank declines this card", advice: "Look at the status of the bank's answer." };
   if (expects === "wrong total")
-    return `the goods cost ${dollars(totalAt(items, atMs))} now. A checkout must compare the total with the catalog's current prices.`;
+    return {
+      obstacle: `the goods cost ${dollars(totalAt(items, atMs))} now`,
+      advice: "Before it sells, a checkout must compare the total with the catalog's current prices.",
+    };
   const soldOut = items.find(({ isSoldOut }) => isSoldOut);
   if (soldOut)
-    return `the ${productName(soldOut.id)} is sold out. The charge depends on the stock's answer, so it has to wait for it.`;
+    return {
+      obstacle: `the ${productName(soldOut.id)} is sold out`,
+      advice: "The charge depends on the stock's answer, so it has to wait for it.",
+    };
   const unknown = items.find(({ record }) => record && record.version > 2);
-  if (unknown) return `the shop can't know what a price of version ${unknown.record!.version} means.`;
-  if (outage === undefined) return "the bank's pauses last longer than a customer waits.";
-  if (outage.hosts.includes("bank")) return "the bank can't be reached while the customer waits.";
+  if (unknown)
+    return {
+      obstacle: `the shop can't know what a price of version ${unknown.record!.version} means`,
+      advice: "Only the version says which unit a price has. Refuse every version that you don't know.",
+    };
+  const giveUp = "Answer with an error in time, and then stop trying to charge the card.";
+  if (outage === undefined)
+    return { obstacle: "the bank's pauses last longer than a customer waits", advice: giveUp };
+  if (outage.hosts.includes("bank"))
+    return { obstacle: "the bank can't be reached while the customer waits", advice: giveUp };
   if (kind === "cart")
-    return "the shop has never seen one of the prices. A warning doesn't make a guess honest.";
+    return {
+      obstacle: "the shop has never seen one of the prices",
+      advice: "Answer with an error. Even a warning doesn't make a guess honest.",
+    };
   return outage.hosts.includes("stock")
-    ? "the stock can't be reached, and nothing is reserved. What if the last one has just been sold?"
-    : "the catalog can't confirm the price. An old price is good enough for browsing, but is it for taking money?";
+    ? {
+        obstacle: "the stock can't be reached while the customer waits",
+        advice: "Without a reservation, refuse the order for now. What if the last one has just been sold?",
+      }
+    : {
+        obstacle: "the catalog can't confirm the price while the customer waits",
+        advice: "An old price is good enough for browsing, but is it for taking money?",
+      };
 }

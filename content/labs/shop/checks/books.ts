@@ -9,17 +9,20 @@ export function* wrongCharges(day: Day, calls: readonly Call[]): Generator<Compl
   for (const charge of charges) {
     const { order, card, amount } = charge.fields;
     const { event } = charge.reply!.sent;
-    const visit = day.visits.find((each) => each.kind === "checkout" && each.order === order);
+    // An order that got an error may succeed later, so its last visit counts.
+    const visit = day.visits.findLast((each) => each.kind === "checkout" && each.order === order);
     const first = charges.find(({ fields }) => fields.order === order)!;
     if (visit?.kind !== "checkout" || card !== visit.who || amount !== visit.total) {
-      const says = `The bank takes ${dollars(amount)} from the card ${quoted(card)} for ${quoted(order)}, but nobody agreed to that. Charge only the order, the card and the total that the customer sent.`;
-      yield { reason: "wrong charge", says, event };
+      const says = `The bank takes ${dollars(amount)} from the card ${quoted(card)} for ${quoted(order)}, but nobody agreed to that.`;
+      const advice = "Charge only the order, the card and the total that the customer sent.";
+      yield { reason: "wrong charge", says, advice, event };
     } else if (first !== charge) {
-      const says = `${visit.who} pays ${dollars(amount)} twice for one order. ${adviceOnKeys(first, charge)}`;
-      yield { reason: "charged twice", says, event };
+      const says = `${visit.who} pays ${dollars(amount)} twice for one order.`;
+      yield { reason: "charged twice", says, advice: adviceOnKeys(first, charge), event };
     } else if (visit.expects !== "receipt") {
-      const says = `${visit.who} pays ${dollars(amount)}, although ${whyNotForSale(day, visit)}`;
-      yield { reason: "not for sale", says, event };
+      const { obstacle, advice } = whyNotForSale(day, visit);
+      const says = `${visit.who} pays ${dollars(amount)}, although ${obstacle}.`;
+      yield { reason: "not for sale", says, advice, event };
     }
   }
 }
@@ -39,12 +42,14 @@ export function* earlyRetries(calls: readonly Call[]): Generator<Complaint> {
     if (!reply?.arrived || !retry?.arrived) continue;
     const { event } = retry.arrived;
     if (retry.sent.ms < Math.min(reply.arrived.ms, call.sent.ms + slowestCallMs)) {
-      const says = `The shop calls the bank again after only ${duration(retry.sent.ms - call.sent.ms)}, while the answer to the same call is still to come. A healthy call may take ${slowestCallMs} ms.`;
-      yield { reason: "impatient", says, event };
+      const says = `The shop calls the bank again after only ${duration(retry.sent.ms - call.sent.ms)}, while the answer to the same call is still to come.`;
+      const advice = `A healthy call may take ${slowestCallMs} ms, so wait that long before you repeat it.`;
+      yield { reason: "impatient", says, advice, event };
     } else if (reply.status === 429 && retry.arrived.ms < reply.sent.ms + waitMsIn(reply)) {
       const pause = duration(Math.max(0, retry.sent.ms - reply.arrived.ms));
-      const says = `The bank asked for a pause of ${duration(waitMsIn(reply))}, but the shop calls again after ${pause}. Await the time in Retry-After, which counts seconds.`;
-      yield { reason: "early retry", says, event };
+      const says = `The bank asked for a pause of ${duration(waitMsIn(reply))}, but the shop calls again after ${pause}.`;
+      const advice = "Await the time in Retry-After, which counts seconds.";
+      yield { reason: "early retry", says, advice, event };
     }
   }
 }
@@ -57,21 +62,35 @@ export function* wrongShipments(day: Day, calls: readonly Call[]): Generator<Com
     const { event, ms } = shipment.reply!.sent;
     if (payments.some((payment) => payment.order === order && isPaidAt(payment, ms))) continue;
     if (chargesIn(calls).some(({ fields }) => fields.order === order)) continue;
-    const says = `The stock ships ${quoted(order)}, which nobody has paid for. ${adviceOnTrust(shipment, calls)}`;
-    yield { reason: "unpaid", says, event };
+    const says = `The stock ships ${quoted(order)}, which nobody has paid for.`;
+    yield { reason: "unpaid", says, advice: adviceOnTrust(shipment, calls), event };
   }
-  for (const { fields, sent, arrived, reply } of calls.filter(({ from }) => from === "bank")) {
-    if (shipments.some((shipment) => shipment.fields.order === fields.order)) continue;
-    const nextMs = day.visits.find(({ atMs }) => atMs > sent.ms)?.atMs ?? Infinity;
-    const later = calls.filter(({ from, sent: { ms } }) => from === "shop" && ms >= sent.ms && ms < nextMs);
-    const advice = adviceOn(day, later) ?? "A real payment must still lead to POST /shipments.";
-    const says = `The bank has the money for ${quoted(fields.order)} and says so, but the order never ships. ${advice}`;
-    yield {
+  for (const notice of calls.filter(({ from }) => from === "bank")) {
+    if (!shipments.some(({ fields }) => fields.order === notice.fields.order))
+      yield notShipped(day, notice, calls);
+  }
+}
+
+function notShipped(day: Day, { fields, sent, arrived, reply }: Call, calls: readonly Call[]): Complaint {
+  const nextMs = day.visits.find(({ atMs }) => atMs > sent.ms)?.atMs ?? Infinity;
+  const work = calls.filter(({ from, sent: { ms } }) => from === "shop" && ms >= sent.ms && ms < nextMs);
+  const { event } = reply?.sent ?? work.at(-1)?.sent ?? arrived ?? sent;
+  const paid = `The bank has the money for ${quoted(fields.order)} and says so`;
+  const lastTry = work.findLast(({ to }) => to === "stock");
+  if (day.outage && lastTry && !lastTry.arrived)
+    return {
       reason: "not shipped",
-      says,
-      event: (reply?.sent ?? later.at(-1)?.sent ?? arrived ?? sent).event,
+      says: `${paid}, but a minute after the partition, the order still hasn't shipped.`,
+      advice:
+        "The shop called the stock only while it was cut off. The bank won't send its notice again, and no customer is waiting, so keep trying.",
+      event: Math.max(event, lastTry.sent.event),
     };
-  }
+  return {
+    reason: "not shipped",
+    says: `${paid}, but the order doesn't ship.`,
+    advice: adviceOn(day, work) ?? "A real payment must still lead to POST /shipments.",
+    event,
+  };
 }
 
 function adviceOnTrust(shipment: Call, calls: readonly Call[]): string {
@@ -94,6 +113,7 @@ export function* highBill(
   const endMs = visits.at(-1)!.atMs + slowestCallMs;
   const billed = calls.filter(({ to, arrived }) => isCatalog(to) && arrived && arrived.ms <= endMs);
   if (billed.length <= mostCatalogCalls) return;
-  const says = `The catalog bills ${billed.length} calls for ${counted(visits.length, "cart")}, and the budget is ${mostCatalogCalls}. No price has changed. For how long may the shop reuse the price of each product?`;
-  yield { reason: "bill", says, event: billed.at(-1)!.arrived!.event };
+  const says = `The catalog bills ${billed.length} calls for ${counted(visits.length, "cart")}, but the budget is ${mostCatalogCalls}.`;
+  const advice = "No price has changed. For how long may the shop reuse the price of each product?";
+  yield { reason: "bill", says, advice, event: billed.at(-1)!.arrived!.event };
 }

@@ -69,4 +69,9 @@ export const isRepeatOf = (first: Call, other: Call) =>
 export const waitMsIn = ({ headers }: Reply) => 1_000 * Number(headers["retry-after"]);
 
 /** A broken rule of the business. The reason names the rule, and the scene ends at the event. */
-export type Complaint = { readonly reason: string; readonly says: string; readonly event: number };
+export type Complaint = {
+  readonly reason: string;
+  readonly says: string;
+  readonly advice: string | undefined;
+  readonly event: number;
+};

@@ -1,8 +1,17 @@
 /** The complaints of customers: about waiting, about totals and about receipts. */
 import type { Execution } from "lightcone/simulation";
-import { adviceOn, adviceOnTotal, adviceOnWaiting, whyNotForSale } from "./advice.ts";
+import { adviceOn, adviceOnSecondTry, adviceOnTotal, adviceOnWaiting, whyNotForSale } from "./advice.ts";
 import { type Call, chargesIn, type Complaint, type Reply } from "./calls.ts";
-import { type Cart, type Checkout, type Day, patienceMs, priceAt, slowestCallMs, totalAt } from "./day.ts";
+import {
+  type Cart,
+  type Checkout,
+  type Day,
+  firstTryOf,
+  patienceMs,
+  priceAt,
+  slowestCallMs,
+  totalAt,
+} from "./day.ts";
 import { dollars, duration, hostName, quoted } from "./words.ts";
 
 type Grievance = Omit<Complaint, "event">;
@@ -45,15 +54,13 @@ function grievanceOf(
 ): Grievance | null {
   const { who, withinMs = patienceMs } = visit;
   const work = calls.filter((call) => call.from === "shop" && call.sent.ms >= sent.ms);
-  const charge = chargesIn(calls).find(
-    ({ fields }) => visit.kind === "checkout" && fields.order === visit.order,
-  );
-  const subject = charge ? `${who} pays ${dollars(charge.fields.amount)}, but` : who;
+  const subject = subjectOf(day, visit, calls);
   const waitedMs = (reply?.arrived?.ms ?? Infinity) - sent.ms;
   if (reply === null || waitedMs >= patienceMs)
     return {
       reason: "no answer",
-      says: `${subject} gives up after five seconds without an answer. ${adviceOnWaiting(day, work)}`,
+      says: `${subject} gives up after five seconds without an answer.`,
+      advice: adviceOnWaiting(day, work),
     };
 
   const expected = answers[visit.expects];
@@ -63,9 +70,10 @@ function grievanceOf(
       // With a shared key, the bank repeats an old receipt even for a bad card.
       const wrong = visit.kind === "checkout" ? wrongReceipt(visit, reply, calls) : null;
       if (wrong?.reason === "shared receipt") return wrong;
-      return { reason: "not refused", says: `${told}, although ${whyNotForSale(day, visit)}` };
+      const { obstacle, advice } = whyNotForSale(day, visit);
+      return { reason: "not refused", says: `${told}, although ${obstacle}.`, advice };
     }
-    return { reason: "wrong status", says: `${told}. ${adviceOnStatus(day, visit, reply, work)}`.trim() };
+    return { reason: "wrong status", says: `${told}.`, advice: adviceOnStatus(day, visit, reply, work) };
   }
   if (reply.status < 300) {
     const wrong = visit.kind === "cart" ? wrongTotal(visit, reply) : wrongReceipt(visit, reply, calls);
@@ -74,8 +82,20 @@ function grievanceOf(
   if (waitedMs <= withinMs) return null;
   return {
     reason: "slow",
-    says: `${who} waits ${duration(Math.ceil(waitedMs))} for ${expected.name}, and the limit is ${duration(withinMs)}. ${adviceOnWaiting(day, work)}`,
+    says: `${who} waits ${duration(Math.ceil(waitedMs))} for ${expected.name}, but the limit is ${duration(withinMs)}.`,
+    advice: adviceOnWaiting(day, work),
   };
+}
+
+/** The start of a complaint: the customer, and what has happened to the order so far. */
+function subjectOf(day: Day, visit: Cart | Checkout, calls: readonly Call[]): string {
+  const { who } = visit;
+  if (visit.kind === "cart") return who;
+  const first = firstTryOf(day, visit);
+  if (first?.expects === "error") return `After the partition, ${who} sends the same order again, but`;
+  const charge = chargesIn(calls).find(({ fields }) => fields.order === visit.order);
+  if (charge === undefined) return who;
+  return `${who} pays ${dollars(charge.fields.amount)}${first ? " and sends the same order again" : ""}, but`;
 }
 
 /** The statuses of each answer. */
@@ -91,7 +111,9 @@ const answers = {
 
 function replyWords({ status, fields, text }: Reply): string {
   if (status < 300 && typeof fields.total === "number") return `a total of ${dollars(fields.total)}`;
-  const detail = typeof fields.error === "string" ? fields.error : text;
+  if (status < 300 && typeof fields.receipt === "string") return "a receipt";
+  const plainText = text.startsWith("{") ? "" : text;
+  const detail = typeof fields.error === "string" ? fields.error : plainText;
   return `status ${status}${detail && ` (${detail.slice(0, 100)})`}`;
 }
 
@@ -100,17 +122,18 @@ function adviceOnStatus(
   visit: Cart | Checkout,
   { status, fields, sent }: Reply,
   work: readonly Call[],
-): string {
+): string | undefined {
   if (visit.expects === "last known total")
     return "The shop has seen these prices before. Which answer would be both useful and honest?";
-  if (visit.expects === "error") return "For all that the shop knows, nothing is wrong with this request.";
+  if (visit.expects === "error")
+    return "As far as the shop knows, nothing is wrong with this request. If the shop can't get a usable answer from a service, that isn't a no.";
   if (visit.expects === "declined" || visit.expects === "sold out")
     return "A clear no from a service is an answer, so pass it on.";
   const hasty = work.find((call) => call.sent.event === sent.event);
   if (hasty)
     return `The shop calls ${hostName(hasty.to)}, and answers in the same instant. Is an await missing?`;
-  const advice = adviceOn(day, work);
-  if (advice !== null || status !== 409 || !("total" in fields)) return advice ?? "";
+  const advice = adviceOnSecondTry(day, visit, status, work) ?? adviceOn(day, work);
+  if (advice !== null || status !== 409 || !("total" in fields)) return advice ?? undefined;
   return `The shop's total is ${quoted(fields.total)}, and the right one is ${totalAt(visit.items, visit.atMs)}. ${adviceOnTotal(visit, fields.total)}`;
 }
 
@@ -119,7 +142,9 @@ function wrongTotal(visit: Cart, { fields: { total, stale }, sent }: Reply): Gri
   if (stale === true && expects === "total")
     return {
       reason: "false alarm",
-      says: `${who}'s cart is marked as stale, although the catalog is reachable. Customers learn to ignore such warnings.`,
+      says: `${who}'s cart is marked as stale, although the catalog is reachable.`,
+      advice:
+        "Warn only if a price may lag more than ten seconds, or customers will learn to ignore the warning.",
     };
   const oldestMs = stale === true ? 0 : atMs - longestLagMs;
   let allowed = [0];
@@ -132,7 +157,7 @@ function wrongTotal(visit: Cart, { fields: { total, stale }, sent }: Reply): Gri
   const fact = Number.isInteger(total)
     ? `${who}'s cart shows ${dollars(total)}, but it costs ${dollars(right)}.`
     : `${who}'s cart costs ${right} cents, but the shop sends ${quoted(total)} as the total.`;
-  return { reason: "wrong total", says: `${fact} ${adviceOnTotal(visit, total)}` };
+  return { reason: "wrong total", says: fact, advice: adviceOnTotal(visit, total) };
 }
 
 function wrongReceipt(
@@ -144,7 +169,8 @@ function wrongReceipt(
   if (charge === undefined)
     return {
       reason: "false receipt",
-      says: `${who} gets ${quoted(receipt)} as the receipt. Pass on the one that the bank has issued.`,
+      says: `${who} gets ${quoted(receipt)} as the receipt, but the bank has issued no such receipt.`,
+      advice: "Charge the card, and pass on the receipt from the bank's answer.",
     };
   if (charge.fields.order !== order) {
     const key = charge.headers["idempotency-key"];
@@ -152,11 +178,12 @@ function wrongReceipt(
       key &&
       calls.some(({ fields, headers }) => fields.order === order && headers["idempotency-key"] === key);
     const cause = isShared
-      ? ` Both have the Idempotency-Key ${quoted(key)}, so the bank sees one purchase.`
+      ? `Both have the Idempotency-Key ${quoted(key)}, so the bank sees one purchase. `
       : "";
     return {
       reason: "shared receipt",
-      says: `${who} gets the receipt of another order.${cause} What distinguishes two orders?`,
+      says: `${who} gets the receipt of another order.`,
+      advice: `${cause}What distinguishes two orders?`,
     };
   }
   const reserved = calls
@@ -165,6 +192,7 @@ function wrongReceipt(
   if (items.every(({ id }) => reserved.includes(id))) return null;
   return {
     reason: "not reserved",
-    says: `${who} gets a receipt for goods that the stock hasn't reserved. Wait for the reservation before you charge.`,
+    says: `${who} gets a receipt for goods that the stock hasn't reserved.`,
+    advice: "Wait for the reservation before you charge.",
   };
 }

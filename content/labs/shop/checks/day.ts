@@ -17,6 +17,8 @@ export type Day = {
   readonly reviewBytes?: number;
   /** Present if the catalog bills its calls. */
   readonly mostCatalogCalls?: number;
+  /** When the run ends, if the shop has work left long after the last visit. */
+  readonly endMs?: number;
 };
 
 export type Product = {
@@ -65,6 +67,12 @@ export const catalogAt = ({ moves = [] }: Day, ms: number) =>
 
 export const peopleOf = ({ visits }: Day) =>
   [...new Set(visits.map(({ who }) => who))].filter((who) => who !== "bank");
+
+/** The earlier visit whose order this one sends again, if there is one. */
+export const firstTryOf = ({ visits }: Day, visit: Visit) =>
+  visits
+    .filter((each) => each.kind === "checkout")
+    .find(({ order, atMs }) => visit.kind === "checkout" && order === visit.order && atMs < visit.atMs);
 
 export const priceAt = ({ cents, change }: Product, ms: number) =>
   change && change.atMs <= ms ? change.cents : cents;

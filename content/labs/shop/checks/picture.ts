@@ -25,7 +25,7 @@ export const pictureOf = (day: Day, opening: string): PictureOptions<ServiceStat
     if (event.kind !== "message" && event.kind !== "timer") return undefined;
     // A bill takes many carts, so only the customer and the catalog tell its story.
     if (event.node === "shop") return day.mostCatalogCalls === undefined ? atShop(event) : undefined;
-    if (event.sent[0]?.message.type === "Call") return visit(event.node, event.sent[0].message);
+    if (event.sent[0]?.message.type === "Call") return visit(event, event.sent[0].message);
     if (peopleOf(day).includes(event.node)) return atCustomer(event);
     return isCatalog(event.node) ? atCatalog(event, day) : atService(event, day);
   },
@@ -84,9 +84,16 @@ function label({ request, status = 0, body = "" }: Message): string | undefined 
 const goods = (ids: readonly string[]) =>
   ids.length > 2 ? `${ids.length} items` : ids.map((id) => `a ${productName(id)}`).join(" and ");
 
-function visit(who: string, { request = "", body }: Message): string {
+function visit({ node: who, past }: Event, { request = "", body }: Message): string {
   const { order, items, total } = fieldsIn(body);
-  if (request === "POST /checkout") return `${who} orders ${goods(items as string[])} for ${dollars(total)}.`;
+  if (request === "POST /checkout") {
+    const isRepeat = past
+      .slice(0, -1)
+      .some(({ node, sent }) => node === who && sent[0]?.message.body === body);
+    return isRepeat
+      ? `${who} sends the same order again.`
+      : `${who} orders ${goods(items as string[])} for ${dollars(total)}.`;
+  }
   if (request !== "POST /paid") return `${who} opens a cart with ${goods(request.split(","))}.`;
   return who === "bank"
     ? `The bank tells the shop that ${order} is paid.`

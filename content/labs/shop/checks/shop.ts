@@ -95,7 +95,7 @@ export function optionsOf(day: Day) {
         ? [partition({ groups: [["shop"], outage.hosts] }, { atMs: outage.atMs, forMs: outage.forMs })]
         : []),
     ],
-    until: { timeMs: visits.at(-1)!.atMs + afterHoursMs, events: 20_000 },
+    until: { timeMs: day.endMs ?? visits.at(-1)!.atMs + afterHoursMs, events: 20_000 },
   };
 }
 
@@ -109,5 +109,7 @@ function firstComplaint(day: Day, run: Run) {
     ...highBill(day, calls),
     ...unhappyCustomers(day, calls, execution),
   ].sort((a, b) => a.event - b.event);
-  return first ? fails(first.says, { reason: first.reason, event: first.event }) : null;
+  if (first === undefined) return null;
+  const { says, ...details } = first;
+  return fails(says, details);
 }

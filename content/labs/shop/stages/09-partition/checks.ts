@@ -107,4 +107,48 @@ export const checks = (answer: Answer) =>
         };
       },
     },
+    "paid-transfer": {
+      sentence: "an order that is paid during the partition ships after it",
+      opening: "The stock is about to be cut off, just before a customer's transfer arrives.",
+      seeds: 2,
+      day({ inTurn, payment, notice }) {
+        const real = payment({ paidAtMs: 2_000 });
+        return {
+          products: [],
+          payments: [real],
+          outage: { ...outage, hosts: inTurn([["stock"], outage.hosts]) },
+          visits: [notice("bank", 2_000, real)],
+          endMs: outage.atMs + outage.forMs + 60_000,
+        };
+      },
+    },
+    "paid-order-again": {
+      sentence:
+        "after a change of price, a paid order still gets its receipt, and nobody else gets the old price",
+      opening: "Ann will buy a lamp, and reload the page after its price has changed.",
+      seeds: 2,
+      day({ inTurn, repriced, checkout }) {
+        const lamp = repriced(2_000);
+        const paid = checkout("Ann", 100, [lamp]);
+        const outdated = checkout("Bob", 20_000, [lamp], { total: lamp.cents, expects: "wrong total" });
+        return {
+          products: [lamp],
+          visits: [paid, { ...paid, atMs: inTurn([3_000, 14_000]) }, outdated, { ...outdated, atMs: 26_000 }],
+        };
+      },
+    },
+    "failed-order-again": {
+      sentence: "an order that got “try again later” succeeds after the partition",
+      opening: "Ann will order during the partition, and try again after it.",
+      seeds: 3,
+      day({ inTurn, products, checkout }) {
+        const items = products(1);
+        const order = checkout("Ann", 43_000, items);
+        return {
+          products: items,
+          outage: { ...outage, hosts: [inTurn(["stock", "catalog1", "bank"])] },
+          visits: [{ ...order, atMs: 2_000, expects: "error" }, order],
+        };
+      },
+    },
   });
