@@ -92,7 +92,7 @@ for (const width of [360, 1280])
     }
     await scene.button("Back").click();
     await scene.touch(/^Message News/, "Lose it");
-    await expect(scene.caption).toContainText("The run ends differently.");
+    await expect(scene.caption).toContainText("The run ends differently");
     await expectSameFrame();
 
     const game = course.cell("game").scene;
@@ -110,13 +110,13 @@ const faults = [
     thing: /^Link between B and C/,
     item: "Cut the link",
     told: "The link between B and C was cut.",
-    outcome: "The run ends differently. C: knows no.",
+    outcome: "The run ends differently for C.",
   },
   {
     thing: /^Message News from A to B/,
     item: "Lose it",
     told: "“News” from A to B was lost.",
-    outcome: "The run ends differently. B: knows no. C: knows no.",
+    outcome: "The run ends differently for B and C.",
   },
   {
     thing: /^Message News from A to B/,
@@ -328,7 +328,7 @@ test("runs side by side share one clock, and a touch changes only one of them", 
   await expect(slow).toHaveAccessibleName(/News from A to B is on its way/);
 
   await scene.touch(/^Message News from A to B/, "Lose it");
-  await expect(scene.caption).toHaveText("Slow: The run ends differently. B: knows no. C: knows no.");
+  await expect(scene.caption).toHaveText("Slow: The run ends differently for B and C.");
   await expect(fast).not.toHaveAccessibleName(/knows: no/);
   await expect(slow).toHaveAccessibleName(/C: knows: no/);
 });

@@ -4,6 +4,7 @@ export { countdownsAt } from "./cluster/countdowns.ts";
 export { grayLanes } from "./scene/floor/colors.ts";
 export type { Floor, FloorSize, Size, Target } from "./scene/floor/floor.ts";
 export { floorOf, NARROW, sizeOf } from "./scene/floor/floors.ts";
+export { focusedOn } from "./scene/focus.ts";
 export { labeledRun } from "./scene/labels.ts";
 export { hasClock, type Moment, momentAt, momentWords, targetWords } from "./scene/moment.ts";
 export { paperScene } from "./scene/paper.ts";
@@ -17,7 +18,7 @@ export {
   stillScene,
   stillSteps,
 } from "./scene/picture.ts";
-export { restaged, stagedFor, type Staging, stagingOf, wordedIn } from "./scene/staging.ts";
+export { restaged, type Staging, stagingOf, wordedIn } from "./scene/staging.ts";
 export {
   type Panel,
   panelAt,

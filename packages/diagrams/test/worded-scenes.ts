@@ -1,5 +1,5 @@
 /** Scenes that use most messages, for tests of languages. None of their authors' words has a small Latin letter. */
-import type { Translation } from "@lightcone/base";
+import { inOneLanguage, type Translation } from "@lightcone/base";
 import { checkLinearizability, register } from "@lightcone/checkers";
 import {
   asynchronous,
@@ -58,6 +58,9 @@ const views = {
     D: { value: n, shouldBe: "WWWWWWWWWW" },
   }),
   logs: (n) => ({ L: { entries: [{ text: n > 0, term: 1 }], first: 2, committed: n } }),
+  elected: (n) => ({ role: n > 0 ? "LEADER" : "R" }),
+  holding: (n) => ({ role: `HAS ${n}` }),
+  decided: (n) => ({ DECISION: { decided: n || null } }),
   commits: (n) => ({ L: { entries: ["X"], committed: n } }),
   intervals: (n) => ({ I: { interval: [n, 9], marks: [{ at: n, kind: "rejected" }, { at: 2 + n }] } }),
   trees: (n) => ({
@@ -180,6 +183,9 @@ const plays = [
   ["a log", () => runWith(views.logs), ["Cut the link between A and C @0ms"]],
   ["commits", () => runWith(views.commits), ["Delay COPY from A to B"]],
   ["a late answer", () => runWith(views.intervals), ["Delay an answer"]],
+  ["an election", () => runWith(views.elected), []],
+  ["a role with a verb", () => runWith(views.holding), []],
+  ["a decision", () => runWith(views.decided), []],
   ["a tree", () => runWith(views.trees), []],
   ["timers", () => runWith(views.checked, {}, timers), []],
   ["many nodes", () => runWith(views.checked, { nodes: 9 }), ["Cut A off @0ms", "Reconnect A"]],
@@ -273,6 +279,7 @@ function wordsOf(english, script, translation: Translation | undefined) {
   return {
     sentences: [
       ...steps.flatMap(({ words, stress }) => [words(), stress?.isUntranslated ? null : stress?.text]),
+      ...steps.map(({ changes }) => changes && inOneLanguage(changes)),
       ...execution.events.map((_, event) => eventWords(staging, [event])),
       ...moments.flatMap((moment) => [
         momentWords(staging, moment),

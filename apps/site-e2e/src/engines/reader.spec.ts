@@ -192,7 +192,7 @@ test("a reader steps through a scene, and loses a message in it", async ({ tab }
   await caption().toBe("A tells B.");
   await tab.click(`${cell} [data-kind=message]`);
   await tab.click(["[role=menuitem]", "Lose it"]);
-  await caption().toBe("The run ends differently. B: knows no. C: knows no.");
+  await caption().toBe("The run ends differently for B and C.");
 });
 
 test("a reader searches the course, and opens a result", async ({ tab }) => {

@@ -36,7 +36,7 @@ for (const width of [390, 1280])
     await page.keyboard.press("Enter");
     await arrowTo(scene.item("Lose “Token”"));
     await page.keyboard.press("Enter");
-    await expect(scene.caption).toContainText("The run ends differently.");
+    await expect(scene.caption).toContainText("The run ends differently");
 
     async function openElsewhere() {
       await press(button(page, "Share"));

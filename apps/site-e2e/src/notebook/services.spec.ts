@@ -23,7 +23,7 @@ test("a service is a scene that takes a fault, and an event leads to its await",
   await addCode(course.page, page);
   await button(course.page, "Run").last().click();
   const scene = new Scene(course.page.locator(".lc-scene"));
-  await expect(scene.caption).toHaveText("front got “200 OK” from users. Now: name Ann.");
+  await expect(scene.caption).toHaveText("front got “200 OK” from users.");
   await scene.button("Back").click();
   await scene.touch(/^Message 200 OK/, "Lose it");
   await scene.ended();

@@ -12,6 +12,7 @@ export const sceneMessages = {
     // Events. The count of a deed is the number of nodes that did it.
     event: "{nodes} {deed}.",
     twoDeeds: "{first}, and {second}",
+    threeDeeds: "{first}, {second}, and {third}",
     deedGot: { other: "got {message} from {node}" },
     deedSent: { other: "sent {messages}" },
     deedSentMany: { other: "sent {first} and other messages" },
@@ -26,9 +27,11 @@ export const sceneMessages = {
     deedTimedOut: { other: "timed out" },
     deedTimer: { other: "acted on the timer “{timer}”" },
     deedOfService: { other: "took a step" },
-    nowState: "Now: {changes}.",
-    noValue: "none",
-    committedUpTo: "committed up to {index}",
+    deedDecided: { other: "decided {value}" },
+    deedBecame: { one: "became {role}", other: "each became {role}" },
+    deedCommitted: { other: "committed the log up to entry {index}" },
+    deedNow: { one: "now {state}", other: "now show “{state}”" },
+    deedChanged: { other: "changed state" },
 
     // Clients
     asked: "{client} asked {server}: {text}.",
@@ -92,6 +95,7 @@ export const sceneMessages = {
     sameAsBefore: "The nodes show the same as before.",
     noDifference: "In the end, your change made no difference to what the nodes show.",
     endsDifferently: "The run ends differently.",
+    endsDifferentlyFor: "The run ends differently for {nodes}.",
 
     // Moves
     moveMade: "Move {number}: {move}.",
@@ -206,6 +210,9 @@ export const sceneMessages = {
     lateGst: "GST {time}, after the end",
 
     // For screen readers
+    nowState: "Now: {changes}.",
+    noValue: "none",
+    committedUpTo: "committed up to {index}",
     waitsFor: "waits for {request}",
     whichIsError: "{answer}, which is a refusal or an error",
     whichIsWrong: "{answer}, which is wrong",

@@ -186,7 +186,7 @@ describe("endings", () => {
   test.each([
     ["write cut read", "B answered Bob's “read”: 1. A cannot reach B."],
     ["write read cut", "A cannot reach B."],
-    ["cut read write", "A answered Ann's “write 1”: done. A cannot reach B. A: value 1."],
+    ["cut read write", "A answered Ann's “write 1”: done. A cannot reach B. A changed state."],
   ])("%s ends with what happened and what is missing", (script, outcome) =>
     expect(ending(game, ...script.split(" "))).toBe(
       `${outcome} No moves left. Still open: Get a wrong answer.`,
@@ -196,7 +196,7 @@ describe("endings", () => {
   test("a silent narrator hides neither a move nor its outcome", () => {
     const { captions } = play(game.drawn({ narrate: () => undefined }), "write");
     expect(captions[1]).toBe("Move 1: write.");
-    expect(captions[2]).toMatch(/A: value 1\. B: value 1\. 2 moves left/);
+    expect(captions[2]).toMatch(/A and B changed state\. 2 moves left/);
     expect(ending(game, "Crash B", "read")).toMatch(/^Bob has no answer to “read”\. B is down\./);
   });
 
@@ -284,7 +284,7 @@ describe("endings", () => {
   test("without a goal, the ending compares the run with the original", () => {
     const { captions } = play(written, "Cut A off");
     expect(captions).toContain("A answered Ann's “write 7”: done.");
-    expect(captions.at(-1)).toBe("The run ends differently. B: value none.");
+    expect(captions.at(-1)).toBe("The run ends differently for B.");
     expect(ending(written, "Delay Copy")).toBe(
       "In the end, your change made no difference to what the nodes show.",
     );

@@ -1,6 +1,6 @@
 /** The servers, links and messages that a scene draws at every size. Only these have menus, so the rules of games ask too. */
 import type { Moment } from "./moment.ts";
-import type { Pair, Staging } from "./staging.ts";
+import type { Client, Pair, Staging } from "./staging.ts";
 
 const MOST_NODES = 64;
 const MOST_ROWS = 12;
@@ -12,8 +12,30 @@ const FEW_CLIENTS = 2;
 
 const hasRows = ({ stateView }: Staging) => stateView === "logs" || stateView === "clock";
 
+/** The first items, in their order. If a failure has more, those with a part in it go first. */
+function limited<Item>(
+  { focus }: Staging,
+  items: readonly Item[],
+  most: number,
+  nodeOf: (item: Item) => number | null,
+): readonly Item[] {
+  if (focus === null || items.length <= most) return items.slice(0, most);
+  const important = focus.nodes.flatMap((node) => items.filter((item) => nodeOf(item) === node));
+  const kept = [...new Set([...important, ...items])].slice(0, most);
+  return items.filter((item) => kept.includes(item));
+}
+
 export const drawnServers = (staging: Staging): readonly number[] =>
-  staging.servers.slice(0, hasRows(staging) ? MOST_ROWS : MOST_NODES);
+  limited(staging, staging.servers, hasRows(staging) ? MOST_ROWS : MOST_NODES, (node) => node);
+
+/** A failure keeps the author's own `clients`, but only those of a workload that have a part in it. */
+export function drawnClients(staging: Staging, most = Infinity): readonly Client[] {
+  const { execution, clients, focus } = staging;
+  const own = execution.nodes.length - execution.clients;
+  const matters = ({ node }: Client) =>
+    focus === null || (node !== null && (node < own || focus.nodes.includes(node)));
+  return limited(staging, clients.filter(matters), most, ({ node }) => node);
+}
 
 /** Whether the link of one of the staging's pairs is drawn even without a message or a cut. */
 export function isLinkDrawn(staging: Staging, { a, b }: Pair): boolean {
@@ -24,7 +46,7 @@ export function isLinkDrawn(staging: Staging, { a, b }: Pair): boolean {
 
 /** The messages on their way that a drawing may leave out, because they are too many or one of their nodes has no room. */
 export function undrawnFlights(staging: Staging, { flights }: Moment): Moment["flights"] {
-  const seated = [...drawnServers(staging), ...staging.clients.slice(0, FEW_CLIENTS).map(({ node }) => node)];
+  const seated = [...drawnServers(staging), ...drawnClients(staging, FEW_CLIENTS).map(({ node }) => node)];
   return flights.filter(
     ({ from, to }, index) => index >= MOST_FLIGHTS || !seated.includes(from) || !seated.includes(to),
   );

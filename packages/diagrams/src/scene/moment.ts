@@ -1,6 +1,6 @@
 /** Everything that a scene draws at one instant. */
 import { inOneLanguage } from "@lightcone/base";
-import type { StateView } from "@lightcone/simulation";
+import type { Execution, StateView } from "@lightcone/simulation";
 import { type Instant, spanOf } from "../cluster/clock.ts";
 import { type Flight, type Link, type Member, sceneAt } from "../cluster/scene.ts";
 import type { Thing } from "../game/menus.ts";
@@ -42,21 +42,15 @@ export type Emphasis = {
   readonly since: number | null;
   /** The event that the caption is about. */
   readonly subject: number | null;
-  /** The event at which a check fails, if the run itself does not say. */
-  readonly failing?: number | null;
 };
 
-export function momentAt(
-  staging: Staging,
-  now: Instant,
-  { since, subject, failing = null }: Emphasis,
-): Moment {
-  const { execution, layout, clients, t } = staging;
+export function momentAt(staging: Staging, now: Instant, { since, subject }: Emphasis): Moment {
+  const { execution, layout, clients, focus, t } = staging;
   const { ranks } = layout.timetable;
   const hasHappened = (event: number) => ranks[event]! <= ranks[now.event]!;
   const { members, flights, links } = sceneAt(layout, now);
   const earlier = since === null ? null : latestBy(layout, since);
-  const wrong = [failing, execution.appearance?.wrongAnswer];
+  const wrong = [focus?.event, execution.appearance?.wrongAnswer];
   const failures = [...wrong, ...execution.violations.map(({ event }) => event)].filter(
     (event) => event != null,
   );
@@ -69,6 +63,9 @@ export function momentAt(
       fate === "lost" && (now.micros > sentAt || subject === null) && now.micros >= spanOf(layout).end;
     return isOver && !flight.isLost ? { ...flight, share: 0.5, isLost: true } : flight;
   };
+  const matters = ({ envelope }: Flight) =>
+    focus === null || focus.messages.has(envelope) || isSentBy(execution, envelope, subject ?? since);
+  const drawn = flights.filter(matters);
   return {
     now,
     members: members.map((member): Present => {
@@ -87,17 +84,23 @@ export function momentAt(
         view,
         before: earlier?.[node] == null ? view : viewAfter(earlier[node], since!),
         acts,
-        fails: acts && failures.includes(subject),
+        fails: focus?.event === subject ? focus.marked.includes(node) : acts && failures.includes(subject),
         speech: speech ?? null,
         isToldWrong: speech != null && speech.mood !== "waits" && wrong.includes(speech.event),
       };
     }),
-    flights: [...flights.map(settled), ...lastLosses(staging, now, flights, links)].map((flight) =>
-      relabeled(staging, flight),
+    flights: [...drawn.map(settled), ...lastLosses(staging, now, flights, links).filter(matters)].map(
+      (flight) => relabeled(staging, flight),
     ),
     links,
     hasFailed: failures.some(hasHappened),
   };
+}
+
+/** Whether an event has sent a message, at once or after a write to disk. */
+function isSentBy({ envelopes, events }: Execution, envelope: number, event: number | null): boolean {
+  const { sentBy } = envelopes[envelope]!;
+  return sentBy === event || events[sentBy]?.wroteBy === event;
 }
 
 /** The author has not chosen the types of a standard client's messages, so they follow the language. */

@@ -27,13 +27,13 @@ const MOST = { messages: 60, lanes: 16 };
 const NUMBERS = { height: 24, apart: 22 };
 
 /** The pictures and the captions. A scene without messages, or in which no time passes, shows its decisive moment. */
-export function paperScene(panels: readonly Panel[], story: SharedStory, failing: number | null): Markup[] {
+export function paperScene(panels: readonly Panel[], story: SharedStory): Markup[] {
   const { t } = panels[0]!.staging;
   const steps = listedSteps(story);
   const excerpts = panels.map(({ staging }, panel) => excerptOf(staging.execution, steps, panel));
   const moments = [...new Set(excerpts.flatMap((excerpt) => excerpt.moments))].sort((a, b) => a - b);
   if (moments.length === 1 || excerpts.every(({ messages }) => messages.size === 0))
-    return [stepPicture(panels, story, story.decisive, failing), captionList(story, t)];
+    return [stepPicture(panels, story, story.decisive), captionList(story, t)];
   const diagrams = panels.map(({ name, staging }, panel) => {
     const { omitted } = excerpts[panel]!;
     const note = t("omittedMessages", { count: omitted });
@@ -47,7 +47,7 @@ export function paperScene(panels: readonly Panel[], story: SharedStory, failing
   });
   // Logs, trees, rings and clocks are the subject of their captions, so paper has them too.
   const hasFigure = panels.length === 1 && isFigure(panels[0]!.staging);
-  const state = hasFigure && stepPanels(panels, story, story.decisive, failing, "narrow");
+  const state = hasFigure && stepPanels(panels, story, story.decisive, "narrow");
   return [
     html("div", "lc-sc-picture", ...diagrams),
     html("div", "lc-sc-legend", captionList(story, t), state),

@@ -30,6 +30,10 @@ export function entryOf(entry: LogView["entries"][number] | undefined, t = engli
 export const differs = (a: StateView, b: StateView, field: string): boolean =>
   !isSame((partIn(a, field) ?? null) as Value, (partIn(b, field) ?? null) as Value);
 
+/** The index up to which a log is committed. */
+export const committedIn = (part: ViewPart | undefined): number | undefined =>
+  (part as Partial<LogView> | null | undefined)?.committed;
+
 export const partWords = (part: ViewPart | undefined, t: Wording): string =>
   typeof part !== "object" || part === null ? short(part, t) : inOneLanguage(() => describePart(part, t));
 

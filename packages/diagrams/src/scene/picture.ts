@@ -5,6 +5,7 @@ import { html, type Markup } from "../markup/markup.ts";
 import { element, type SvgElement } from "../svg/element.ts";
 import type { Floor } from "./floor/floor.ts";
 import { floorOf, sizeOf, stillWidths } from "./floor/floors.ts";
+import { focusedOn } from "./focus.ts";
 import { type Moment, momentAt, momentWords } from "./moment.ts";
 import { stagedFor, type Staging, stagingOf } from "./staging.ts";
 import { type Panel, panelAt, type SharedStep, type SharedStory, sharedStory } from "./story/shared-story.ts";
@@ -28,21 +29,15 @@ export function pictureLabel(staging: Staging, moment: Moment) {
 }
 
 /** The drawings of one step, for wide and for narrow frames. The style sheet shows the one that fits. */
-export function stepPicture(
-  panels: readonly Panel[],
-  story: SharedStory,
-  step: number,
-  failing: number | null = null,
-): Markup {
+export function stepPicture(panels: readonly Panel[], story: SharedStory, step: number): Markup {
   const kinds = ["wide", "narrow"] as const;
-  return html("div", "lc-sc-picture", ...kinds.map((kind) => stepPanels(panels, story, step, failing, kind)));
+  return html("div", "lc-sc-picture", ...kinds.map((kind) => stepPanels(panels, story, step, kind)));
 }
 
 export function stepPanels(
   panels: readonly Panel[],
   story: SharedStory,
   step: number,
-  failing: number | null,
   kind: keyof typeof stillWidths,
 ): Markup {
   const size = sizeOf(
@@ -51,7 +46,7 @@ export function stepPanels(
   );
   const all = panels.map(({ name, staging }, panel) => {
     const { now, emphasis } = panelAt(story, { step, micros: story.steps[step]!.micros }, staging, panel);
-    const moment = momentAt(staging, now, { ...emphasis, failing });
+    const moment = momentAt(staging, now, emphasis);
     const floor = floorOf(staging, size);
     const label = pictureLabel(staging, moment);
     const svg: SvgElement = element("svg", { ...floorAttributes(floor), ...label }, [
@@ -140,7 +135,7 @@ export function stillScene(
   { failing = null, headline = "" }: StillOptions = {},
 ): Markup {
   const { panels, story } = soleStory(execution, failing, headline);
-  return html("div", "lc-sc-still", stepPicture(panels, story, story.decisive, failing), captionList(story));
+  return html("div", "lc-sc-still", stepPicture(panels, story, story.decisive), captionList(story));
 }
 
 /** Each step of a run's story as a still picture with its caption, for pages that step without scripts. */
@@ -156,13 +151,15 @@ export function stillSteps(
         "div",
         "lc-sc-still",
         html("p", "lc-sc-caption", ...captionOf(step)),
-        stepPicture(panels, story, place, failing),
+        stepPicture(panels, story, place),
       ),
     );
 }
 
 function soleStory(execution: Execution, failing: number | null, headline: string) {
-  const staging = stagedFor(headline, stagingOf(execution));
-  const panels = [{ name: "", staging, story: storyOf(staging, { failing }) }];
+  const whole = stagingOf(execution);
+  const staging =
+    failing === null ? stagedFor(headline, whole) : focusedOn({ event: failing, headline }, whole);
+  const panels = [{ name: "", staging, story: storyOf(staging, { focus: staging.focus }) }];
   return { panels, story: sharedStory(panels, null) };
 }

@@ -2,7 +2,7 @@
 import { inOneLanguage } from "@lightcone/base";
 import { type Execution, linksOf, type Value } from "@lightcone/simulation";
 import { once } from "../once.ts";
-import { isRecord } from "../words/inspect.ts";
+import { isList, isRecord } from "../words/inspect.ts";
 import { nodeName } from "../words/message.ts";
 import { labelOf, operationWords, resultWords } from "./part-words.ts";
 import { english, type Wording } from "../words/wording.ts";
@@ -18,6 +18,8 @@ export type Speech = {
   readonly caption: string | null;
   /** The reply to a standard request, without that request. */
   readonly answer: string | undefined;
+  /** Whether the answer contains a record, which the bubble shows and the caption leaves out. */
+  readonly hasFields?: boolean;
   /** The server that the client talks to. */
   readonly server: number;
 };
@@ -30,7 +32,7 @@ type SpeechWords = {
 
 /** The words are written when they are read, because a longer sentence that quotes them may need them in English. */
 const spoken = (
-  facts: Pick<Speech, "event" | "mood" | "server">,
+  facts: Pick<Speech, "event" | "mood" | "server" | "hasFields">,
   { text, caption, answer }: SpeechWords,
 ): Speech => ({
   ...facts,
@@ -49,6 +51,9 @@ type Fields = Readonly<Record<string, Value | undefined>>;
 
 const fieldsOf = (message: Value | undefined): Fields =>
   isRecord(message ?? null) ? (message as Fields) : {};
+
+const containsRecord = (value: Value): boolean =>
+  isList(value) ? value.some(containsRecord) : isRecord(value);
 
 /** An async service says no with its status. */
 const isRefusal = ({ type, status }: Fields) =>
@@ -84,12 +89,17 @@ function listen(execution: Execution, client: number, t: Wording): Speech[] {
   const hear = (event: number, { from: server, message }: Execution["envelopes"][number]) => {
     const speaker = nodeName(execution, server);
     const label = labelOf(execution, message);
+    const gotAnswer = () =>
+      t("event", { nodes: name, deed: t("deedGot", { count: 1, message: t("anAnswer"), node: speaker }) });
     if (!isOfClient(messages[message])) {
       const given = appearance?.labels?.[message] ? null : fieldsOf(messages[message])["result"];
       const text = () => (given == null ? label : `${label} ${resultWords(given, t)}`);
       const mood = isRefusal(fieldsOf(messages[message])) ? "refused" : "told";
-      const caption = () => t("told", { server: speaker, client: name, text: text() });
-      return speeches.push(spoken({ event, server, mood }, { text, caption }));
+      const hasFields = containsRecord(given ?? null);
+      const caption = hasFields
+        ? gotAnswer
+        : () => t("told", { server: speaker, client: name, text: text() });
+      return speeches.push(spoken({ event, server, mood, hasFields }, { text, caption }));
     }
     const { id, outcome, result = null } = fieldsOf(messages[message]);
     const asked = open.get(id);
@@ -103,11 +113,13 @@ function listen(execution: Execution, client: number, t: Wording): Speech[] {
     }[mood];
     const isWorded = Boolean(appearance?.labels?.[message]);
     const text = () => (isWorded ? label : `${asked.words()}: ${answer()}`);
-    const caption = () =>
+    const quoteAnswer = () =>
       isWorded
         ? t("told", { server: speaker, client: name, text: label })
         : t("answered", { server: speaker, client: name, request: asked.words(), answer: answer() });
-    return speeches.push(spoken({ event, server, mood }, { text, caption, answer }));
+    const hasFields = !isWorded && mood === "told" && containsRecord(result);
+    const caption = hasFields ? gotAnswer : quoteAnswer;
+    return speeches.push(spoken({ event, server, mood, hasFields }, { text, caption, answer }));
   };
 
   const ask = (event: number, { to: server, message }: Execution["envelopes"][number]) => {

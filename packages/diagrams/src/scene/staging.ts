@@ -20,6 +20,21 @@ export type Client = {
 /** Two nodes, the lower number first. */
 export type Pair = { readonly a: number; readonly b: number };
 
+/** The parts of a run that explain a failure. */
+export type Focus = {
+  /** The event at which the check fails. */
+  readonly event: number;
+  readonly headline: string;
+  /** The events that the story tells. The failing one is last. */
+  readonly steps: readonly number[];
+  /** The nodes that have a part in the failure, the most important first. */
+  readonly nodes: readonly number[];
+  /** The nodes that are red at the failing event. */
+  readonly marked: readonly number[];
+  /** The envelopes that are drawn, besides those that the current step sends. */
+  readonly messages: ReadonlySet<number>;
+};
+
 export type Staging = {
   readonly execution: Execution;
   readonly layout: Layout;
@@ -42,6 +57,8 @@ export type Staging = {
   readonly fields: readonly string[];
   /** Views from all over the run, by which sizes are chosen. */
   readonly samples: readonly StateView[];
+  /** Null unless the scene explains a failure. */
+  readonly focus: Focus | null;
 };
 
 const viewFor: Partial<Record<PartKind, Staging["stateView"]>> = {
@@ -97,6 +114,7 @@ export const stagingOf = once((execution: Execution): Staging => {
     figure: suggested ? first!.name : null,
     fields: fields.slice(0, appearance.views ? MOST.fields : MOST.defaultFields).map(({ name }) => name),
     samples: sampled.map(({ view }) => view),
+    focus: null,
   };
 });
 
@@ -130,6 +148,7 @@ export function restaged(original: Staging, execution: Execution): Staging {
     clients: [...known, ...added],
     fields: [...new Set([...original.fields, ...changed.fields])].slice(0, MOST.fields),
     samples: [...original.samples, ...changed.samples],
+    focus: null,
   };
 }
 

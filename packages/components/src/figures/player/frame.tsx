@@ -1,5 +1,5 @@
 /** The parts of a scene's frame that look the same in the served page and in the live one. */
-import { sceneMessages } from "@lightcone/base";
+import { inOneLanguage, sceneMessages } from "@lightcone/base";
 import {
   captionList,
   captionOf,
@@ -28,18 +28,25 @@ type CaptionProps = {
   /** Whether the reader's moves can bring captions that the story does not have. */
   readonly isOpenEnded: boolean;
   readonly isAnnounced?: boolean;
+  readonly changes?: Step["changes"];
   readonly children: ReactNode;
 };
 
-export function Caption({ story, isOpenEnded, isAnnounced = false, children }: CaptionProps) {
+export function Caption({ story, isOpenEnded, isAnnounced = false, changes, children }: CaptionProps) {
   const t = useMessages(sceneMessages);
+  const live = isAnnounced ? "polite" : "off";
   return (
-    <div className="lc-scene-caption" dir={t.mark().dir}>
-      <p aria-hidden="true" data-room={roomFor(story, isOpenEnded)} />
-      <p aria-live={isAnnounced ? "polite" : "off"} aria-atomic="true">
-        {children}
-      </p>
-    </div>
+    <>
+      <div className="lc-scene-caption" dir={t.mark().dir}>
+        <p aria-hidden="true" data-room={roomFor(story, isOpenEnded)} />
+        <p aria-live={live} aria-atomic="true">
+          {children}
+        </p>
+      </div>
+      <div className="lc-unseen lc-scene-changes" aria-live={live} aria-atomic="true">
+        {changes && t.marked(inOneLanguage(changes))}
+      </div>
+    </>
   );
 }
 
@@ -60,13 +67,12 @@ function roomFor(story: SharedStory, isOpenEnded: boolean): string {
 type OnPaperProps = {
   readonly panels: readonly Panel[];
   readonly story: SharedStory;
-  readonly failing: number | null;
 };
 
 /** What a served page shows in place of the player, without scripts or on paper. The live scene prints its messages. */
-export const OnPaper = ({ panels, story, failing }: OnPaperProps) => (
+export const OnPaper = ({ panels, story }: OnPaperProps) => (
   <div className="lc-scene-paper" lang={panels[0]!.staging.t.mark().lang}>
-    {nodeOf(stepPicture(panels, story, story.decisive, failing))}
+    {nodeOf(stepPicture(panels, story, story.decisive))}
     {nodeOf(captionList(story, panels[0]!.staging.t))}
   </div>
 );

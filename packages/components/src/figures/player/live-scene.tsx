@@ -163,6 +163,7 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
         <Caption
           story={found?.kind === "idle" || found?.kind === "repelled" ? story : originalScene(play).story}
           isOpenEnded={scene.isGame}
+          changes={play.refusal === null && selection === null ? step.changes : undefined}
           isAnnounced={
             hasActed &&
             (cursor.selected === null || play.refusal !== null) &&
@@ -253,17 +254,17 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
       {authoring && <authoring.SceneSaving play={play} player={player} />}
       <StepReport figure={figure} execution={scene.positions[marked.panel]!.execution} event={marked.event} />
       <Notes play={play} player={player} />
-      {isOnPaper && <Paper panels={scene.panels} story={story} failing={scene.failing} />}
+      {isOnPaper && <Paper panels={scene.panels} story={story} />}
     </>
   );
 }
 
 const isAuthorsButton = (control: Control): control is `move ${number}` => control.startsWith("move ");
 
-const Paper = memo(function Paper({ panels, story, failing }: Pick<Scene, "panels" | "story" | "failing">) {
+const Paper = memo(function Paper({ panels, story }: Pick<Scene, "panels" | "story">) {
   return (
     <div className="lc-scene-paper" lang={panels[0]!.staging.t.mark().lang}>
-      {paperScene(panels, story, failing).map(nodeOf)}
+      {paperScene(panels, story).map(nodeOf)}
     </div>
   );
 });

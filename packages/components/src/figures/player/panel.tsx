@@ -42,7 +42,7 @@ export function Panels({ play, width, touching, onPress }: PanelsProps) {
     <div className="lc-sc-panels" data-columns={columns}>
       {scene.panels.map(({ name, staging }, panel) => {
         const { now, emphasis } = panelAtCursor(scene, play.cursor, panel);
-        const moment = momentAt(staging, now, { ...emphasis, failing: scene.failing });
+        const moment = momentAt(staging, now, emphasis);
         const cuts = moment.links.filter(({ isCut }) => isCut).map(({ a, b }) => `${a}-${b}`);
         return (
           <Panel

@@ -30,7 +30,7 @@ export function StillScene({ picture }: { readonly picture: Picture }) {
         <Caption story={story} isOpenEnded={isGame}>
           {captionNodes(steps[opening]!, panels[0]!.staging.t)}
         </Caption>
-        {nodeOf(stepPicture(panels, story, opening, failing))}
+        {nodeOf(stepPicture(panels, story, opening))}
         <Bar
           step={opening}
           steps={steps.length}
@@ -41,7 +41,7 @@ export function StillScene({ picture }: { readonly picture: Picture }) {
           hasHint={failing === null && panels.some(({ staging }) => staging.execution.appearance?.goal)}
         />
       </div>
-      <OnPaper panels={panels} story={story} failing={failing} />
+      <OnPaper panels={panels} story={story} />
     </div>
   );
 }

@@ -3,11 +3,11 @@ import { indexIn, readExecution } from "@lightcone/diagrams/executions";
 import { type Position, positionOf, resumed, startOf } from "@lightcone/diagrams/game";
 import {
   eventWords,
+  focusedOn,
   type Panel,
   panelAt,
   type SharedStory,
   sharedStory,
-  stagedFor,
   stagingOf,
   type Step,
   storyOf,
@@ -56,12 +56,11 @@ function readScene(
     const execution = executionIn(part?.panel === panel ? part.execution : Object(run?.execution));
     if (execution === null || execution.events.length === 0) return null;
     if (panel === 0 && event !== undefined) failing = indexIn(execution, event);
-    const staging = wordedIn(wordingFor(translation), stagedFor(headline, stagingOf(execution)));
-    const story = storyOf(staging, {
-      title: runs.length === 1 ? caption : null,
-      failing,
-      historyVerdict: part?.of ? undefined : historyVerdict,
-    });
+    const whole = wordedIn(wordingFor(translation), stagingOf(execution));
+    const verdict = part?.of ? undefined : historyVerdict;
+    const staging =
+      failing === null ? whole : focusedOn({ event: failing, headline, historyVerdict: verdict }, whole);
+    const story = storyOf(staging, { title: runs.length === 1 ? caption : null, focus: staging.focus });
     panels.push({ name: String(run.name), staging, story });
   }
   if (panels.length === 0) return null;

@@ -3,6 +3,7 @@ import type { StateView } from "@lightcone/simulation";
 import { partIn } from "../../state/rows.ts";
 import type { SvgElement } from "../../svg/element.ts";
 import { brief } from "../../words/visible.ts";
+import { isBadNews } from "../conflict.ts";
 import type { Present } from "../moment.ts";
 import { differs, partWords } from "../part-words.ts";
 import {
@@ -19,7 +20,7 @@ import {
 } from "./marks.ts";
 import { cardOf, headOf, nodeLook } from "./node-head.ts";
 import { drawFields } from "./parts/fields.ts";
-import { isBadNews, LINE, lookOf, type Setting } from "./parts/slot.ts";
+import { LINE, lookOf, type Setting } from "./parts/slot.ts";
 import type { Wording } from "../../words/wording.ts";
 
 /** What the cards of a scene have below their heads: the role or one field in a box, or lines for each field. */

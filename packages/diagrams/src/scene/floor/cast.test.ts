@@ -2,7 +2,8 @@
 import { defineProtocol, effects, executionOf, scripted, simulate } from "@lightcone/simulation";
 import { describe, expect, test } from "vitest";
 import { eager, model } from "../../../test/scenes.ts";
-import { floorOf, momentAt, restaged, sizeOf, stagedFor, stagingOf, storyOf } from "../../scene.ts";
+import { floorOf, momentAt, restaged, sizeOf, stagingOf, storyOf } from "../../scene.ts";
+import { stagedFor } from "../staging.ts";
 import { seatClients } from "./clients.ts";
 import { seatingIn } from "./floor.ts";
 import { middleOf, overlaps, textsIn } from "./marks.ts";

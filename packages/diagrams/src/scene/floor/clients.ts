@@ -1,6 +1,7 @@
 /** The places of the clients: left and right of the servers, or on a phone above and below them. */
 import { guest } from "../../cluster/actions.ts";
 import type { Point } from "../../space-time/drawing.ts";
+import { drawnClients } from "../drawn.ts";
 import type { Client, Staging } from "../staging.ts";
 import { isAtFarSide } from "./cards.ts";
 import { type Box, clamp, middleOf } from "./marks.ts";
@@ -40,9 +41,9 @@ export function clientsBySide(
   isUpright: boolean,
   most = mostOnASide(staging, isUpright),
 ): BothSides {
-  const { clients, servers, stateView } = staging;
+  const { servers, stateView } = staging;
   const sides: [Client[], Client[]] = [[], []];
-  for (const client of inCastOrder(staging, clients.slice(0, 2 * most))) {
+  for (const client of inCastOrder(staging, drawnClients(staging, 2 * most))) {
     const place = servers.indexOf(client.near);
     const isLate =
       stateView === "cards"
@@ -54,7 +55,9 @@ export function clientsBySide(
   return sides;
 }
 
-function mostOnASide({ clients, servers }: Staging, isUpright: boolean): number {
+function mostOnASide(staging: Staging, isUpright: boolean): number {
+  const { servers } = staging;
+  const clients = drawnClients(staging);
   if (servers.length === 1 && clients.length <= 2) return 1;
   return !isUpright && (servers.length > 4 || clients.length > 4) ? 3 : 2;
 }

@@ -64,14 +64,16 @@ export function seatingIn(staging: Staging, { width, height, isUpright, magnific
   const room = { ...whole, height: whole.height - (hasNote ? NOTE : 0) };
   const sides = sidesOf(staging, room, isUpright);
   const seating = seatings[staging.stateView](staging, sides.inner, isUpright);
-  return { frame, room, sides, seating, omitted: { ...omitted, clients: sides.omitted } };
+  return { frame, room, sides, seating, omitted: omittedOf(staging, sides.omitted) };
 }
 
 /** The room that the note about omitted nodes needs beyond the margin. */
-const NOTE = 8;
+const NOTE = 12;
 
+/** A failure leaves out only nodes that do not matter, so it does not count them. */
 function omittedOf(staging: Staging, omittedClients: number) {
-  const { execution, servers, clients } = staging;
+  const { execution, servers, clients, focus } = staging;
+  if (focus !== null) return { nodes: 0, idle: 0, clients: 0 };
   return {
     nodes: servers.length - drawnServers(staging).length,
     idle: execution.nodes.length - servers.length - clients.filter(({ node }) => node !== null).length,

@@ -31,8 +31,8 @@ type Size = Omit<FloorSize, "magnification">;
 const isUprightIn = ({ isUpright, height }: Size) => isUpright && height > 300;
 
 /** The idle nodes that get no lane. The servers of a small cluster keep theirs, if there is room. */
-export function nodesWithoutLane({ execution, servers }: Staging, size: Size): ReadonlySet<number> {
-  const idle = idleNodes(execution);
+export function nodesWithoutLane({ execution, servers, focus }: Staging, size: Size): ReadonlySet<number> {
+  const idle = new Set([...idleNodes(execution)].filter((node) => !focus?.nodes.includes(node)));
   const unseated = new Set([...idle].filter((node) => !servers.includes(node)));
   const fitsWithout = (hidden: ReadonlySet<number>) =>
     isUprightIn(size)

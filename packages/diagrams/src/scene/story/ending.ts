@@ -1,5 +1,5 @@
 /** The last step of a run that the reader has changed. Its sentences come from the run's final state. */
-import { deadEndCaption, inOneLanguage } from "@lightcone/base";
+import { deadEndCaption, groupBy, inOneLanguage } from "@lightcone/base";
 import { type Execution, noExceptions } from "@lightcone/simulation";
 import { guestPatienceMs, type StoredGoal } from "@lightcone/simulation/parts";
 import { instantAfter, instantAt, spanOf } from "../../cluster/clock.ts";
@@ -13,6 +13,7 @@ import { isOfClient, speechOf } from "../speech.ts";
 import type { Staging } from "../staging.ts";
 import { type Change, movesIn } from "./change.ts";
 import { changesOf } from "./event-words.ts";
+import { outcomeOf } from "./outcome.ts";
 import type { Step } from "./steps.ts";
 import { isTranslated, namesOrCount, type Wording } from "../../words/wording.ts";
 
@@ -62,7 +63,13 @@ export function horizonWords(staging: Staging, change: Change | null): string {
 export function closingStep(staging: Staging, steps: readonly Step[], change: Change): Step {
   const { appearance: { goal, moves } = {}, violations } = staging.execution;
   const verdict = steps.findLast(({ stress }) => stress?.tone === "bad")?.stress;
-  const end = { ...instantAt(staging.layout, Infinity), subject: null, isClosing: true };
+  const isPlay = goal !== undefined || moves !== undefined;
+  const changes = () =>
+    newValueWords(
+      staging,
+      isPlay ? nodesAt(staging, lastMoveIn(staging, change).event) : nodesAt(change.original),
+    );
+  const end = { ...instantAt(staging.layout, Infinity), subject: null, isClosing: true, changes };
   if (goal !== undefined) {
     const judged = withDeadEnd(goal);
     const missed = change.isOutsideRules ? undefined : judged.missed;
@@ -107,10 +114,13 @@ function factWords(facts: readonly string[], more: "andMoreChanges" | "andMoreNo
   return [...facts.slice(0, MOST_FACTS), ...rest].join(" ");
 }
 
+const lastMoveIn = ({ layout }: Staging, { turns }: Change) =>
+  (movesIn(turns).at(-1) ?? turns[0])?.now ?? instantAt(layout, 0);
+
 /** The outcome of a play: what clients have heard since the last move, the faults that remain, and what has changed. */
-function playWords(staging: Staging, { turns }: Change): string {
-  const { execution, layout, servers, t } = staging;
-  const since = (movesIn(turns).at(-1) ?? turns[0])?.now ?? instantAt(layout, 0);
+function playWords(staging: Staging, change: Change): string {
+  const { execution, servers, t } = staging;
+  const since = lastMoveIn(staging, change);
   const after = nodesAt(staging);
   const names = (nodes: readonly number[]) =>
     namesOrCount(
@@ -152,24 +162,48 @@ const nodesAt = ({ execution, layout }: Staging, last = instantAt(layout, Infini
     isDown: execution.events[event ?? -1]?.kind === "crash",
   }));
 
-/** The first difference of each running server. */
-const changeWords = (staging: Staging, before: Nodes, after: Nodes): string[] =>
+/** The running servers whose views differ, each with its first difference. */
+const changedServers = (staging: Staging, before: Nodes, after: Nodes) =>
   staging.servers.flatMap((node) => {
-    const [first] = changesOf(staging, before[node]!.view, after[node]!.view);
+    const views = { before: before[node]!.view, after: after[node]!.view };
+    const [first] = changesOf(staging, views.before, views.after);
     return first === undefined || after[node]!.isDown
       ? []
-      : `${nodeName(staging.execution, node)}: ${first}.`;
+      : { name: nodeName(staging.execution, node), views, first };
   });
 
+function newValueWords(staging: Staging, before: Nodes): string {
+  const values = changedServers(staging, before, nodesAt(staging)).map(
+    ({ name, first }) => `${name}: ${first}.`,
+  );
+  return factWords(values, "andMoreNodes", staging.t);
+}
+
+/** One sentence for each group of servers that did the same. */
+function changeWords(staging: Staging, before: Nodes, after: Nodes): string[] {
+  const { t } = staging;
+  const groups = groupBy(changedServers(staging, before, after), ({ views }) => outcomeOf(staging, views, 1));
+  return [...groups.values()].map((group) => {
+    const count = group.length;
+    const names = group.map(({ name }) => name);
+    const deed = outcomeOf(staging, group[0]!.views, count) ?? t("deedChanged", { count });
+    return t("event", { nodes: namesOrCount(names, 4, t), deed });
+  });
+}
+
 function differenceWords(staging: Staging, original: Staging): string {
+  const { execution, servers, t } = staging;
   const before = nodesAt(original);
   const after = nodesAt(staging);
-  const crashed = staging.servers.filter((node) => after[node]!.isDown && !before[node]!.isDown);
-  const differences = [
-    ...crashed.map((node) => staging.t("areDown", { nodes: nodeName(staging.execution, node), count: 1 })),
-    ...changeWords(staging, before, after),
-  ];
-  return differences.length === 0
-    ? staging.t("noDifference")
-    : `${staging.t("endsDifferently")} ${factWords(differences, "andMoreNodes", staging.t)}`;
+  const crashed = servers
+    .filter((node) => after[node]!.isDown && !before[node]!.isDown)
+    .map((node) => nodeName(execution, node));
+  const changed = changedServers(staging, before, after).map(({ name }) => name);
+  if (crashed.length === 0 && changed.length === 0) return t("noDifference");
+  const ending =
+    changed.length === 0
+      ? t("endsDifferently")
+      : t("endsDifferentlyFor", { nodes: namesOrCount(changed, 4, t) });
+  if (crashed.length === 0) return ending;
+  return `${ending} ${t("areDown", { nodes: namesOrCount(crashed, 4, t), count: crashed.length })}`;
 }

@@ -11,9 +11,10 @@ import { viewAt } from "../../state/view-at.ts";
 import { nodeName } from "../../words/message.ts";
 import { timerName } from "../../words/step-words.ts";
 import { brief } from "../../words/visible.ts";
-import { differs, labelOf, operationWords, partWords } from "../part-words.ts";
+import { committedIn, differs, labelOf, operationWords, partWords } from "../part-words.ts";
 import { isOfClient, speechOf } from "../speech.ts";
 import type { Staging } from "../staging.ts";
+import { outcomeOf } from "./outcome.ts";
 import { isTranslated, namesOrCount, unworded, type Wording } from "../../words/wording.ts";
 
 /** The caption of an event. Nodes that do the same at the same time share it. */
@@ -33,24 +34,50 @@ function captionOfEvents(staging: Staging, events: readonly number[]): string {
       );
   }
   const names = [...new Set(events.map((one) => nodeName(execution, execution.events[one]!.node)))];
-  return deedWords(staging, event, names);
+  const count = names.length;
+  const outcomes = new Set(events.map((one) => outcomeOf(staging, viewsAround(staging, one), count)));
+  const [first, second, third] = [
+    causeOf(staging, event, count),
+    sendsOf(staging, event, count),
+    ...(outcomes.size === 1 ? outcomes : []),
+  ].filter((deed) => deed !== null);
+  const sentence = (deed: string) => t("event", { nodes: namesOrCount(names, 4, t), deed });
+  if (first === undefined) return sentence(t("deedWrote", { count }));
+  if (second === undefined) return sentence(first);
+  return sentence(
+    third === undefined ? t("twoDeeds", { first, second }) : t("threeDeeds", { first, second, third }),
+  );
 }
 
-/** Says that the nodes with these names did what happened in an event. */
-export function deedWords(staging: Staging, event: number, names: readonly string[]): string {
-  const { execution, t } = staging;
-  const count = names.length;
-  const previous = linksOf(execution).previous[event];
-  const changes =
-    previous == null ? [] : changesOf(staging, viewAt(execution, previous), viewAt(execution, event));
-  const first = causeOf(staging, event, count);
-  const second = sendsOf(staging, event, count);
-  const deed =
-    first !== null && second !== null
-      ? t("twoDeeds", { first, second })
-      : (first ?? second ?? t("deedWrote", { count }));
-  const news = changes.length === 0 ? "" : ` ${t("nowState", { changes: changes.slice(0, 2).join("; ") })}`;
-  return t("event", { nodes: namesOrCount(names, 4, t), deed }) + news;
+function viewsAround({ execution }: Staging, event: number) {
+  const previous = linksOf(execution).previous[event] ?? event;
+  return { before: viewAt(execution, previous), after: viewAt(execution, event) };
+}
+
+function changesAt(staging: Staging, event: number): string[] {
+  const { before, after } = viewsAround(staging, event);
+  return changesOf(staging, before, after);
+}
+
+/** What an event changes in the picture, for readers who do not see it. */
+export function eventChangeWords(staging: Staging, event: number): string {
+  const { execution, servers, t } = staging;
+  const { node } = execution.events[event]!;
+  const speech = servers.includes(node)
+    ? undefined
+    : speechOf(execution, node, t).find((one) => one.event === event);
+  const changes = speech ? (speech.hasFields ? [speech.text] : []) : changesAt(staging, event);
+  return changes.length === 0 ? "" : t("nowState", { changes: changes.join("; ") });
+}
+
+/** Simultaneous events with the same key share a step. Solutions count steps, so the key depends on no wording. */
+export function deedKey(worded: Staging, event: number): string {
+  const staging = { ...worded, t: unworded };
+  return JSON.stringify([
+    causeOf(staging, event, 0),
+    sendsOf(staging, event, 0),
+    changesAt(staging, event).slice(0, 2),
+  ]);
 }
 
 const marksIn = (part: ViewPart | undefined, t: Wording): string[] =>
@@ -71,7 +98,7 @@ export function changesOf({ fields, t }: Staging, before: StateView, after: Stat
       const part = partIn(after, field);
       const marks = marksIn(part, t).filter((mark) => !marksIn(old, t).includes(mark));
       if (marks.length > 0) return brief(marks.join(", "), 80);
-      const committed = (part as { committed?: number } | null)?.committed;
+      const committed = committedIn(part);
       const isCommit = committed !== undefined && partWords(old, t) === partWords(part, t);
       const value =
         partWords(part, t) === "–" ? t("noValue") : brief(partWords(part, t), isGauge(part) ? 80 : 32);

@@ -9,13 +9,15 @@ import { brief } from "../../words/visible.ts";
 import { speechOf } from "../speech.ts";
 import type { Staging } from "../staging.ts";
 import { effectOf, movesIn, type Turn } from "./change.ts";
-import { changesOf, deedWords, eventWords, messageName } from "./event-words.ts";
+import { changesOf, deedKey, eventChangeWords, eventWords, messageName } from "./event-words.ts";
 import { translatedName } from "../../game/translated-name.ts";
-import { namesOrCount, unworded } from "../../words/wording.ts";
+import { namesOrCount } from "../../words/wording.ts";
 
 export type Step = Instant & {
   /** The caption. A long run has thousands of steps, so it is written when it is needed. */
   readonly words: () => string;
+  /** The new values that the picture shows and a generated caption leaves out. Screen readers announce them. */
+  readonly changes?: () => string;
   /** The event that the caption is about; null for a step between events, such as a loss. */
   readonly subject: number | null;
   /** Whether an author wrote the caption. */
@@ -36,6 +38,7 @@ export const generatedStep = (staging: Staging, events: readonly number[]): Step
   ...instantAfter(staging.layout, events.at(-1)!),
   subject: events.at(-1)!,
   words: () => eventWords(staging, events),
+  changes: () => eventChangeWords(staging, events.at(-1)!),
 });
 
 export const writtenStep = (staging: Staging, event: number, text: string): Step => ({
@@ -117,9 +120,7 @@ function isAlike(staging: Staging, a: number, b: number): boolean {
   const { events } = staging.execution;
   if (events[a]!.at !== events[b]!.at || events.length > MANY_EVENTS) return false;
   const areServers = [a, b].every((event) => staging.servers.includes(events[event]!.node));
-  // Solutions count steps, so no label may merge two of them.
-  const deedOf = (event: number) => deedWords({ ...staging, t: unworded }, event, []);
-  return areServers && deedOf(a) === deedOf(b);
+  return areServers && deedKey(staging, a) === deedKey(staging, b);
 }
 
 /** A step for each crash, restart and pause. */
@@ -160,8 +161,11 @@ function turnWords(staging: Staging, turn: Turn): string {
   return translatedName(staging, name, [turn]) ?? (isOfInspect ? staging.t("addFault") : name);
 }
 
-/** A step for each partition and repair, and for each message that a fault has struck or, in a short run, that is lost. */
-export function networkSteps(staging: Staging): Step[] {
+/**
+ * A step for each partition and repair, and for each message that a fault has struck or, in a short run, that is lost.
+ * `only` limits the messages to some envelopes.
+ */
+export function networkSteps(staging: Staging, only?: ReadonlySet<number>): Step[] {
   const { execution, layout, t } = staging;
   const { envelopes, faults = [], cuts } = execution;
   const between = (micros: number, text: () => string): Step => ({
@@ -210,6 +214,7 @@ export function networkSteps(staging: Staging): Step[] {
   const isShort = envelopes.length <= FEW_EVENTS;
   const halfWay = (layout.timetable.typicalDelay || 1_000) / 2;
   const ofMessages = envelopes.flatMap(({ sentAt, arrivesAt, fate, isCopy }, envelope) => {
+    if (only && !only.has(envelope)) return [];
     const told = (key: "wasLost" | "foundNobody" | "arrivesTwice" | "isDamaged" | "takesTime") => () =>
       capitalized(
         t(key, {

@@ -5,6 +5,7 @@ import { executions } from "../../../test/arbitrary.ts";
 import { captionsOf, eager, model, play } from "../../../test/scenes.ts";
 import { renderHtml } from "../../markup/render-html.ts";
 import {
+  focusedOn,
   momentAt,
   momentWords,
   panelAt,
@@ -28,14 +29,15 @@ test("a run without captions tells what changes, without the simulator's machine
   expect(captionsOf(story)).toEqual([
     "The run begins with A, B and C.",
     "Ann asked A: write 7.",
-    "A got “write 7” from Ann, and sent an answer to Ann and “Copy” to B and C. Now: value 7.",
-    "B and C got “Copy” from A. Now: value 7.",
+    "A got “write 7” from Ann, and sent an answer to Ann and “Copy” to B and C.",
+    "B and C got “Copy” from A.",
     "A answered Ann's “write 7”: done.",
     "Bob asked B: read.",
     "B got “read” from Bob, and sent an answer to Bob.",
     "B answered Bob's “read”: 7.",
   ]);
   expect(story.opening).toBe(7);
+  expect(story.steps[3].changes()).toBe("Now: value 7.");
 });
 
 test("a guided run opens at its start, and no step gives away a later violation", () => {
@@ -74,7 +76,8 @@ test("a narrator's captions are kept along with those of faults", () => {
 
 test("the story of a failure ends at it, and includes the loss that caused it", () => {
   const execution = executionOf(runWith([drop("A", "B", { nth: 1 })]));
-  const captions = captionsOf(storyOf(stagingOf(execution), { failing: execution.events.length - 1 }));
+  const staging = focusedOn({ event: execution.events.length - 1 }, stagingOf(execution));
+  const captions = captionsOf(storyOf(staging, { focus: staging.focus }));
   expect(captions).toContain("“Copy” from A to B was lost.");
   expect(captions.at(-1)).toBe("B answered Bob's “read”: nothing.");
 });
@@ -110,19 +113,21 @@ test("the outcome of a change ends a shared story, although another run takes lo
 });
 
 test.each([
-  [4, "D: value none."],
-  [5, "D: value none. And 1 more node."],
-  [6, "D: value none. And 2 more nodes."],
-])("the outcome of a change among %i nodes counts those that it does not name", (nodes, end) => {
+  [4, "B, C and D", "D: value none."],
+  [5, "B, C, D and E", "D: value none. And 1 more node."],
+  [6, "5 nodes", "D: value none. And 2 more nodes."],
+])("the outcome of a change among %i nodes counts those that it does not name", (nodes, names, last) => {
   const writes = scripted([{ client: "Ann", atMs: 5, at: "A", operation: { f: "write", value: 7 } }]);
-  const { captions } = play(simulate(eager, { nodes, model, workload: writes }), "Cut A off");
-  expect(captions.at(-1)).toBe(`The run ends differently. B: value none. C: value none. ${end}`);
+  const { end } = play(simulate(eager, { nodes, model, workload: writes }), "Cut A off");
+  expect(end.words()).toBe(`The run ends differently for ${names}.`);
+  expect(end.changes()).toBe(`B: value none. C: value none. ${last}`);
 });
 
 test("the outcome of a play counts the changes that it does not name", () => {
   const moves = { write: { client: "Ann", at: "A", operation: { f: "write", value: 7 } } };
-  const { captions } = play(simulate(eager, { nodes: 5, model }).drawn({ moves }), "write");
-  expect(captions.at(-1)).toMatch(/B: value 7\. And 3 more changes\.$/);
+  const view = (value, { self }) => ({ role: value && `has ${value} at ${self}` });
+  const { captions } = play(simulate(eager, { nodes: 5, model }).drawn({ moves, view }), "write");
+  expect(captions.at(-1)).toMatch(/B now has 7 at B\. And 3 more changes\.$/);
 });
 
 test("a printed game states its task once, before its steps", () => {

@@ -1,12 +1,11 @@
 /** The steps of a scene: the moments at which it stops, each with a caption. */
 import { inOneLanguage } from "@lightcone/base";
-import { causesOf } from "@lightcone/checkers/causes";
-import type { Verdict } from "@lightcone/histories";
 import { noExceptions } from "@lightcone/simulation";
 import { type Instant, instantAt, spanOf } from "../../cluster/clock.ts";
 import { nodeName } from "../../words/message.ts";
 import { brief } from "../../words/visible.ts";
-import type { Staging } from "../staging.ts";
+import { MOST_FAULTS, wordsIn } from "../focus.ts";
+import type { Focus, Staging } from "../staging.ts";
 import { type Change, firstChange } from "./change.ts";
 import { closingStep, exceptionStep, exceptionWords, horizonWords } from "./ending.ts";
 import {
@@ -34,10 +33,8 @@ export type Story = {
 export type StoryOptions = {
   /** The author's sentence about the whole run. */
   readonly title?: string | null | undefined;
-  /** The event at which a check fails. The story then has only the events that led to it. */
-  readonly failing?: number | null | undefined;
-  /** The verdict on the run's history, whose conflict is among those events. */
-  readonly historyVerdict?: Verdict | undefined;
+  /** With the focus of a failure, the story has only the events that led to it. */
+  readonly focus?: Focus | null | undefined;
   /** For a run that the reader has changed. */
   readonly change?: Change | null | undefined;
 };
@@ -50,10 +47,7 @@ export function storyOf(staging: Staging, options: StoryOptions = {}): Story {
 
 const withOneLanguage = (step: Step): Step => ({ ...step, words: () => inOneLanguage(step.words) });
 
-function plainStory(
-  staging: Staging,
-  { title = null, failing = null, historyVerdict, change = null }: StoryOptions,
-): Story {
+function plainStory(staging: Staging, { title = null, focus = null, change = null }: StoryOptions): Story {
   const { appearance = {}, captions = [] } = staging.execution;
   const isTold =
     appearance.opening !== undefined ||
@@ -61,20 +55,17 @@ function plainStory(
     appearance.goal !== undefined ||
     appearance.moves !== undefined ||
     captions.some(({ event }) => event !== null);
-  const opensAtStart = failing === null && (isTold || appearance.plays === true);
+  const opensAtStart = focus === null && (isTold || appearance.plays === true);
   const first = firstStep(staging, opensAtStart && change === null ? title : null);
-  const middle =
-    failing !== null && change === null
-      ? causeSteps(staging, failing, historyVerdict)
-      : toldSteps(staging, change);
+  const middle = focus !== null && change === null ? causeSteps(staging, focus) : toldSteps(staging, change);
   const steps = withVerdicts(
     staging,
     inOrder(staging, [first, ...middle]),
-    failing === null || change !== null,
+    focus === null || change !== null,
   );
 
   const reached = appearance.goal?.reached;
-  const isWon = reached !== undefined && failing === null && !change?.isOutsideRules;
+  const isWon = reached !== undefined && focus === null && !change?.isOutsideRules;
   const ending = isWon
     ? winningStep(staging, steps, reached, change)
     : change && exceptionStep(staging, change);
@@ -86,7 +77,7 @@ function plainStory(
     return { steps: [...before, ending], opening: 0, decisive: before.length, isWon };
   }
   if (change !== null) steps.push(closingStep(staging, steps, change));
-  else if (failing === null) return settled(staging, steps, { title, opensAtStart, isTold });
+  else if (focus === null) return settled(staging, steps, { title, opensAtStart, isTold });
   const last = steps.length - 1;
   return { steps, opening: last, decisive: last, isWon: false };
 }
@@ -179,26 +170,30 @@ function toldSteps(staging: Staging, change: Change | null): Step[] {
   return isGuided ? [...guide, ...steps.filter(({ micros }) => micros >= first)] : steps;
 }
 
-const MOST_FAULTS = 3;
-
-function causeSteps(staging: Staging, failing: number, verdict?: Verdict): Step[] {
+function causeSteps(staging: Staging, { event: failing, headline, steps, messages }: Focus): Step[] {
   const { execution } = staging;
   const { at } = execution.events[failing]!;
   const narration = new Map(execution.appearance?.narration?.map(({ event, text }) => [event, text]));
-  const causes = [...causesOf(execution, failing, verdict).map(({ event }) => event), failing].filter(
-    (event) =>
-      event === failing ||
-      (event >= (execution.carried ?? 0) && event < failing && execution.events[event]!.kind !== "start"),
-  );
-  const faults = inOrder(staging, networkSteps(staging)).filter(({ micros }) => micros < at);
+  if (repeats(narration.get(failing) ?? "", headline)) narration.delete(failing);
+  const faults = inOrder(staging, networkSteps(staging, messages)).filter(({ micros }) => micros < at);
   return [
-    ...causes.map((event) =>
+    ...steps.map((event) =>
       narration.has(event)
         ? writtenStep(staging, event, narration.get(event)!)
         : generatedStep(staging, [event]),
     ),
     ...faults.slice(-MOST_FAULTS),
   ];
+}
+
+/** Two sentences say the same if they share this much of their words. */
+const SAME = 0.7;
+
+function repeats(caption: string, headline: string): boolean {
+  const own = new Set(wordsIn(caption.toLowerCase()));
+  const told = new Set(wordsIn(headline.toLowerCase()));
+  const shared = [...own].filter((word) => told.has(word));
+  return shared.length > SAME * Math.max(own.size, told.size);
 }
 
 const compare = ({ layout: { timetable } }: Staging, a: Instant, b: Instant): number =>

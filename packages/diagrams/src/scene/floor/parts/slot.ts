@@ -1,6 +1,7 @@
 /** The place of one field in a card, and the line with its name. */
 import type { SvgElement } from "../../../svg/element.ts";
 import { actorClass } from "../colors.ts";
+import { isBadNews } from "../../conflict.ts";
 import type { Staging } from "../../staging.ts";
 import { type Box, fitted, middleOf, widthOf, write } from "../marks.ts";
 import { fact } from "../node-head.ts";
@@ -51,9 +52,6 @@ export function named({ label, box }: Slot, wanted: number): { name: SvgElement;
   const text = fitted(label, box.width - wanted - 8, "small");
   return { name: remark(text, box), rest: indented(box, indentAfter(text)) };
 }
-
-/** As in a table, a text that begins with a cross is bad news. */
-export const isBadNews = (text: string): boolean => text.startsWith("✗ ");
 
 export const lookOf = (text: string): string => (isBadNews(text) ? "lc-sc-bad" : "lc-sc-bold");
 
