@@ -1,0 +1,37 @@
+/** The page protects the folded cells of a round with `attacks`. Our rounds rely on that, so that no edit can hide the harm. */
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { piecesOf } from "@lightcone/lessons";
+import { notebook } from "@lightcone/notebook";
+import { expect, test } from "vitest";
+import { loadLesson, openCourseAt } from "../course/load.ts";
+import { course } from "../folders.ts";
+import { readOutput } from "../recording.ts";
+import { gamesIn } from "./game.ts";
+
+/** A round awards the mark itself if it has a stored solution. The others have a proof or an exercise. */
+const rounds = readdirSync(join(course, "lessons"), { recursive: true, encoding: "utf8" }).flatMap((path) => {
+  const [, slug, game] = /\d+-([\w-]+)[\\/]repairs[\\/]([\w-]+)[\\/]solution\.ts$/.exec(path) ?? [];
+  return slug ? { slug, game } : [];
+});
+
+/** These open cells hold a part of the protocol and record no harm, so a real repair may change them too. */
+const partsOfProtocol = { "crash-recovery": ["one-vote-per-term"] };
+
+test("the rounds are found", () => expect(rounds).toContainEqual({ slug: "fallacies", game: "lost-answer" }));
+
+test.each(rounds)(
+  "in $game of $slug, everything but the protocol counts as rules",
+  async ({ slug, game }) => {
+    const { value: lesson } = await loadLesson(course, slug);
+    const { value: recorded } = await readOutput(openCourseAt(course), lesson, game);
+    const repaired = gamesIn(recorded.outputs)[0].goal.repair.cell ?? game;
+    const chain = notebook(piecesOf(lesson)).chainOf(game);
+    const rules = lesson.cells.filter(
+      ({ id, isFolded }) => chain.includes(id) && isFolded && id !== repaired,
+    );
+    const editable = chain.filter((id) => rules.every((cell) => cell.id !== id));
+    expect(editable.toSorted()).toEqual([repaired, ...(partsOfProtocol[slug] ?? [])].toSorted());
+    expect(rules.map(({ source }) => source).join("\n")).toContain("attacks: ");
+  },
+);
