@@ -42,6 +42,14 @@ const talking = rally(`console.log("hop", hops);`);
 const throwing = rally(`if (hops === 3) [][0].term;`);
 
 describe("prints", () => {
+  it("of a check keep all fields of a long record", () => {
+    const print = `console.log({ reviews: "r".repeat(2400), gallery: "g".repeat(1680) })`;
+    const { outputs } = run(`judge({ looks() { ${print}; return "No."; } });`);
+    expect(outputs[0].shown.data.findings[0].prints.lines[0].text).toMatch(
+      /reviews: "r+…" \(2,400 characters\),\s+gallery: "g+…" \(1,680 characters\)/,
+    );
+  });
+
   it("of another cell's function appear under the running cell, also in a warm realm", () => {
     const warmRealm = openWarmRealm(host.library, globalThis);
     const request = requestOf(`const f = () => console.log("f"); f();`, `console.log("own"); f();`);

@@ -95,13 +95,14 @@ export class Calls {
       return reject(fetchFailed(new Error("unknown scheme")));
     const to = this.nodeAt(hostname);
     const { signal } = request;
+    const { run, site } = this.process;
+    if (signal.aborted) run.noteAbortedCall(to, site);
     signal.throwIfAborted();
     const content = contentOf(request);
     // A correct length is left out of the content.
     if (content.body && content.headers?.["content-length"] !== undefined)
       return reject(fetchFailed(new Error("Request body length does not match content-length header")));
     const id = ++this.lastId;
-    const { run } = this.process;
     const line = `${request.method} ${pathname}${search}`;
     const message: Call = { type: "Call", id, request: line, ...content };
     const close = () => {

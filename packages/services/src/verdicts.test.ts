@@ -156,6 +156,11 @@ describe("a fact", () => {
     expect(gapsOfSweep(sweep(protocol, { nodes, model }, { from: 1, count: 2 }))).toEqual([]);
   });
 
+  test("need not be read if the only property is that all nodes are up", () => {
+    const allUp = { always: { up: (nodes) => nodes.every((node) => node.up) } };
+    expect(judged(counting(true), {}, allUp)).toEqual(passes("✓"));
+  });
+
   test("does not hide that a property about `up` is violated, or selects no node", () => {
     const allUp = (name) => ({
       always: { up: (nodes) => nodes.every((node) => node.id !== name || node.up) },

@@ -100,3 +100,32 @@ test.each([
 test("in our own course, the number of events counts too", () => {
   expect(isExactly({ ...resultOf("1"), events: 1 }, resultOf("1"))).toBe(false);
 });
+
+const failed = (...lines: string[]) => ["✗ it recovers (seed 2)", ...lines].join("\n  ");
+const story = (ms: number) => `Events that led to it:\n    At ${ms} ms api starts.`;
+const repeat =
+  "Request c3-1, write(13), was handled twice: by api at 5 ms, and by api at 9 ms. A repeated request has the same id: check that it takes effect only once.";
+const redirect =
+  "api refuses the requests of client c1, and a refused client asks the same node again. If another node can serve them, answer with `redirect` instead of `refuse`.";
+const aborted =
+  "The call from api to db at line 3 of a was aborted before it was sent. A signal stays aborted forever, so create a new one for each call.";
+const waiting =
+  "No progress. The last useful event was at 1.5 ms, when api changed its “waits for”. db is down.";
+const cutPrint = `${'{"reviews":"'.padEnd(1_000, "r")}…`;
+const shortPrint = '{"reviews":"rrr…" (2,400 characters),"price":3}';
+
+test.each([
+  ["presentation", failed("It read 112.", repeat, story(1)), failed("It read 112.", story(2))],
+  ["result", failed("It read 112.", repeat, story(1)), failed("It read 113.", story(2))],
+  ["presentation", failed(waiting, redirect), failed("No progress. db is down.", aborted)],
+  ["result", failed(waiting, redirect), "✓ it recovers"],
+  ["presentation", { says: waiting }, { says: "No progress. db is down." }],
+  ["presentation", { headline: "No.", advice: repeat }, { headline: "No." }],
+  ["result", { state: { headline: "No.", advice: "a" } }, { state: { headline: "No." } }],
+  ["presentation", { text: cutPrint }, { text: shortPrint }],
+  ["result", { text: cutPrint }, { text: shortPrint.replace("reviews", "gallery") }],
+  ["presentation", failed("Prints:", `  ${cutPrint}`), failed("Prints:", `  ${shortPrint}`)],
+  ["result", failed("Prints:", "  1"), failed("Prints:", "  2")],
+])("a recording with earlier advice or a cut print differs in its %s (%#)", (difference, before, now) => {
+  expect(compareResults(resultOf(before), resultOf(now), own)).toBe(difference);
+});

@@ -1,6 +1,7 @@
 /** Compares a recorded result with the current one. Every field is a result unless this file says otherwise. */
 import type { CellResult } from "@lightcone/runtime";
 import { isRecord } from "@lightcone/simulation/parts";
+import { isShortenedPrint, withoutChangedAdvice } from "./earlier-advice.ts";
 import { withoutChangedPrints } from "./earlier-prints.ts";
 import { readPrinted } from "./printed-value.ts";
 import { isReworded, isRewritten, type Vocabulary } from "./wording.ts";
@@ -120,6 +121,7 @@ export function compareResults(
     // The wrong answer is the result, and a release may explain it with other operations and values.
     if (key === "why" && "blocking" in parent) return "presentation";
     if (key === "headline" && "checked" in parent) return "presentation";
+    if (["advice", "clues"].includes(key) && "headline" in parent) return "presentation";
     // The fingerprint of a judgment is a hash of its sentences, and its signature repeats its findings.
     if (remarks.has(key) || ("findings" in parent && ["fingerprint", "signature"].includes(key)))
       return "presentation";
@@ -128,6 +130,10 @@ export function compareResults(
   }
 
   function compareTexts(before: string, now: string): Difference {
+    if (isShortenedPrint(before, now)) return "presentation";
+    const [restBefore, restNow] = withoutChangedAdvice(before, now);
+    if (restBefore !== before || restNow !== now)
+      return worst([compare(restBefore, restNow, false), "presentation"]);
     const old = readPrinted(before);
     const value = readPrinted(now);
     if (old === null || value === null) return isReworded(before, now, own) ? "presentation" : "result";

@@ -3,7 +3,7 @@ import { type Execution, linksOf } from "@lightcone/simulation";
 import { isRecord, resumedAtIn } from "@lightcone/simulation/parts";
 import { type Change, changesOf } from "./changes.ts";
 
-const isAtService = ({ events, states }: Execution, event: number): boolean =>
+export const isAtService = ({ events, states }: Execution, event: number): boolean =>
   resumedAtIn(states[events[event]?.after ?? -1]) !== undefined;
 
 export const isFact = ({ path }: Change): boolean => !/^(?:resumedAt|waitsFor)\b/.test(path);

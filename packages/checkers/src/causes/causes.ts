@@ -7,6 +7,7 @@ import { eventWords } from "./event-words.ts";
 import { missedMessages } from "./missed-messages.ts";
 import { type Answer, answerAt } from "./requests.ts";
 import { isRedirectToEntry, isStoreAnswer, previousReport } from "./async-events.ts";
+import { valueSourceOf } from "./value-source.ts";
 
 /** An event that led to a failure: its index in the execution, and a sentence. */
 export type Cause = { readonly event: number; readonly text: string };
@@ -17,8 +18,9 @@ const most = 8;
  * Selects at most eight events that led to a failure, in the order of time. They are the failing event (by default the first
  * violation) with the messages that triggered it, the matching change at another node, recent faults, a lost or late
  * message, and the latest changes of the nodes involved. If a client gets an answer at the failing event, they include its
- * request, the operation that contradicts it, and both arrivals of a repeated request. That operation is a guess, unless the
- * `verdict` on the run's history names it. Handlers are opaque, so the selection is a heuristic, and other events may matter too.
+ * request, the operation that contradicts it, and both arrivals of a repeated request that can explain it. That operation is a
+ * guess, unless the `verdict` on the run's history names it. If an async service answers a read, they show where it got the value.
+ * Handlers are opaque, so the selection is a heuristic, and other events may matter too.
  *
  * @example
  * const _options = { nodes: 2, model: systemModel({ timing: asynchronous() }), until: { timeMs: 300 } };
@@ -44,7 +46,6 @@ export function causesOf(
     if (kind === "crash" || kind === "restart" || (kind === "pause" && past.has(i))) outages.set(node, i);
   }
   const faults = [...outages.values()].sort((a, b) => b - a).slice(0, 2);
-  const cuts = latestCut(execution, failing);
   // A late message explains nothing without the change that its receiver has made in the meantime.
   const [ownChange = failing] = earlierChanges(execution, [failing]);
   const report = previousReport(execution, failing);
@@ -53,9 +54,14 @@ export function causesOf(
   const missed = missedMessages(execution, failing, answer);
   const sends = missed.map(({ sentBy }) => sentBy);
   const [decisive, framing] = answer ? eventsAround(answer) : [[], []];
+  const trail = answer ? trailOfValue(execution, answer) : [];
+  const isDuringTrail = (event: number) => trail.some((step) => step <= event);
+  const cuts = latestCut(execution, failing, events[Math.min(...trail)]?.at);
   const essential = [
     ...chain.slice(0, 2),
     ...decisive,
+    ...faults.filter(isDuringTrail),
+    ...trail,
     ...(report === null ? [ownChange, rival ?? failing] : reportChain.slice(0, 2)),
     ...faults,
     ...sends,
@@ -81,6 +87,17 @@ export function causesOf(
 function eventsAround({ request, witness, repeat }: Answer): [decisive: number[], framing: number[]] {
   const decisive = [witness?.answered ?? [], repeat?.events ?? []].flat();
   return [decisive, [witness?.received[0] ?? [], request.asked].flat()];
+}
+
+/** How an async service got the value that a client read, and how far the contradicting request came. */
+function trailOfValue(execution: Execution, { request, witness }: Answer): number[] {
+  const source = valueSourceOf(execution, request);
+  if (source === null) return [];
+  const arrival = witness?.received.find((event) => !isRedirectToEntry(execution, event));
+  const passedOn = execution.envelopes.find(({ sentBy }) => sentBy === arrival)?.deliveredBy;
+  return [arrival ?? [], triggersOf(execution, source, 3), passedOn ?? []]
+    .flat()
+    .filter((event) => event < request.answered! && isServer(execution, event));
 }
 
 /** An event, the event that sent its message, and so on. A disk write or a store's answer stands for the step that asked for it. */
@@ -156,9 +173,10 @@ function notableChanges(execution: Execution, event: number): number[] {
   return (notable.length > 0 || isItselfNotable ? notable : changing).map(({ i }) => i);
 }
 
-function latestCut({ cuts, events, nodes }: Execution, failing: number): Cause[] {
+/** A partition that ended before the time `storyBeginsAt` is left out. */
+function latestCut({ cuts, events, nodes }: Execution, failing: number, storyBeginsAt = 0): Cause[] {
   const cut = cuts.findLast(({ since }) => since <= events[failing]!.at);
-  if (!cut) return [];
+  if (!cut || (cut.until ?? Infinity) < storyBeginsAt) return [];
   const [from, to] = [cut.from, cut.to].map((side) => sideWords(side, nodes));
   const what = cut.both ? `separates ${from} from ${to}` : `blocks messages from ${from} to ${to}`;
   const text = `At ${ms(cut.since)} a partition ${what}${cut.until === null ? "" : `, until ${ms(cut.until)}`}.`;

@@ -1,6 +1,7 @@
 import { operationWords, type Verdict } from "@lightcone/histories";
 import type { Execution } from "@lightcone/simulation";
 import { ms } from "../shrink/story/words.ts";
+import { isAtService } from "./async-events.ts";
 import { answerAt } from "./requests.ts";
 
 /** The advice for a wrong answer that a repeated request can explain. */
@@ -16,5 +17,6 @@ export function repeatAdvice(execution: Execution, event: number, verdict?: Verd
   const fact = repeat.isStored
     ? `${name} was stored twice by ${first!.node}: at ${first!.time} and at ${second!.time}.`
     : `${name} was handled twice: by ${first!.node} at ${first!.time}, and by ${second!.node} at ${second!.time}.`;
-  return `${fact} A repeated request has the same id: check that it takes effect only once.`;
+  const mark = isAtService(execution, repeat.events[0]) ? "Idempotency-Key header" : "id";
+  return `${fact} A repeated request has the same ${mark}: check that it takes effect only once.`;
 }

@@ -3,6 +3,7 @@ import type { Verdict } from "@lightcone/histories";
 import type { Execution, HistoryEvent, Value } from "@lightcone/simulation";
 import { isRecord } from "@lightcone/simulation/parts";
 import { type Call, callsOf } from "../shrink/anomalies/calls.ts";
+import { repeatExplains } from "./repeat-explains.ts";
 import { isRead, suspectOf } from "./suspect.ts";
 
 /** An operation with its events: the client asks, servers receive the request, and the client gets its answer. */
@@ -53,6 +54,7 @@ export type Answer = {
   readonly request: Request;
   /** The request whose answer contradicts it, or else the last change of the same key before it. */
   readonly witness: Request | null;
+  /** A repeated request that can explain the answer. */
   readonly repeat: Repeat | null;
 };
 
@@ -81,11 +83,11 @@ export function answerAt(execution: Execution, event: number, verdict?: Verdict)
     (suspectOf(request, requests) as Request | undefined) ??
     changes.findLast((other) => other !== request && other.outcome === "ok") ??
     null;
-  return {
-    request,
-    witness,
-    repeat: repeatAmong(execution, [...changes, ...(witness ? [witness] : [])], event),
-  };
+  const suspects = [...changes, ...(witness ? [witness] : [])]
+    .slice(-mostSuspects)
+    .filter((other) => !isRead(other) && other.received.length > 1)
+    .filter((other) => repeatExplains(execution, other, { request, witness }, changes));
+  return { request, witness, repeat: repeatAmong(execution, suspects, event) };
 }
 
 /** The other side of the checker's conflict. A request that took effect twice can be both sides. */
@@ -110,8 +112,7 @@ const mostSuspects = 20;
 
 function repeatAmong(execution: Execution, requests: readonly Request[], last: number): Repeat | null {
   const { events } = execution;
-  for (const request of requests.slice(-mostSuspects).reverse()) {
-    if (isRead(request) || request.received.length < 2) continue;
+  for (const request of requests.toReversed()) {
     const stored = storedTwice(execution, request, last);
     if (stored) return { request, events: stored, isStored: true };
     const [first, second] = request.received.filter(

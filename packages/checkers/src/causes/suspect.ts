@@ -16,7 +16,7 @@ export function suspectOf(wrong: Call, calls: readonly Call[]): Call | undefined
 
 export const isRead = ({ f }: Call): boolean => f === "read" || f === "get";
 
-const valueOf = ({ arguments: named }: Call): Value => named["value"] ?? named["to"] ?? null;
+export const valueOf = ({ arguments: named }: Call): Value => named["value"] ?? named["to"] ?? null;
 
 function inRegister(read: Call, others: readonly Call[]): Call | undefined {
   const value = valueRead(read);
@@ -52,5 +52,5 @@ function inCollection(wrong: Call, others: readonly Call[]): Call | undefined {
 }
 
 /** Whether a value would be one of the items of a result that contains it. */
-const isTraceable = (value: Value, result: Value): boolean =>
+export const isTraceable = (value: Value, result: Value): boolean =>
   typeof result === "string" ? itemsOf(value)?.length === 1 : typeof value !== "object";

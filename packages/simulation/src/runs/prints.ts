@@ -12,6 +12,7 @@ import {
 import { textOfError } from "../engine/exception.ts";
 import { replay } from "./replay.ts";
 import type { Run } from "./run.ts";
+import { shortenPrint } from "./shorten-print.ts";
 
 /** A printed line, with its event if it has one. */
 export type Print = { readonly level: PrintLevel; readonly text: string } & Partial<PrintPlace>;
@@ -19,7 +20,7 @@ export type Print = { readonly level: PrintLevel; readonly text: string } & Part
 /** Printed lines in order, and the number of lines that were left out. */
 export type Prints = { readonly lines: readonly Print[]; readonly omitted: number };
 
-const most = { lines: 200, charactersPerLine: 1_000 };
+const mostLines = 200;
 
 /**
  * The prints of a run that was simulated in a cell or in `capturePrints`. If there are more than 200, it returns the
@@ -32,17 +33,18 @@ export function printsOf(run: Run): Prints {
   const focus = run.violations[0]?.event ?? Infinity;
   // Counting first is much cheaper than turning the values of every line into text.
   let upToFocus = 0;
-  if (total > most.lines) {
+  if (total > mostLines) {
     let seen = 0;
     repeat((_level, _text, place) => {
       seen++;
       if (place !== null && place.event <= focus) upToFocus = seen;
     });
   }
-  let toSkip = upToFocus - most.lines;
+  let toSkip = upToFocus - mostLines;
   const lines: Print[] = [];
   repeat((level, text, place) => {
-    if (toSkip-- <= 0 && lines.length < most.lines) lines.push({ level, text: shortened(text()), ...place });
+    if (toSkip-- <= 0 && lines.length < mostLines)
+      lines.push({ level, text: shortenPrint(text()), ...place });
   });
   return { lines, omitted: Math.max(0, total - lines.length) };
 }
@@ -60,7 +62,7 @@ export function capturePrints<Value>(
   const value = capture(
     (level, text, place) => {
       if (place !== null) return;
-      if (lines.length < most.lines) lines.push({ level, text: shortened(text()) });
+      if (lines.length < mostLines) lines.push({ level, text: shortenPrint(text()) });
       else omitted++;
     },
     work,
@@ -78,9 +80,6 @@ export function describePrints({ lines, omitted }: Prints): string {
   if (omitted > 0) rows.push(`(${counted(omitted, "more line")})`);
   return rows.join("\n");
 }
-
-const shortened = (text: string): string =>
-  text.length > most.charactersPerLine ? `${text.slice(0, most.charactersPerLine)}…` : text;
 
 type Method = (...values: unknown[]) => void;
 

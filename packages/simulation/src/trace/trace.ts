@@ -45,6 +45,8 @@ export class Trace {
   readonly deeds = new Map<number, Set<string>>();
   /** The first errors that the handlers of services have thrown, and that have become the status 500. */
   readonly handlerErrors: HandlerError[] = [];
+  /** By event, the last call of a service that was not sent, because its signal was already aborted. @internal */
+  readonly abortedCalls = new Map<number, { readonly to: string; readonly site: string | null }>();
   private readonly nodes: number;
   /** Each node's latest event before every `stride`th event. Computed when first needed. */
   private checkpoints: Int32Array[] | null = null;

@@ -1,6 +1,6 @@
 import { listed } from "@lightcone/base";
 import type { NodeId, Run } from "@lightcone/simulation";
-import { isRecord } from "@lightcone/simulation/parts";
+import { isRecord, resumedAtIn } from "@lightcone/simulation/parts";
 import { ms } from "../../shrink/story/words.ts";
 import { isLog, viewOf } from "./views.ts";
 
@@ -53,7 +53,9 @@ function latestChanges(run: Run, last: number, supplied: readonly string[]): Map
 
 /** The parts of a node's view, or else of its state. Only commits count for a log, because retries make it grow. */
 function partsOf(run: Run, node: NodeId, state: unknown): Parts {
-  const view = viewOf(run, node, state);
+  // The open calls of an async service come and go without any progress.
+  const isService = resumedAtIn(state) !== undefined;
+  const view = viewOf(run, node, isService ? { ...(state as Parts), waitsFor: [] } : state);
   if (!view) return isRecord(state) ? state : { state };
   return Object.fromEntries(
     Object.entries(view).map(([name, part]) =>

@@ -1,16 +1,15 @@
 import { plainCount } from "@lightcone/base";
 import { operationWords } from "@lightcone/histories";
 import type { HistoryEvent, Run } from "@lightcone/simulation";
-import { isRecord, kindOfOperation } from "@lightcone/simulation/parts";
-import { leadingName, participantName } from "../../causes/participant-name.ts";
+import { kindOfOperation } from "@lightcone/simulation/parts";
+import { leadingName } from "../../causes/participant-name.ts";
 import { ms } from "../../shrink/story/words.ts";
 import type { Told } from "../account.ts";
-import { envelopesOf } from "./envelopes.ts";
 import type { FullScenario } from "./options.ts";
 import { withoutExpectedRefusals } from "./refusals.ts";
+import { stallAdvice } from "./stall-advice.ts";
 import { type Stall, standstillIn } from "./standstill.ts";
 import type { Trial } from "./trial.ts";
-import { viewsAt } from "./views.ts";
 
 /** A period in which a client had no success. It begins with an invocation, and its end is in microseconds. */
 type Wait = {
@@ -45,26 +44,10 @@ export function stallIn(
   const waited = `${Math.round((stall.at - at) / 1000)} ms later`;
   const told = {
     headline: `${leadingName(client)} asks for ${operationWords(operation)}, and ${waited} ${outcome}.`,
-    advice: run.options.trace ? redirectAdvice(run, stall) : undefined,
+    advice: run.options.trace ? stallAdvice(run, stall, scenario.supplied) : undefined,
     clues: [calm.trim(), ...clues].filter(Boolean).join(" "),
   };
   return { ...stall, says: [says, ...clues].join(" "), told };
-}
-
-/** A client that is refused asks the same node again, so it never finds the leader. */
-function redirectAdvice(run: Run, { client, since, at }: Stall): string | undefined {
-  const replies = envelopesOf(run).filter(
-    ({ type, to, sentAt }) => type === "Reply" && to === client && sentAt >= since && sentAt <= at,
-  );
-  const last = replies.at(-1);
-  if (!last || run.nodes.length === 1) return undefined;
-  const isRefusal = replies.slice(-3).every(({ from, message }) => {
-    const { outcome, result } = message as { readonly outcome?: string; readonly result?: unknown };
-    return from === last.from && outcome === "fail" && !(isRecord(result) && "redirectTo" in result);
-  });
-  const role = viewsAt(run, last.sentBy).get(last.from)?.role;
-  if (!isRefusal || role === "leader" || role === "primary") return undefined;
-  return `${last.from} refuses the requests of ${participantName(client)}, and a refused client asks the same node again. If another node can serve them, answer with \`redirect\` instead of \`refuse\`.`;
 }
 
 /** The wait for each operation, each series of unsuccessful operations of a client, and each such series of one kind. */

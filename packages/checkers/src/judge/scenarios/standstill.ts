@@ -100,7 +100,7 @@ function lastingGap(scene: Scene): Gap | undefined {
   return gaps.find(({ nodes }) => nodes[1] === client) ?? gaps.find(isInTouch) ?? gaps[0];
 }
 
-const middleOf = ({ since, at }: Stall): number => (since + at) / 2;
+export const middleOf = ({ since, at }: Stall): number => (since + at) / 2;
 
 /** The nodes and clients with a timer that was running at some moment in the second half of the wait. */
 function withTimers(scene: Scene): Set<NodeId> {

@@ -125,6 +125,12 @@ export class LiveRun {
     trace?.deeds.set(step.event, (trace.deeds.get(step.event) ?? new Set<string>()).add(deed));
   }
 
+  /** Notes a call that leaves no message, because its signal was already aborted. @internal */
+  noteAbortedCall(to: NodeId, site: string | null): void {
+    const { trace, step } = this.#world;
+    trace?.abortedCalls.set(step.event, { to, site });
+  }
+
   /** Keeps the first error of each place, so that a page can show its line. @internal */
   keepError(thrown: HandlerError): void {
     const known = this.#world.trace?.handlerErrors;
