@@ -99,7 +99,7 @@ test("the evidence of a check takes a fault, and its seed runs again after a fix
   const source = `import { judge, overSeeds } from "lightcone/checkers/judge";
 judge({ "ticks stay few": () => overSeeds(store(9), options, { from: 3, count: 5 }) });`;
   await start(page, source);
-  await expect(page.locator(".lc-evidence")).toContainText("“few ticks” no longer holds");
+  await expect(page.locator(".lc-evidence")).toContainText("breaks the rule “few ticks”");
   await inspect(page);
   await expect(panel(page)).toContainText("ticks from 8 to 9");
   await button(page, "Show the run before shrinking").click();

@@ -33,6 +33,8 @@ export type Finding = {
 /** A failure in the order in which the page tells it. The pictures check the run and the history. */
 type Account = {
   readonly headline: string;
+  readonly explanation?: string;
+  readonly violation?: object;
   readonly advice?: string;
   readonly clues?: string;
   readonly event?: number;
@@ -136,8 +138,19 @@ function findingOf(value: unknown): Finding {
   };
 }
 
-const accountOf = ({ headline, explanation, advice, clues, event, execution, checked }: Fields): Account => ({
-  headline: textOr(explanation ?? headline, "This check fails."),
+const accountOf = ({
+  headline,
+  explanation,
+  violation,
+  advice,
+  clues,
+  event,
+  execution,
+  checked,
+}: Fields): Account => ({
+  headline: textOr(headline, "This check fails."),
+  ...(typeof explanation === "string" && { explanation }),
+  ...(isObject(violation) && { violation }),
   ...(typeof advice === "string" && { advice }),
   ...(typeof clues === "string" && { clues }),
   ...(Number.isInteger(event) && { event: event as number }),

@@ -24,6 +24,8 @@ export type Attack =
       readonly kind: "won" | "threw" | "unjudged";
       readonly turns: readonly Turn[];
       readonly script: readonly string[];
+      /** The message of the exception, if the code has thrown. */
+      readonly thrown?: string;
     }
   /** No play wins, but after this one the code has not done its job, which `duty` names. */
   | {
@@ -90,8 +92,15 @@ export function attack(
     tried[reach] = covered;
     best = found ?? best;
   }
-  if (best !== null)
-    return { kind: outcomeOf(best.position) as Ending, turns: best.position.turns, script: best.script };
+  if (best !== null) {
+    const { turns, thrown } = best.position;
+    return {
+      kind: outcomeOf(best.position) as Ending,
+      turns,
+      script: best.script,
+      ...(thrown && { thrown }),
+    };
+  }
   const neglect = checksDuty ? neglectOf(run, progress) : null;
   if (neglect !== null) return { kind: "idle", ...neglect };
   return {

@@ -59,9 +59,10 @@ test("code that survives by doing nothing has not won", () =>
   }));
 
 test("a play that throws, or that the goal cannot judge, is no survival", () => {
-  expect(attack(edited({ onRequest: (value, { id }) => [value, reply(id, value.length)] })).kind).toBe(
-    "threw",
-  );
+  expect(attack(edited({ onRequest: (value, { id }) => [value, reply(id, value.length)] }))).toMatchObject({
+    kind: "threw",
+    thrown: expect.stringContaining("TypeError"),
+  });
   expect(attack(edited({}, { when: ({ call }) => call?.result.length })).kind).toBe("unjudged");
 });
 

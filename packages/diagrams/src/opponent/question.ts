@@ -44,7 +44,7 @@ const play = { turns: listOf(isTurn), script: listOf(isText) };
 const isCovered = record({ plays: isCount, moves: isCount });
 const isAttack = oneOf({
   won: record(play),
-  threw: record(play),
+  threw: record({ ...play, thrown: orAbsent(isText) }),
   unjudged: record(play),
   idle: record({ ...play, duty: isText }),
   survived: record({

@@ -71,10 +71,11 @@ export function attackRepair(
 }
 
 function defeatIn(position: Position, duty = failedDuty(position)): Defeat | null {
-  const { turns, execution } = position;
+  const { turns, execution, thrown } = position;
   const play = { turns, script: movesIn(turns).map(({ name, now }) => `${name} @${now.micros / 1_000}ms`) };
   const outcome = outcomeOf(position);
-  if (outcome !== "open" && outcome !== "out of moves") return { kind: outcome, ...play };
+  if (outcome !== "open" && outcome !== "out of moves")
+    return { kind: outcome, ...play, ...(thrown && { thrown }) };
   if (execution.appearance?.failedOptions?.includes("missed")) return { kind: "unjudged", ...play };
   return duty === undefined ? null : { kind: "idle", duty, ...play };
 }

@@ -1,6 +1,7 @@
 import { isEnglish } from "@lightcone/base";
 import { type Execution, readExecution } from "@lightcone/simulation";
 import { indexIn } from "../debug/open.ts";
+import { failureHeadline } from "../failure/headline.ts";
 import { historyDiagram } from "../history/history-diagram.ts";
 import { historyHeaderSvg, standaloneHistorySvg } from "../history/history-svg.ts";
 import { foldedTable, html } from "../markup/markup.ts";
@@ -84,7 +85,7 @@ function partOf({ text, shows, failure }: Part, id: string, hasSteps: boolean): 
   const failing = execution && Number.isInteger(event) ? indexIn(execution, event) : null;
   if (execution === null || failing === null) return plain;
   const scene = failureView({
-    headline: `✗ ${headline}`,
+    headline: `✗ ${failureHeadline(failure!.account!, shows).text}`,
     advice: [...(typeof advice === "string" ? [advice] : []), `The failing check: “${failure!.check}”`],
     execution,
     failing,

@@ -89,6 +89,7 @@ describe("an exploration in words", () => {
       ["Handler runs", "312"],
     ]);
     expect(gaps).toEqual(["Never reached: “a leader is elected”. That case has not been tested."]);
+    expect(tellExploration({ ...ok, verdict: broken().verdict }).gaps).toEqual([]);
     expect(tellExploration({ ...ok, effort: null }).facts).toHaveLength(5);
   });
 });

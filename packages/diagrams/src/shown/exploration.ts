@@ -115,7 +115,10 @@ export function tellExploration(exploration: ShownExploration): ExplorationTold 
       (secondSearch ? `. ${tellSecondSearch(secondSearch)}` : ""),
     facts,
     gaps: [
-      ...unreached.map((name) => `Never reached: “${brief(name, 120)}”. That case has not been tested.`),
+      // A search ends at its first violation, so it had no chance to reach the rest.
+      ...(verdict.kind === "illegal" ? [] : unreached).map(
+        (name) => `Never reached: “${brief(name, 120)}”. That case has not been tested.`,
+      ),
       ...missingAssumptions.map(
         (name) => `The protocol assumes “${brief(name, 120)}”, which the explored runs do not guarantee.`,
       ),

@@ -1,6 +1,7 @@
 import { verdictMessages } from "@lightcone/base";
 import type { ShownHistory } from "@lightcone/diagrams";
 import { type ReactNode, useContext, useMemo, useState } from "react";
+import { failureWords } from "./failure-words.ts";
 import { readPrints } from "./finding-details.ts";
 import { WithLinks } from "../../ui/page/with-links.tsx";
 import { Scene } from "../player/scene.tsx";
@@ -24,17 +25,21 @@ type FailureSceneProps = {
   /** The words before the sentence, such as "Not yet." */
   readonly verdict: ReactNode;
   readonly advice: ReactNode;
+  /** Whether the exercise gives advice, which replaces that of the check. */
+  readonly hasAdvice: boolean;
   readonly tools: ReactNode;
 };
 
 /** A failed check with a run: one sentence, the advice and the scene. Its prints and its history follow. */
-export function FailureScene({ finding, verdict, advice, tools }: FailureSceneProps) {
+export function FailureScene({ finding, verdict, advice, hasAdvice, tools }: FailureSceneProps) {
   const t = useMessages(verdictMessages);
-  const { id, check, says, shows, account } = finding;
+  const { id, check, shows, account } = finding;
   const ask = useContext(AskRunContext);
   const hasRun = shows?.hasRun ?? false;
   const execution = failingRunOf(finding)!;
-  const headline = account?.headline ?? says ?? "This check fails.";
+  const words = useMemo(() => failureWords(finding, hasAdvice, t), [finding, hasAdvice, t]);
+  const headline = words.headline.text;
+  const clues = [hasAdvice && account?.advice, account?.clues].filter(Boolean).join(" ");
   const event = account?.event ?? shows?.event ?? failingEventIn(execution);
   const prints = readPrints(finding.prints);
   const lines = linesOf(prints, execution);
@@ -43,18 +48,24 @@ export function FailureScene({ finding, verdict, advice, tools }: FailureScenePr
   const sentence = (
     <>
       {verdict !== null && <b className="lc-missed">{verdict} </b>}
-      <WithLinks text={headline} />
+      <span {...words.headline.mark}>
+        <WithLinks text={headline} />
+      </span>
     </>
   );
   const help = (
     <div className="lc-failure-advice">
-      {advice}
-      {account?.advice !== undefined && (
-        <p className="lc-usual-cause">
-          <WithLinks text={account.advice} />
+      {words.check && (
+        <p className="lc-expected" {...words.check.mark}>
+          {words.check.text}
         </p>
       )}
-      <p className="lc-expected">{t.node("failingCheck", { check })}</p>
+      {advice}
+      {words.advice && (
+        <p className="lc-usual-cause" {...words.advice.mark}>
+          <WithLinks text={words.advice.text} />
+        </p>
+      )}
     </div>
   );
   return (
@@ -71,11 +82,7 @@ export function FailureScene({ finding, verdict, advice, tools }: FailureScenePr
           </PrintedLinesContext>
         </InnerRun>
       </AskRunContext>
-      {account?.clues !== undefined && (
-        <p className="lc-clues">
-          <WithLinks text={account.clues} />
-        </p>
-      )}
+      {clues !== "" && <Clues text={clues} isOpen={words.showsClues} />}
       {lines.length > 0 && (
         <RunPrints
           title={lines[0]!.event === undefined ? "Printed during this check" : "Printed in the failing run"}
@@ -95,6 +102,16 @@ export function FailureScene({ finding, verdict, advice, tools }: FailureScenePr
       )}
     </div>
   );
+}
+
+function Clues({ text, isOpen }: { readonly text: string; readonly isOpen: boolean }) {
+  const t = useMessages(verdictMessages);
+  const clues = (
+    <p className="lc-clues">
+      <WithLinks text={text} />
+    </p>
+  );
+  return isOpen ? clues : <Folded summary={t.node("moreClues")}>{clues}</Folded>;
 }
 
 /** Draws its content when the reader first opens it. */

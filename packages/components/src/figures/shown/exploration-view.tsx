@@ -21,8 +21,13 @@ export function explorationParts(exploration: ShownExploration, isLive: boolean)
   const hasScene = found !== null && found.execution !== null;
   const isSimulable = hasScene && found.loopsTo === null && canSimulate(found.execution);
   const loop = found && loopSentence(found);
+  // The caption of the scene names the violated property.
+  const isTold = hasScene && found.loopsTo === null && found.execution.violations.length > 0;
+  const reason = isTold
+    ? `The search found this run of ${counted(found.steps.length - 1, "step")}.`
+    : headline;
   return {
-    verdict: <Verdict tone={tones[kind]} verdict={mark} reason={loop ? `${headline} ${loop}` : headline} />,
+    verdict: <Verdict tone={tones[kind]} verdict={mark} reason={loop ? `${reason} ${loop}` : reason} />,
     picture: (!hasScene || gaps.length > 0) && (
       <div className="lc-inset">
         {found === null && <p>The search visited {counted(exploration.distinct, "state")}.</p>}
@@ -36,6 +41,7 @@ export function explorationParts(exploration: ShownExploration, isLive: boolean)
     ),
     details: (
       <>
+        {isTold && <p>{headline}</p>}
         <p>{checked}</p>
         <dl className="lc-facts">
           {facts.map(({ name, value, note }) => (

@@ -21,6 +21,8 @@ type ChecklistProps = {
   readonly verdict: ReactNode;
   /** Help with the first failure. */
   readonly advice?: ReactNode;
+  /** Whether that help has feedback or hints in view. */
+  readonly hasAdvice?: boolean;
 };
 
 /** The result of `judge` or `testService` as the output of a cell. */
@@ -52,7 +54,7 @@ export function opensWithScene(judgment: Judgment): boolean {
 }
 
 /** A failure as a scene, with the list of checks one click away. Without a run, the list itself is the result. */
-export function Checklist({ judgment, result, cell, verdict, advice }: ChecklistProps) {
+export function Checklist({ judgment, result, cell, verdict, advice, hasAdvice = false }: ChecklistProps) {
   const t = useMessages(verdictMessages);
   const { findings } = judgment;
   const [chosen, choose] = useState<string | null>(null);
@@ -122,9 +124,12 @@ export function Checklist({ judgment, result, cell, verdict, advice }: Checklist
           key={shown.id}
           finding={shown}
           verdict={isFirstAbove ? null : verdict}
+          hasAdvice={hasAdvice && (shown === first || chosen === null)}
           advice={
             <>
-              {shown.thrown !== undefined && <Exception {...readThrown(shown.thrown)} cell={cell} isBrief />}
+              {shown.thrown !== undefined && (
+                <Exception {...readThrown(shown.thrown)} cell={cell} isBrief isTold={isException(shown)} />
+              )}
               {shown === first && advice}
             </>
           }
@@ -156,6 +161,9 @@ export function Checklist({ judgment, result, cell, verdict, advice }: Checklist
     </div>
   );
 }
+
+/** A run may also throw after it has failed in another way, and its headline then tells that. */
+const isException = ({ reason }: Finding): boolean => reason === "throws" || reason === "mistake";
 
 const bringIntoView = (list: HTMLElement | null): void =>
   void list?.querySelector("li")?.scrollIntoView({ block: "nearest" });

@@ -17,13 +17,22 @@ type ExceptionProps = Pick<CellError, "callers" | "during"> & {
   readonly cell: string;
   /** Whether even short arguments are folded. */
   readonly isBrief?: boolean;
+  /** Whether a headline and a scene already tell where and when it happened. */
+  readonly isTold?: boolean;
 };
 
 /** A call that starts runs. It is the top of the stack if the simulator rejects what a handler has returned. */
 const startsRuns = /\b(simulate|replay|sweep|explore|overSeeds|judge|testService|serviceChecks)\(/;
 
 /** The circumstances of an exception: its event, the lines that led to it, and the handler's arguments. */
-export function Exception({ kind, callers = [], during, cell, isBrief = false }: ExceptionProps) {
+export function Exception({
+  kind,
+  callers = [],
+  during,
+  cell,
+  isBrief = false,
+  isTold = false,
+}: ExceptionProps) {
   const { session, project, state } = useNotebook(null);
   const cells = useNamedCells();
   // Readers cannot open a test or a supplied file as a cell.
@@ -45,7 +54,7 @@ export function Exception({ kind, callers = [], during, cell, isBrief = false }:
   const visible = lacksHandler && handler && isVisible(handler) && !isHidden ? [handler, ...stack] : stack;
   return (
     <div className="lc-exception">
-      {during && (
+      {during && !isTold && (
         <p>
           {kind === "timeout" ? "Stopped" : "Thrown"}
           {!isHidden && (

@@ -1,19 +1,27 @@
-import { isEnglish } from "@lightcone/base";
+import { isEnglish, type Translator, verdictMessages } from "@lightcone/base";
 import { useEffect, useMemo } from "react";
+import { failingRunOf } from "../../figures/debug/evidence.tsx";
+import { failureWords } from "../../figures/debug/failure-words.ts";
+import type { Finding } from "../../session/judgment.ts";
 import type { EndedRun } from "../../session/lesson-state.ts";
 import { firstFailureOf } from "../cell/checklist.tsx";
 import { type AdviceProps, useLanguageHints } from "./advice.tsx";
 import { feedbackFor } from "./feedback.tsx";
-import { useTextLanguage } from "../../ui/page/language.tsx";
+import { useMessages, useTextLanguage } from "../../ui/page/language.tsx";
 import type { Phrase } from "../../session/words.ts";
 
-type Props = Omit<AdviceProps, "chain"> & { readonly run: EndedRun; readonly headline: Phrase };
+type Props = Omit<AdviceProps, "chain"> & {
+  readonly run: EndedRun;
+  readonly headline: Phrase;
+  readonly hasAdvice: boolean;
+};
 
 /** A result comes back when a workbench closes, but it is not news then. */
 const spoken = new WeakSet<EndedRun>();
 
 /** What a screen reader says after a check: the verdict, its reason, and the first advice. */
-export function SpokenVerdict({ exercise: { id, wrong }, run, judgment, headline }: Props) {
+export function SpokenVerdict({ exercise: { id, wrong }, run, judgment, headline, hasAdvice }: Props) {
+  const t = useMessages(verdictMessages);
   const isNews = useMemo(() => !spoken.has(run), [run]);
   useEffect(() => void spoken.add(run), [run]);
   const [hint] = useLanguageHints(id, run.chain).hints;
@@ -22,15 +30,19 @@ export function SpokenVerdict({ exercise: { id, wrong }, run, judgment, headline
   if (judgment?.passes || run.result.error?.kind === "stopped") return inOneNode([headline]);
   const failure = judgment && firstFailureOf(judgment);
   const feedback = judgment && !hint ? feedbackFor(judgment, wrong) : null;
-  const sentences = [
-    failure?.account?.headline ?? failure?.says ?? (failure && `The check “${failure.check}” fails.`),
-    hint && `Line ${hint.line}: ${hint.message}`,
-  ];
   return inOneNode([
     headline,
-    { text: sentences.filter(Boolean).join(" ") },
+    ...(failure ? phrasesOf(failure, hasAdvice, t) : []),
+    { text: hint ? `Line ${hint.line}: ${hint.message}` : "" },
     { text: feedback?.isLater === false ? textOf(feedback.html) : "", mark: language },
   ]);
+}
+
+function phrasesOf(failure: Finding, hasAdvice: boolean, t: Translator<typeof verdictMessages>): Phrase[] {
+  if (failingRunOf(failure) === null)
+    return [{ text: failure.account?.headline ?? failure.says ?? `The check “${failure.check}” fails.` }];
+  const { headline, check, advice } = failureWords(failure, hasAdvice, t);
+  return [headline, check, advice].filter((phrase) => phrase !== null);
 }
 
 /** A screen reader would repeat each further node. */

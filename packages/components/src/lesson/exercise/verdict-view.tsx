@@ -16,8 +16,9 @@ import { type Phrase, phrase, runningText } from "../../session/words.ts";
 import { ErrorLinks } from "../reference/error-links.tsx";
 import type { CellError } from "../../session/result.ts";
 import { longLimit } from "../../session/time-limits.ts";
-import { Advice } from "./advice.tsx";
+import { Advice, useLanguageHints } from "./advice.tsx";
 import { AnswerOutputs, outputsOfAnswer } from "./answer-outputs.tsx";
+import { feedbackFor } from "./feedback.tsx";
 import { errorOfAnswer, judgmentOfAnswer } from "./own-code.ts";
 import { SpokenVerdict } from "./spoken-verdict.tsx";
 import { useInView } from "./use-in-view.ts";
@@ -49,6 +50,9 @@ export function VerdictView({ exercise, test = testId(exercise.id), run, answer 
   const advice = run.phase === "ended" && (
     <Advice exercise={exercise} chain={run.chain} judgment={judgment} />
   );
+  const { hints } = useLanguageHints(exercise.id, run.phase === "ended" ? run.chain : []);
+  const hasAdvice =
+    hints.length > 0 || (judgment !== null && feedbackFor(judgment, exercise.wrong)?.isLater === false);
   const headline = headlineOf(judgment, t, common);
   const hasOutputs = run.phase === "ended" && outputsOfAnswer(run.result).length > 0;
   return (
@@ -58,6 +62,7 @@ export function VerdictView({ exercise, test = testId(exercise.id), run, answer 
           <SpokenVerdict
             exercise={exercise}
             run={run}
+            hasAdvice={hasAdvice}
             judgment={judgment}
             headline={error ? spokenError(error, exercise.id, t) : headline}
           />
@@ -94,6 +99,7 @@ export function VerdictView({ exercise, test = testId(exercise.id), run, answer 
                 cell={exercise.id}
                 verdict={hasOutputs ? null : t.node("notYet")}
                 advice={advice}
+                hasAdvice={hasAdvice}
               />
             )}
           </EventLinks>

@@ -150,7 +150,8 @@ describe("the opponent", () => {
   test("does not take an exception for a case of the theorem", async () => {
     const page = await openPlay("loss");
     void page.player.search("attack");
-    await page.answer(answerOf("attack", { kind: "threw", turns: [], script: [] }));
+    await page.answer(answerOf("attack", { kind: "threw", turns: [], script: [], thrown: "Error: oops" }));
+    expect(page.play().result.verdict.text).toBe("Error: oops");
     expect(page.play().result.found.kind).toBe("threw");
     expect(page.play().hasTriedRepair).toBe(false);
   });

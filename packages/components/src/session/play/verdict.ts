@@ -62,7 +62,8 @@ function writeVerdict(finding: Finding, purpose: Purpose, rules: Rules): Verdict
     moves > 0
       ? t(hasValues ? "inMovesWith" : "inMoves", { moves: movesWords(moves, t), values })
       : t(hasValues ? "withValues" : "withoutMove", { values });
-  if (finding.kind === "threw") return { headline: t("codeThrew", { how }), tone: "bad" };
+  if (finding.kind === "threw")
+    return { headline: t("codeThrew", { how }), tone: "bad", text: finding.thrown, isReport: true };
   if (finding.kind === "unjudged")
     return {
       headline: t("cannotJudge"),
