@@ -115,12 +115,22 @@ function outcomeOf(run: Run, test: string) {
   const { error } = run.result;
   // The test of a lab's stage has no such cell: the reader has written the whole program.
   const answer = run.chain.find(({ id }) => testId(id) === test);
-  if (answer === undefined) return { judgment, error: error && withoutBlame(error) };
+  if (answer === undefined)
+    return { judgment: judgment && withoutCoverage(judgment), error: error && withoutBlame(error) };
   return {
     judgment: judgment && judgmentOfAnswer(judgment, answer),
     error: error && withoutBlame(errorOfAnswer(error, answer)),
   };
 }
+
+/** The coverage of a passing check is for the lab's author. It lists expected answers, such as 409, as error statuses. */
+const withoutCoverage = (judgment: Judgment): Judgment => ({
+  ...judgment,
+  findings: judgment.findings.map((finding) => {
+    const { tested: _, ...rest } = finding;
+    return finding.passes && !finding.untested ? rest : finding;
+  }),
+});
 
 /** Running out of time once says nothing about the answer, unless one of its loops was running then. */
 function withoutBlame(error: CellError): CellError {
