@@ -32,6 +32,7 @@ test("a reader continues at the last change of any kind", () => {
   const work = { edits: [edit("models", "a", 1)], answers: [answer("clocks", "which", 2)] };
   expect(place(work)).toEqual({ slug: "clocks", title: "Clocks", anchor: "question-which" });
   expect(place({ ...work, answers: [answer("clocks", "input.drift", 2)] })?.anchor).toBeNull();
+  expect(place({ answers: [answer("clocks", "second-try.which", 2)] })?.anchor).toBe("question-which");
   expect(place({ ...work, edits: [edit("raft", "log", 3)] })?.anchor).toBe("cell-log");
   expect(place({ ...work, progress: [solved("clocks", "drift", 3)] })?.anchor).toBe("exercise-drift");
 });

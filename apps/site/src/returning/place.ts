@@ -1,5 +1,5 @@
 import { isRecord } from "@lightcone/base";
-import { gameCellOf, readingsIn, type Work } from "@lightcone/components/returning";
+import { gameCellOf, readingsIn, withoutSecondTry, type Work } from "@lightcone/components/returning";
 
 /** A lesson in the list on the home page. */
 export type Listed = {
@@ -57,7 +57,8 @@ export function placeToContinue(
     order.findLastIndex((step) => (typeof step === "string" ? step === slug : step.labs.includes(slug)));
   const traces: Trace[] = [
     ...edits.map(({ lesson, cell, savedAt }) => ({ lesson, at: savedAt, anchor: `cell-${cell}` })),
-    ...answers.map(({ lesson, id, answer, savedAt }) => {
+    ...answers.map(({ lesson, id: rowId, answer, savedAt }) => {
+      const id = withoutSecondTry(rowId);
       const kind = isRecord(answer) && "seed" in answer ? "drill" : "question";
       const isInput = id.includes("."); // the value of an input, which has no anchor
       return { lesson, at: savedAt, anchor: isInput ? null : `${kind}-${id}` };

@@ -34,6 +34,10 @@ export function isRight({ kind, options, range }: AnswerKey, given: Given): bool
   return options.every((option, place) => option.isRight === given.includes(place));
 }
 
+/** A prediction is answered by its output. With only two possible answers, the first try already reveals the correct one. */
+export const allowsSecondTry = ({ cell, kind, options }: QuestionData): boolean =>
+  cell === null && (kind === "number" || kind === "multiple" || options.length > 2);
+
 /** The indices of the options, as the page and the slides list them. Options to sort never begin in the correct order. */
 export function orderShown({ id, kind, options, shuffledOrder }: QuestionData): readonly number[] {
   if (kind !== "order") return shuffledOrder ?? options.map((_, index) => index);

@@ -13,6 +13,8 @@ type FieldProps<Answer> = {
   readonly isOpen: boolean;
   /** The field shows what is correct. */
   readonly isJudged: boolean;
+  /** The wrong first answer, during a second try. */
+  readonly rejected?: Given | null;
   readonly onChange: (given: Given) => void;
 };
 
@@ -28,12 +30,13 @@ export function AnswerField({ given, ...rest }: LabelledProps<Given>) {
   );
 }
 
-/** One option or several. Once judged, the chosen options and the correct ones explain themselves. */
+/** One option or several. Once judged, the chosen options and the correct ones explain themselves. During a second try, only the wrong choices do. */
 function Choices({
   question,
   given,
   isOpen,
   isJudged,
+  rejected,
   labelledBy,
   onChange,
 }: LabelledProps<readonly number[]>) {
@@ -51,13 +54,14 @@ function Choices({
       {orderShown(question).map((place) => {
         const { label, labelHtml, isRight, whyHtml } = question.options[place]!;
         const isChosen = given.includes(place);
-        const isMarked = isJudged && (isChosen || isRight);
+        const isRejected = !isRight && Array.isArray(rejected) && rejected.includes(place);
+        const isMarked = isRejected || (isJudged && (isChosen || isRight));
         const id = `${name}-${place}`;
         return (
           <div
             className="lc-option"
             key={label}
-            data-right={isJudged ? isRight : undefined}
+            data-right={isJudged || isRejected ? isRight : undefined}
             data-chosen={isChosen}
           >
             <input

@@ -20,10 +20,14 @@ const asked = {
 };
 
 /** The page with this saved answer: as scripts show it, and the part for pages without them. */
-function page(question, answer) {
+function page(question, answer, secondTry = null) {
   const lesson = { slug: "lesson", cells: [cellOf("run", "1;")], questions: [{ ...asked, ...question }] };
   const parts = openNotebook(lesson, { sandbox: "", entryPoints: "" }, false);
-  parts.session.store.dispatch({ type: "recalled", answers: { asked: answer }, done: {} });
+  parts.session.store.dispatch({
+    type: "recalled",
+    answers: { asked: answer, "second-try.asked": secondTry },
+    done: {},
+  });
   const html = renderToString(
     <NotebookContext value={parts}>
       <AnswerViewsContext value={answerViews}>
@@ -59,7 +63,7 @@ test("without a prediction the explanation is held back, but folded if the reade
 
 test("a quiz does not mark a wrong option that the reader has left empty", () => {
   const marks = (answer) =>
-    page({ kind: "multiple", cell: null }, answer).question.match(/(?<=class="lc-mark">)[^<]*/g);
+    page({ kind: "multiple", cell: null }, answer, "skipped").question.match(/(?<=class="lc-mark">)[^<]*/g);
   expect(marks([1])).toEqual(["correct"]);
   expect(marks([0])).toEqual(["incorrect", "correct, but not selected"]);
 });
@@ -79,4 +83,36 @@ test.each([null, "run"])("the verdict on a saved answer is not announced, with t
   const { question, cell } = page({ kind: "single", cell: id }, [2]);
   expect(question + cell).toContain("Incorrect.");
   expect((question + cell).match(/<[^>]*lc-quiz-verdict[^>]*>/g).join()).not.toContain("role=");
+});
+
+const numbers = {
+  range: { min: 1, max: 9, step: 1, tolerance: 0, unit: null },
+  options: [option("3", true), option("5", false)],
+};
+
+test.each([
+  [{ kind: "single" }, [0], ["because-red"]],
+  [{ kind: "multiple" }, [0, 1], ["because-red"]],
+  [{ kind: "multiple" }, [2], ["because-blue", "left out"]],
+  [{ kind: "order" }, [0, 2, 1], ["1 of 3"]],
+  [{ kind: "number", ...numbers }, 5, ["because-5"]],
+  [{ kind: "number", ...numbers }, 7, null],
+])(
+  "a wrong answer is explained without the key, which follows the second try: %#",
+  (kind, answer, reasons) => {
+    const quiz = { ...kind, cell: null };
+    const { question } = page(quiz, answer);
+    expect(question).toContain("Try once more.");
+    expect(question.match(/because-\w+|left out|\d of \d|the-moral|data-right="true"/g)).toEqual(reasons);
+    expect(page(quiz, answer, answer).question).toMatch(/because-(green|3).*the-moral/s);
+  },
+);
+
+test.each([
+  ["single", [0]],
+  ["order", [1, 0]],
+])("two options leave no second try: %s", (kind, answer) => {
+  expect(page({ kind, cell: null, options: asked.options.slice(0, 2) }, answer).question).toContain(
+    "the-moral",
+  );
 });

@@ -3,6 +3,7 @@
  * has its cell, exercise, question or input today. All functions are pure.
  */
 import { gameCellOf } from "./game-progress.ts";
+import { withoutSecondTry } from "./second-try.ts";
 import { kinds, type Answer, type Change, type Done, type Kind, type Version, type Work } from "./work.ts";
 import type { WorkFile } from "./work-file.ts";
 
@@ -25,7 +26,7 @@ export type Heir = {
 
 type Row = Omit<Version, "id"> | Answer | Done;
 
-const partOf = (row: Row) => ("cell" in row ? row.cell : (gameCellOf(row.id) ?? row.id));
+const partOf = (row: Row) => ("cell" in row ? row.cell : (gameCellOf(row.id) ?? withoutSecondTry(row.id)));
 /** A cell has several rows of progress, which do not compete. */
 const subjectOf = (row: Row) => ("cell" in row ? row.cell : row.id);
 const groupOf = (kind: Kind): "edits" | "answers" => (kind === "answers" ? "answers" : "edits");
