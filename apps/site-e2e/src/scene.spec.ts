@@ -70,7 +70,7 @@ test("on a slide, the space-time view of a scene shows only the past", async ({ 
 });
 
 for (const width of [360, 1280])
-  test(`the frame keeps its height, and a plain scene has at most five controls: ${width} px`, async ({
+  test(`the frame keeps its height, and an unchanged scene has at most five controls: ${width} px`, async ({
     course,
     page,
   }) => {
@@ -79,10 +79,10 @@ for (const width of [360, 1280])
     await page.evaluate(() => document.fonts.ready);
     const { scene } = course.cell("relay");
     const served = await heightOf(scene);
-    const expectSameFrame = async () => {
+    const expectSameFrame = async (mostControls = 5) => {
       expect(await heightOf(scene)).toBeCloseTo(served, 0);
       expect(await controlsOf(scene)).toBeGreaterThan(2);
-      expect(await controlsOf(scene)).toBeLessThanOrEqual(5);
+      expect(await controlsOf(scene)).toBeLessThanOrEqual(mostControls);
     };
     await scene.wake();
     for (const caption of relayCaptions.slice(1)) {
@@ -93,7 +93,7 @@ for (const width of [360, 1280])
     await scene.button("Back").click();
     await scene.touch(/^Message News/, "Lose it");
     await expect(scene.caption).toContainText("The run ends differently");
-    await expectSameFrame();
+    await expectSameFrame(6); // with "Start again"
 
     const game = course.cell("game").scene;
     await game.wake();

@@ -51,3 +51,16 @@ test("an opened run follows the frame, and gives the focus back when it is close
   await page.locator(".lc-frame + .lc-requested-run").getByRole("button", { name: "Close the run" }).click();
   expect(await opener.evaluate((button) => button.matches(":focus"))).toBe(true);
 });
+
+test("Next keeps its place at the last step, where another click changes nothing", async () => {
+  await showNew(page, "short");
+  await page.locator(".lc-scene").hover();
+  const player = page.locator("[data-step]");
+  const next = await player.getByRole("button", { name: "Next" }).boundingBox();
+  const dots = player.locator(".lc-scene-progress > i");
+  expect((await dots.first().boundingBox()).x - (next.x + next.width)).toBeGreaterThan(10);
+  const steps = await dots.count();
+  await page.mouse.click(next.x + next.width / 2, next.y + next.height / 2, { clickCount: steps });
+  expect(await player.getAttribute("data-step")).toBe(String(steps - 1));
+  expect(await player.locator(".lc-scene-time button").allTextContents()).toEqual(["Back", "Next", "Replay"]);
+});

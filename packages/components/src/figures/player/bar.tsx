@@ -76,10 +76,9 @@ export function Bar(props: BarProps) {
   const isLong = runsOn || steps > FEW_STEPS;
   const isStepped = !isLong && !isChanged;
   const atEnd = canGoOn ? "go on" : "replay";
-  const onTheWay = isStepped ? "next" : "play";
-  // In a game, Next never turns into another button, which a quick reader would press by mistake.
-  const main = isGame && isStepped ? "next" : isPlaying ? "pause" : isLast ? atEnd : onTheWay;
-  const hasOwnNext = isGame || view === "inspect" ? !isStepped : isLong && !isChanged;
+  const playback = isPlaying ? "pause" : isLast ? atEnd : "play";
+  // A short game has "Start again" in place of Replay.
+  const hasPlayback = !isStepped || (!isGame && playback !== "play");
   // A disabled button is passed on too: it may be possible after the presses that are waiting, or the scene says why not.
   const button = (
     control: Control,
@@ -98,7 +97,6 @@ export function Bar(props: BarProps) {
       {content}
     </button>
   );
-  const next = steps > 1 && hasOwnNext && button("next", t.node("next"), { isDisabled: isLast });
   const onKeyDown = (press: KeyboardEvent) => {
     const control = ({ ArrowLeft: "back", ArrowRight: "next" } as const)[press.key];
     if (control === undefined || press.altKey || press.ctrlKey || press.metaKey || press.shiftKey) return;
@@ -121,14 +119,14 @@ export function Bar(props: BarProps) {
       )}
       <div className="lc-scene-time" role="group" {...t.label("steps")} onKeyDown={onControl && onKeyDown}>
         {steps > 1 && button("back", t.node("back"), { isDisabled: step === 0 })}
-        {isGame && next}
+        {/* Next never gives its place to another button, which a quick reader would press by mistake. */}
+        {steps > 1 && button("next", t.node("next"), { isMain: isStepped && !hasMoves, isDisabled: isLast })}
         {steps > 1 &&
-          button(main, t.node(main === "go on" ? "keepRunning" : main), {
-            isMain: !hasMoves,
-            isDisabled: main === "next" && isLast,
-            key: "main",
+          hasPlayback &&
+          button(playback, t.node(playback === "go on" ? "keepRunning" : playback), {
+            isMain: !isStepped && !hasMoves,
+            key: "playback",
           })}
-        {!isGame && next}
         {canUndo && button("undo", t.node("undo"))}
         {(isChanged || (isGame && isStepped && step > 0)) &&
           button("reset", t.node(isShown ? "playYourself" : "startAgain"))}
