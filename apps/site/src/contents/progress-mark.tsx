@@ -2,7 +2,7 @@ import { useMessages } from "@lightcone/components/language";
 import { navigationMessages } from "@lightcone/base";
 import type { Progress } from "./outline.ts";
 
-/** A ring that fills with the solved share, and becomes a check mark. It is empty before the first success, and keeps its space. */
+/** A pie that fills with the solved share, and becomes a check mark. It is empty before the first success, and keeps its space. */
 export function ProgressMark({ solved, all, isLab }: Progress & { readonly isLab?: boolean }) {
   const t = useMessages(navigationMessages);
   if (solved === 0) return <span className="progress-mark" />;
@@ -15,11 +15,12 @@ export function ProgressMark({ solved, all, isLab }: Progress & { readonly isLab
           <path d="m3 8.5 3.5 3.5 6.5-8" />
         ) : (
           <>
-            <circle cx="8" cy="8" r="5" opacity="0.25" />
+            <circle cx="8" cy="8" r="6.5" strokeWidth="1.25" />
             <circle
               cx="8"
               cy="8"
-              r="5"
+              r="3.25"
+              strokeWidth="6.5"
               pathLength={all}
               strokeDasharray={`${solved} ${all}`}
               transform="rotate(-90 8 8)"

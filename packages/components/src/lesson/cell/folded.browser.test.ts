@@ -70,3 +70,20 @@ test("the key for Edit opens the closed fold of an edited cell", async () => {
   await figure.button("Code").press("e");
   await expect.poll(() => figure.root.locator("textarea:focus").count()).toBe(1);
 });
+
+test.each(["scene", "table", "value"])(
+  "the mark on an outdated %s ends above its first words",
+  async (kind) => {
+    await showNew(lesson.page, kind);
+    const output = lesson.cell("figure").root.locator(".lc-output");
+    await output.locator(".lc-scene-player, table, .lc-printed").waitFor();
+    const gap = await output.evaluate((element) => {
+      const words = new Range();
+      words.selectNode(document.createTreeWalker(element, NodeFilter.SHOW_TEXT).nextNode());
+      const endOfMark =
+        element.getBoundingClientRect().bottom - parseFloat(getComputedStyle(element, "::after").bottom);
+      return words.getBoundingClientRect().top - endOfMark;
+    });
+    expect(gap).toBeGreaterThanOrEqual(0);
+  },
+);

@@ -10,6 +10,9 @@ export function howChecked({ checks }: RecordedClaim): string {
   return more.length === 0 ? first! : `${first}, and ${more.length} more`;
 }
 
+const summaryOf = (claim: RecordedClaim): string =>
+  `${claim.doesNotReproduce ? "Does not reproduce" : "Checked"}: ${howChecked(claim)}`;
+
 export type ClaimProps = {
   readonly claim: RecordedClaim;
   /** The address of the claims page. */
@@ -18,16 +21,22 @@ export type ClaimProps = {
 };
 
 /**
- * A sentence that a computation supports. A link after it says how it was checked, and a card compares the published
- * figures with ours.
+ * A sentence that a computation supports. A check mark after it opens a card, which says how it was checked and compares the
+ * published figures with ours.
  */
 export function Claim({ claim, claims, children }: ClaimProps) {
   const anchor = claimAnchor(claim.id);
   return (
     <span className="lc-claim">
-      {children}{" "}
-      <a className="lc-claim-mark" lang="en" href={`${claims}#${anchor}`} data-card={anchor}>
-        {claim.doesNotReproduce ? "does not reproduce" : "checked"}: {howChecked(claim)}
+      {children}&nbsp;
+      <a
+        className="lc-claim-mark"
+        lang="en"
+        href={`${claims}#${anchor}`}
+        data-card={anchor}
+        aria-label={summaryOf(claim)}
+      >
+        {claim.doesNotReproduce ? "does not reproduce" : "✓"}
       </a>
     </span>
   );
@@ -40,6 +49,7 @@ export function ClaimCards({ claims }: { readonly claims: readonly RecordedClaim
       {claims.map((claim) => (
         <div key={claim.id} id={claimAnchor(claim.id)}>
           <p>{claim.sentence}</p>
+          <p lang="en">{summaryOf(claim)}.</p>
           <ClaimChecks claim={claim} most={5} />
         </div>
       ))}

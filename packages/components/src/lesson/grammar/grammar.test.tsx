@@ -119,15 +119,16 @@ const fresh: RecordedClaim = {
   ],
 };
 
-test("a claim says how it was checked and links to its checks", () => {
+test("a claim adds only a mark to its sentence, and its card says how it was checked", () => {
   const claimed = html(
     <Claim claim={fresh} claims="/claims/">
       Four in ten
     </Claim>,
   );
-  expect(claimed).toContain("Four in ten <a");
+  expect(claimed).toContain("Four in ten\u00a0<a");
   expect(claimed).toContain('href="/claims/#claim-wars.fresh"');
-  expect(claimed).toContain("checked: 400,000 trials, and 1 more</a>");
+  expect(claimed).toContain('aria-label="Checked: 400,000 trials, and 1 more">✓</a>');
+  expect(html(<ClaimCards claims={[fresh]} />)).toContain("Checked: 400,000 trials, and 1 more");
   expect(html(<ClaimCards claims={[fresh]} />)).toContain('id="claim-wars.fresh"');
 });
 
@@ -138,7 +139,7 @@ test("published figures are shown next to ours", () => {
   expect(html(<ClaimChecks claim={fresh} most={1} />)).toContain("And 1 more.");
   const odd = { ...fresh, doesNotReproduce: true };
   expect(html(<ClaimChecks claim={odd} />)).toContain("does not reproduce, as stated");
-  expect(html(<Claim claim={odd} claims="/c/" children="x" />)).toContain("does not reproduce: ");
+  expect(html(<Claim claim={odd} claims="/c/" children="x" />)).toContain(">does not reproduce</a>");
 });
 
 test("an answer is folded and works without scripts", () => {
