@@ -47,7 +47,7 @@ test("a student watches a ticket, charges twice, and then sees the repaired run"
   await check(read("solution.ts"), "All stages pass. The lab is complete.");
 });
 
-test("each stage opens with its whole task and its scene in view", async ({ course, page }) => {
+test("each stage opens with its whole task in view, and its scene below it", async ({ course, page }) => {
   await page.setViewportSize({ width: 1280, height: 850 });
   await course.open("labs/shop/");
   const task = page.locator(".lc-pane-task > .lc-prose");
@@ -57,11 +57,11 @@ test("each stage opens with its whole task and its scene in view", async ({ cour
     await page.getByLabel("Stage", { exact: true }).selectOption({ index });
     await expect(page.locator(".lc-pane-task > h2")).toContainText(`Stage ${index + 1}:`);
     await expect(task).toBeInViewport({ ratio: 1 });
-    await expect(scene).toBeInViewport({ ratio: 1 });
+    await expect(scene).toBeInViewport();
   }
 
   await page.setViewportSize({ width: 360, height: 740 });
   await expect(task).toBeInViewport({ ratio: 1 });
-  await page.getByRole("tab", { name: "What went wrong" }).click();
+  await scene.scrollIntoViewIfNeeded();
   await expect(scene.locator("[data-do=next]")).toBeInViewport();
 });

@@ -26,6 +26,7 @@ const pages = [
   "following-page.tsx",
   "folded-page.tsx",
   "exercise-page.tsx",
+  "lab-page.tsx",
   "pictures.tsx",
   "grammar.tsx",
   "slides-page.tsx",

@@ -1,5 +1,5 @@
 import { editingMessages } from "@lightcone/base";
-import { useId, useState, type KeyboardEvent, type ReactNode } from "react";
+import { useId, useState, type KeyboardEvent } from "react";
 import { useMedia } from "../../ui/use-media.ts";
 import { useMessages } from "../../ui/page/language.tsx";
 
@@ -12,7 +12,7 @@ const narrow = "(width < 56rem)";
  * The tabs of a workbench. A narrow window shows one pane. A wide one shows the code beside the result: a short task is above the
  * code, and a long one takes turns with the result.
  */
-export function usePanes(task: "none" | "short" | "long", first: Pane, resultName?: ReactNode) {
+export function usePanes(task: "none" | "short" | "long", first: Pane) {
   const t = useMessages(editingMessages);
   const id = useId();
   const isNarrow = useMedia(narrow);
@@ -47,7 +47,7 @@ export function usePanes(task: "none" | "short" | "long", first: Pane, resultNam
           tabIndex={pane === selected ? 0 : -1}
           onClick={() => show(pane)}
         >
-          {(pane === "result" && resultName) || t.node(pane)}
+          {t.node(pane)}
         </button>
       ))}
     </div>

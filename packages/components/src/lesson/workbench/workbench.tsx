@@ -33,8 +33,6 @@ export type WorkbenchProps = {
   /** The task comes to the front whenever this changes. */
   readonly taskKey?: string | number;
   readonly result: ReactNode;
-  /** Replaces "Result" on its tab. */
-  readonly resultName?: ReactNode;
   /** The pane that a narrow window shows first. By default, that is the task if there is one, and otherwise the code. */
   readonly firstPane?: Pane | undefined;
   /** The main button, which Ctrl+Enter also presses. `stop` is null while nothing runs. */
@@ -56,7 +54,6 @@ export function Workbench({
   taskSize = "long",
   taskKey,
   result,
-  resultName,
   firstPane = task === undefined ? "code" : "task",
   action,
   onGame,
@@ -66,7 +63,7 @@ export function Workbench({
   const root = useRef<HTMLDivElement>(null);
   const [code, setCode] = useState<{ cell: string; wanted: WantedPlace | null }>({ cell, wanted: null });
   const edited = code.cell in state.cells ? code.cell : cell; // another tab may delete a cell
-  const { tabs, pane, side, show } = usePanes(task === undefined ? "none" : taskSize, firstPane, resultName);
+  const { tabs, pane, side, show } = usePanes(task === undefined ? "none" : taskSize, firstPane);
   const [shownTask, setShownTask] = useState(taskKey);
   if (shownTask !== taskKey) {
     setShownTask(taskKey);

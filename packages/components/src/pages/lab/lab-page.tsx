@@ -106,11 +106,8 @@ function LabWorkbench({ lab, session }: { readonly lab: LabData; readonly sessio
       <FileMenu lab={lab} isChecking={check?.isRunning ?? false} />
     </div>
   );
-  const scene = stage.scene && <StageScene key={stage.id} execution={stage.scene} />;
-  // Until a stage is checked, its scene takes the place of the result, so that it is in view together with the task.
-  const isOpening = scene !== undefined && check?.goal.id !== stage.id;
   return (
-    <div className="lc-lab" data-opening={isOpening || undefined}>
+    <div className="lc-lab">
       <Workbench
         cell={labAnswer}
         title={<h1 {...language}>{lab.title}</h1>}
@@ -118,13 +115,11 @@ function LabWorkbench({ lab, session }: { readonly lab: LabData; readonly sessio
         task={
           <>
             <Task lab={lab} stage={stage} />
-            {!isOpening && scene}
+            {stage.scene && <StageScene execution={stage.scene} />}
           </>
         }
-        taskSize={isOpening ? "short" : "long"}
         taskKey={stage.id}
-        result={isOpening ? scene : <Results lab={lab} check={check} onStage={go} />}
-        resultName={isOpening && t.node("scene")}
+        result={<Results lab={lab} check={check} onStage={go} />}
         action={{
           label: t.node("check"),
           run: () => void run(),

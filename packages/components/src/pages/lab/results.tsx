@@ -38,6 +38,7 @@ export function Results({ lab, check, onStage }: Props) {
   const blocking = checkingOrder(lab.stages, goal).find((stage) => status(stage) !== "passes");
   const shown = chosen?.check === check ? chosen.stage : (blocking ?? goal);
   const next = lab.stages[goal.number];
+  const hasPassed = !check.isRunning && blocking === undefined;
 
   function headline() {
     if (check!.isRunning) return t.node("checking", { number: (blocking ?? goal).number });
@@ -48,16 +49,15 @@ export function Results({ lab, check, onStage }: Props) {
       : t.node("earlierFails", { number: blocking.number });
   }
   function goOn({ currentTarget }: { readonly currentTarget: HTMLElement }) {
-    // This button disappears with the result, and so do the tabs if a scene follows.
-    const successor = next!.scene ? ".lc-lab-tools > select" : "[role=tab]";
-    currentTarget.closest(".lc-workbench")!.querySelector<HTMLElement>(successor)!.focus();
+    // This button disappears with the result.
+    currentTarget.closest(".lc-workbench")!.querySelector<HTMLElement>("[role=tab]")!.focus();
     onStage(next!);
   }
   return (
     <>
       <div className="lc-lab-status">
-        <p>{headline()}</p>
-        {goal.number > 1 && (
+        <p className={hasPassed ? "lc-passed" : undefined}>{headline()}</p>
+        {goal.number > 1 && !hasPassed && (
           <div role="group" {...t.label("results")}>
             {lab.stages.slice(0, goal.number).map((stage) => (
               <button
@@ -76,7 +76,7 @@ export function Results({ lab, check, onStage }: Props) {
             ))}
           </div>
         )}
-        {!check.isRunning && blocking === undefined && next && (
+        {hasPassed && next && (
           <button type="button" className="lc-button lc-button-main" onClick={goOn}>
             {t.node("goTo", { number: next.number })}
           </button>
