@@ -69,6 +69,32 @@ test.describe("with the light editor", () => {
     });
   });
 
+  test("Back closes the frame without a reload, and Done leaves no entry in the history @quick", async ({
+    course,
+    page,
+  }) => {
+    await course.open(lesson);
+    const code = course.cell("courier");
+    const frame = page.locator("[data-beside]");
+    const hasEntry = () => page.evaluate(() => history.state?.lightconeView !== undefined);
+    await expect(code.button("Edit")).toBeEnabled();
+    const body = await page.evaluateHandle(() => document.body);
+    // The entry of an anchor lacks the state of Next's router.
+    await page.evaluate(() => (location.hash = "cell-courier"));
+    for (const close of [() => page.goBack(), () => code.button("Done").click()]) {
+      await code.edit();
+      await expect(frame).toBeVisible();
+      await expect.poll(hasEntry).toBe(true);
+      await close();
+      await expect(frame).toHaveCount(0);
+      await expect.poll(hasEntry).toBe(false);
+      await expect(page).toHaveURL(/#cell-courier$/);
+    }
+    await page.goBack();
+    await expect(page).toHaveURL(/opponent\/$/);
+    expect(await body.evaluate(({ isConnected }) => isConnected)).toBe(true);
+  });
+
   test("a mark outlasts a new comment, and the focus follows a figure back to its place", async ({
     course,
   }) => {

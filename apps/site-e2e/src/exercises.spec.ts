@@ -50,6 +50,7 @@ test("a reader fails, sees feedback and a hint, passes, and the command accepts 
     /^Not yet.*40 ms are enough/s,
   );
   await expect(exercise.locator.locator(".lc-evidence svg:visible").first()).toBeInViewport();
+  await expect(exercise.locator).not.toHaveAttribute("data-beside");
 
   await exercise.button("Stuck?").click();
   await expect(page.locator(":focus")).toContainText("Hint 1 of 3. Take the three demands one by one");
@@ -171,7 +172,7 @@ for (const viewport of [
     ]);
   });
 
-test("a prediction by keyboard shows the output and is saved, and a quiz can be answered again @quick", async ({
+test("a prediction by keyboard shows the output and is saved, and a quiz allows a second try @quick", async ({
   course,
 }) => {
   await course.open();
@@ -209,7 +210,8 @@ test("a prediction by keyboard shows the output and is saved, and a quiz can be 
   await quiz.getByRole("checkbox", { name: "Some node leads in the end." }).check();
   await button("Check").click();
   await expect(quiz.locator(".lc-quiz-verdict")).toContainText("Incorrect.");
-  await button("Answer again").click();
+  await expect(quiz.locator(".lc-option .lc-why")).toHaveText(["There may still be a leader later."]);
+  await quiz.getByRole("checkbox", { name: "Some node leads in the end." }).uncheck();
   await quiz.getByRole("checkbox", { name: "At most one node leads." }).check();
   await button("Check").click();
   await expect(quiz.locator(".lc-quiz-verdict")).toContainText("Correct.");

@@ -1,6 +1,6 @@
-/** An exercise whose task is higher than the window, and whose test always fails. */
+/** An exercise whose task is higher than the window, and whose test always fails, and a quiz. In a lesson named "long…", the answer is long. */
 import { translationFor } from "@lightcone/lessons/catalog";
-import { Exercise, Notebook } from "../src/index.ts";
+import { Exercise, Notebook, Quiz } from "../src/index.ts";
 import { TranslationProvider } from "../src/ui/page/language.tsx";
 import { showPage } from "./show-page.tsx";
 
@@ -20,6 +20,23 @@ const exercise = {
   wrong: [],
 };
 
+const longExercise = { ...exercise, start: "// A comment\n".repeat(40) + exercise.start };
+
+const question = {
+  id: "even",
+  kind: "single",
+  cell: null,
+  range: null,
+  askHtml: "Which is even?",
+  whyHtml: "",
+  options: ["1", "2", "3"].map((label) => ({
+    label,
+    labelHtml: label,
+    isRight: label === "2",
+    whyHtml: `About ${label}`,
+  })),
+};
+
 const translations = {
   spanish: translationFor("es"),
   partial: translationFor("fr", { fr: { verdict: { beforeFailures: "Pas encore :" } } }),
@@ -28,10 +45,16 @@ const translations = {
 showPage("twice", (slug) => (
   <TranslationProvider translation={translations[slug]}>
     <Notebook
-      lesson={{ slug, cells: [], exercises: [exercise] }}
+      lesson={{
+        slug,
+        cells: [],
+        exercises: [slug.startsWith("long") ? longExercise : exercise],
+        questions: [question],
+      }}
       urls={{ sandbox: "/sandbox.html", entryPoints: "/doors.json" }}
     >
       <Exercise id="double">{"Double a number. ".repeat(200)}</Exercise>
+      <Quiz id="even" />
     </Notebook>
   </TranslationProvider>
 ));

@@ -1,12 +1,13 @@
 /** The row below a game: a hint, a search or its verdict, the invitation to the second round, and help with that. */
 import { languageMarkOf, playerMessages } from "@lightcone/base";
-import { type DOMAttributes, useState } from "react";
+import type { DOMAttributes } from "react";
 import { cellAnchor, exerciseAnchor } from "../../ui/page/anchors.ts";
 import { useNotebook } from "../../ui/page/context.ts";
 import { useIsCovered } from "../../ui/page/covered.ts";
 import { withFormulas } from "../../ui/page/formulas.tsx";
 import { showLine } from "../../ui/page/show-line.ts";
 import { StuckButton } from "../../ui/stuck/stuck.tsx";
+import { useStuck } from "../../ui/stuck/use-stuck.ts";
 import { useLoaded } from "../../ui/use-loaded.ts";
 import { type Game, hasEarnedWin, markOf } from "../../session/play/game.ts";
 import type { Purpose } from "../../session/play/games.ts";
@@ -42,7 +43,7 @@ export function OpponentRow(props: RowProps) {
   // Code that seems to beat a theorem needs the proof at once. After a defeat, it waits behind "Stuck?".
   const proof = result?.kind === "survived" && result.isRealTry ? repair?.proof : undefined;
   const hasHelp = isSecondRound && markOf(play, game) !== "repaired";
-  const [isStuck, setStuck] = useState(false);
+  const [isStuck, setStuck] = useStuck(repairCell);
   const help = useLoaded(hasHelp && isStuck, () => import("../../lesson/cell/round-help.tsx"));
   const isEditing = useNotebook(null).state.cells[repairCell]?.editing;
   const edit = () => {

@@ -1,6 +1,7 @@
 import { useContext, useState, type ReactNode, type RefObject } from "react";
 import { AuthoringContext } from "../../ui/page/authoring.ts";
 import { useCourseCode } from "../../ui/page/context.ts";
+import { closeHelp } from "../../ui/stuck/use-stuck.ts";
 import { isEdited, isOutdated } from "../../session/saved-work/cell-work.ts";
 import type { PanelOf } from "../saved-work/panel.tsx";
 import type { Text } from "../../session/saved-work/versions.ts";
@@ -15,8 +16,12 @@ export function useCellTools(id: string, root: RefObject<HTMLElement | null>) {
   const [panel, setPanel] = useState<PanelOf | null>(null);
   const focus = (selector: string) => root.current?.querySelector<HTMLElement>(selector)?.focus();
   const choose = (text: Text) => session.savedWork.choose(id, text);
+  const reset = () => {
+    choose({ source: cell.original, original: cell.original });
+    closeHelp(id);
+  };
   const versions: BarProps["versions"] = {
-    reset: isEdited(cell) ? () => choose({ source: cell.original, original: cell.original }) : null,
+    reset: isEdited(cell) ? reset : null,
     compare: isEdited(cell) ? () => setPanel({ kind: "compare" }) : null,
   };
   return { id, name, versions, panel, setPanel, focus, choose };

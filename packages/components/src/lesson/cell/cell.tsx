@@ -87,11 +87,11 @@ export function Cell({ id, recorded, imports, isFolded, children }: CellProps) {
   const game = games.find((one) => one.repairCell === id && one.cell !== id);
   const figure =
     isSilent && cell.editing ? (game?.cell ?? nearestFigure(state, session.lesson, id)) : undefined;
-  const isBeside = useBeside(
-    section,
-    cell.editing && written !== undefined && (isOpen || !hasFold),
-    figure !== undefined,
-  );
+  const isBeside = useBeside(section, {
+    isEditing: cell.editing && written !== undefined && (isOpen || !hasFold),
+    isResultElsewhere: figure !== undefined,
+    close: actions.close,
+  });
 
   const authoring = useContext(AuthoringContext);
   const language = useTextLanguage();

@@ -1,21 +1,30 @@
 /** Keeps code, picture and Run in view together. `beside.css` has the layout. */
-import { type RefObject, useContext, useEffect, useLayoutEffect, useState } from "react";
+import { type RefObject, useContext, useEffect, useEffectEvent, useLayoutEffect, useState } from "react";
 import { showFrameAround } from "../../editor/frame.ts";
 import { EmbedContext } from "../../ui/page/embed-context.ts";
+import { useBackToClose } from "../../ui/page/use-back-to-close.ts";
 import { useIsPresenting } from "../../ui/presenting.ts";
 import { useMedia } from "../../ui/use-media.ts";
 
 /** A touch screen keeps one column, because its keyboard would cover half of the frame. */
 const roomy = "(width >= 75rem) and (height >= 30rem) and (not (pointer: coarse))";
 
+type BesideOptions = {
+  readonly isEditing: boolean;
+  readonly isResultElsewhere?: boolean;
+  /** The code, if it is the answer to an exercise. */
+  readonly answer?: string;
+  /** Closes the editor. */
+  readonly close: (() => void) | null;
+};
+
 /**
- * Whether the code in `frame` is beside its result. Long code or an answer moves there if the two are too high for the window, or if the result is in
- * another cell. It stays there until the editor closes.
+ * Whether the code in `frame` is beside its result. Long code moves there if the two are too high for the window, and any code if the result is in
+ * another cell. It stays there until the reader presses Done or the browser's Back.
  */
 export function useBeside(
   frame: RefObject<HTMLElement | null>,
-  isEditing: boolean,
-  isResultElsewhere = false,
+  { isEditing, isResultElsewhere = false, answer, close }: BesideOptions,
 ): boolean {
   const isRoomy = useMedia(isEditing ? roomy : "not all"); // a match would render every cell again as the page starts
   const isEmbedded = useContext(EmbedContext);
@@ -24,12 +33,14 @@ export function useBeside(
   const [isTooHigh, setTooHigh] = useState(false);
   if (isTooHigh && !isEditing) setTooHigh(false);
   const isBeside = mayBe && (isTooHigh || isResultElsewhere);
+  useBackToClose(() => close?.(), { isOpen: isBeside, isModal: false });
+  const isCramped = useEffectEvent((element: HTMLElement) => needsRoom(element, answer));
 
   useEffect(() => {
     if (!mayBe || isBeside) return undefined;
     const element = frame.current!;
     const measure = () => {
-      if (needsRoom(element)) setTooHigh(true);
+      if (isCramped(element)) setTooHigh(true);
     };
     measure();
     showWhileEditing(element);
@@ -54,15 +65,20 @@ export function useBeside(
 /** An editor with six lines is a little lower than this (CSS pixels). */
 const shortCode = 200;
 
+/** An answer can also be checked without its editor, so its lines count, and not its height. They include imports and comments. */
+const shortAnswerLines = 12;
+
 /** The code and its buttons, if they have the focus. The layout must not change while the reader plays in the picture. */
 const programInUse = (frame: HTMLElement) => frame.querySelector(".lc-program:focus-within");
 
-function needsRoom(frame: HTMLElement): boolean {
+function needsRoom(frame: HTMLElement, answer: string | undefined): boolean {
   const code = programInUse(frame)?.querySelector(".lc-code");
   if (!code || frame.querySelector(".lc-result :is(figure, [data-passes=false])") === null) return false;
-  // The page scrolls to a verdict, which would push even a short answer off the screen.
-  const mayMove = code.clientHeight > shortCode || frame.matches(".lc-exercise");
-  return mayMove && frame.offsetHeight > innerHeight;
+  const isLong =
+    answer === undefined
+      ? code.clientHeight > shortCode
+      : answer.trimEnd().split("\n").length > shortAnswerLines;
+  return isLong && frame.offsetHeight > innerHeight;
 }
 
 /** If not everything fits, the code and its buttons come first. */

@@ -2,6 +2,7 @@ import { exerciseMessages } from "@lightcone/base";
 import { useRef, useState, type ReactNode } from "react";
 import { cellAnchor } from "../../ui/page/anchors.ts";
 import { StuckButton } from "../../ui/stuck/stuck.tsx";
+import { useStuck } from "../../ui/stuck/use-stuck.ts";
 import { MoreButton } from "../cell/bar.tsx";
 import { onCellKey, onCellKeyCapture, type CellActions } from "../cell/cell-keys.ts";
 import { CellTools, useCellTools } from "../cell/cell-tools.tsx";
@@ -22,7 +23,7 @@ export function Answer({ id, imports, actions: given, help }: AnswerProps) {
   const t = useMessages(exerciseMessages);
   const root = useRef<HTMLDivElement>(null);
   const tools = useCellTools(id, root);
-  const [isStuck, setStuck] = useState(false);
+  const [isStuck, setStuck] = useStuck(id);
   const [note, setNote] = useState<ReactNode>(null);
   const actions = { ...given, ...tools.versions };
   const bar = (

@@ -52,3 +52,69 @@ test.each([
   expect((await spoken.textContent())!.trim()).toBe(`${headline} It is odd.`);
   expect(await spoken.evaluate(({ childNodes }) => childNodes.length)).toBe(1);
 });
+
+const button = (name: string) => page.getByRole("button", { name, exact: true });
+
+test("a short answer stays in the column, and its result comes into view", async () => {
+  await showNew(page);
+  await page.locator(".lc-task").evaluate((task) => (task.style.minHeight = "100vh"));
+  await page.locator(".lc-run").click();
+  const distanceBelowWindow = () =>
+    page.locator(".lc-findings").evaluate((list) => list.getBoundingClientRect().bottom - innerHeight);
+  await expect.poll(distanceBelowWindow).toBeLessThanOrEqual(0);
+  await button("Edit").click();
+  await page.locator(".lc-editor[data-ready=true]").waitFor();
+  expect(await page.locator("[data-beside]").count()).toBe(0);
+});
+
+test("beside a result, the solution hides nothing of the task, and Reset closes it", async () => {
+  await showNew(page, "long");
+  await page.locator(".lc-run").click();
+  await page.locator("[data-beside]").waitFor();
+  await button("Stuck?").click();
+  await button("Show the solution").click();
+  expect(await page.locator(".lc-task").evaluate((task) => task.scrollHeight - task.clientHeight)).toBe(0);
+  await button("Edit").click();
+  await page.locator(".lc-light-input").fill("// Mine");
+  await button("More actions for Twice").click();
+  await page.getByRole("menuitem", { name: "Reset to the starter" }).click();
+  await expect.poll(() => page.locator(".lc-stuck").count()).toBe(0);
+});
+
+test("a quiz allows a second try, also after a reload, and keeps the first answer for Review", async () => {
+  const lesson = await showNew(page);
+  const quiz = page.locator(".lc-quiz");
+  const reasons = () => quiz.locator(".lc-option .lc-why").allTextContents();
+  async function answer(name: string) {
+    await quiz.getByRole("radio", { name }).check();
+    await quiz.locator(".lc-check").press("Enter");
+  }
+  await answer("1");
+  await page.keyboard.press("Enter"); // the same answer does not use the second try
+  await expect.poll(() => savedAnswers(lesson)).toEqual({ even: [0] });
+  await page.reload();
+  await expect.poll(reasons).toEqual(["About 1"]);
+  await answer("2");
+  await expect.poll(() => savedAnswers(lesson)).toEqual({ even: [0], "second-try.even": [1] });
+  await page.reload();
+  await expect.poll(reasons).toEqual(["About 2"]);
+
+  await button("Answer again").click();
+  await answer("3");
+  expect(await reasons()).toEqual(["About 3"]);
+  await button("Show the answer").press("Enter");
+  expect(await reasons()).toEqual(["About 2", "About 3"]);
+  expect(await page.locator(":focus").textContent()).toBe("Answer again");
+});
+
+const savedAnswers = (slug: string) =>
+  page.evaluate(async (lesson) => {
+    const resultOf = (request) =>
+      new Promise((resolve) => (request.onsuccess = () => resolve(request.result)));
+    const database = await resultOf(indexedDB.open("lightcone"));
+    const rows = await resultOf(database.transaction("answers").objectStore("answers").getAll());
+    database.close();
+    return Object.fromEntries(
+      rows.filter((row) => row.lesson === lesson).map(({ id, answer }) => [id, answer]),
+    );
+  }, slug);

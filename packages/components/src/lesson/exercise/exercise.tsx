@@ -39,7 +39,6 @@ export function Exercise({ id, imports, children }: ExerciseProps) {
   const { source: answer, editing } = state.cells[id]!;
   const { run } = state.cells[testId(id)]!;
   const [hasChecked, setChecked] = useState(false);
-  const isBeside = useBeside(frame, editing || hasChecked);
   const isSolved = state.done[id] !== undefined;
   const isChangedSince = (passedAnswer(state, id) ?? answer) !== answer;
 
@@ -57,6 +56,7 @@ export function Exercise({ id, imports, children }: ExerciseProps) {
     },
     expand: workbench.open,
   };
+  const isBeside = useBeside(frame, { isEditing: editing || hasChecked, answer, close: actions.close });
   const task = (
     <div className="lc-task" tabIndex={isBeside ? 0 : undefined} {...language}>
       {children}
@@ -117,7 +117,7 @@ export function Exercise({ id, imports, children }: ExerciseProps) {
           task={
             <>
               {task}
-              <Stuck>{help}</Stuck>
+              <Stuck cell={id}>{help}</Stuck>
             </>
           }
           result={

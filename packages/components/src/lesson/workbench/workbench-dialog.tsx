@@ -46,7 +46,7 @@ export function WorkbenchDialog({
     if (shown !== cell) loans.make(dialog, [{ cell: shown, slot: null }]);
     return () => loans.end(dialog);
   }, [shown, cell]);
-  useBackToClose(dialog);
+  useBackToClose(() => dialog.current?.close());
   const isPrinting = useIsPrinting();
   useEffect(() => {
     if (!isPrinting) return;

@@ -40,7 +40,7 @@ export function Task({ lab, stage }: Props) {
           </button>
         ))}
       </p>
-      <Stuck>
+      <Stuck cell={labAnswer}>
         <StuckPanel
           hints={stage.hintsHtml.map((html) => (
             <Html key={html} html={html} />

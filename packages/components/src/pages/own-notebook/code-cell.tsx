@@ -38,7 +38,6 @@ export function CodeCell({ entry, block, menu, append }: CodeCellProps) {
   const [hasSettings, setSettings] = useState(false);
   const focus = (selector: string) => section.current?.querySelector<HTMLElement>(selector)?.focus();
   const workbench = useWorkbenchDialog();
-  const isBeside = useBeside(section, cell.editing);
   const isRunning = cell.run.phase === "running";
   const actions: CellActions = {
     ...useRunActions(id, section),
@@ -47,6 +46,7 @@ export function CodeCell({ entry, block, menu, append }: CodeCellProps) {
     reset: null,
     compare: null,
   };
+  const isBeside = useBeside(section, { isEditing: cell.editing, close: actions.close });
   const showSources = async () => {
     const { importedSources } = await import("../../ui/sources/imported-sources.ts");
     sources.open(importedSources(project.entryPoints, [{ id, source }], project.cells()));

@@ -5,6 +5,7 @@ import { useNotebook } from "../../ui/page/context.ts";
 import type { Urls } from "../../session/lesson.ts";
 import { offerFile } from "../../ui/offer-file.ts";
 import { pageLife } from "../../session/saved-work/page-life.ts";
+import { stateWithoutView } from "../../ui/page/view-history.ts";
 import { createAutosave, type Autosave, type Saved } from "../../session/own-notebook/autosave.ts";
 import { AddBar, BlockList } from "./block-list.tsx";
 import { currentResults } from "../../session/own-notebook/comparison.ts";
@@ -109,7 +110,7 @@ function Parts(props: PartsProps) {
     const id = await shelf.add(read.content);
     shelf.noteImported(id);
     const stored = await openRoute({ kind: "saved", id }, shelf);
-    history.pushState(history.state, "", savedHash(id));
+    history.pushState(stateWithoutView(), "", savedHash(id));
     // If the browser refuses to store, the notebook still opens.
     onImported({ ...stored, content: read.content, isForeign: true, refusal: null }, read.leftOut);
   }

@@ -1,7 +1,7 @@
 "use client";
 import { workMessages } from "@lightcone/base";
 import { useEffect, useState } from "react";
-import { hasBackClosedDialog } from "../../ui/page/use-back-to-close.ts";
+import { hasBackLeftView } from "../../ui/page/view-history.ts";
 import type { Urls } from "../../session/lesson.ts";
 import { storageTrouble, type StorageTrouble } from "../../session/saved-work.ts";
 import { inBrowser } from "../../session/saved-work/places.ts";
@@ -42,7 +42,7 @@ export function NotebookPage({ urls, release }: NotebookPageProps) {
     };
     // A notebook gets its address when it is first saved, which may happen in the workbench.
     const onChange = ({ oldURL }: HashChangeEvent) =>
-      hasBackClosedDialog() ? history.replaceState(history.state, "", oldURL) : void follow();
+      hasBackLeftView() ? history.replaceState(history.state, "", oldURL) : void follow();
     void follow();
     addEventListener("hashchange", onChange);
     return () => {

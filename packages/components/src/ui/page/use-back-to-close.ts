@@ -1,39 +1,8 @@
-import { type RefObject, useEffect } from "react";
+import { useEffect, useEffectEvent } from "react";
+import { enterView } from "./view-history.ts";
 
-/** The dialogs that have an entry in the history. Back closes only the last one. */
-const stack: HTMLDialogElement[] = [];
-let hasClosed = false;
-
-/** Whether the last step in the history has only closed a dialog. It also undoes a change of the address during the dialog. */
-export const hasBackClosedDialog = (): boolean => hasClosed;
-
-/** Gives an open dialog an entry in the history, so that the browser's Back closes it instead of leaving the page. */
-export function useBackToClose(dialog: RefObject<HTMLDialogElement | null>): void {
-  useEffect(() => {
-    const element = dialog.current!;
-    const address = location.href;
-    // Closing may lead to another place in the page, and the browser must not scroll back from there.
-    history.scrollRestoration = "manual";
-    // A router may wrap `history.pushState`, but this entry is not a route.
-    History.prototype.pushState.call(history, history.state, "");
-    history.scrollRestoration = "auto";
-    stack.push(element);
-
-    // These listeners outlive the dialog, because the browser goes back some time after it has closed.
-    const goBack = () => history.back();
-    element.addEventListener("close", goBack);
-    addEventListener("popstate", function onStep() {
-      if (stack.at(-1) !== element) return;
-      element.removeEventListener("close", goBack);
-      const isBack = location.href === address;
-      if (!isBack && element.open) return; // a link within the dialog
-      removeEventListener("popstate", onStep);
-      stack.pop();
-      if (!isBack) return;
-      hasClosed = true;
-      addEventListener("popstate", () => (hasClosed = false), { once: true });
-      setTimeout(() => (history.scrollRestoration = "auto"));
-      element.close();
-    });
-  }, [dialog]);
+/** Lets the browser's Back close a view that fills the window. By default, that is a dialog which is open while it is mounted. */
+export function useBackToClose(close: () => void, { isOpen = true, isModal = true } = {}): void {
+  const onBack = useEffectEvent(close);
+  useEffect(() => (isOpen ? enterView({ isModal, close: () => onBack() }) : undefined), [isOpen, isModal]);
 }

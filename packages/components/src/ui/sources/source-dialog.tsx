@@ -26,7 +26,7 @@ export function SourceDialog({ opened, onClose }: SourceDialogProps) {
   useEffect(() => {
     if (!dialog.current!.open) dialog.current!.showModal();
   }, []);
-  useBackToClose(dialog);
+  useBackToClose(() => dialog.current?.close());
   useEffect(() => {
     let isGone = false;
     opened

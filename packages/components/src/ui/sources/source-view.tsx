@@ -1,5 +1,6 @@
-import { useSyncExternalStore } from "react";
+import { useEffect, useSyncExternalStore } from "react";
 import type { Sources } from "../../session/entry-points/entry-points.ts";
+import { followHistory } from "../page/view-history.ts";
 import { useLoaded } from "../use-loaded.ts";
 
 /** The place to show first; null as the line is the top of the file. */
@@ -44,6 +45,7 @@ const closed = () => null;
 export function SourceHost({ view }: { readonly view: SourceView }) {
   const opened = useSyncExternalStore(view.subscribe, view.get, closed);
   const dialog = useLoaded(opened !== null, () => import("./source-dialog.tsx"));
+  useEffect(followHistory, []); // every page with a view that Back closes has this host
   if (opened === null || dialog === null || dialog === "failed") return null;
   return <dialog.SourceDialog opened={opened} onClose={view.close} />;
 }

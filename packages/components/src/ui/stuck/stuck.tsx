@@ -1,7 +1,8 @@
 import { cellMessages } from "@lightcone/base";
-import { useState, type ReactNode } from "react";
+import type { ReactNode } from "react";
 import { useIsHydrated } from "../hydration.ts";
 import { useMessages } from "../page/language.tsx";
+import { useStuck } from "./use-stuck.ts";
 
 type StuckButtonProps = { readonly isOpen: boolean; readonly setOpen: (isOpen: boolean) => void };
 
@@ -22,8 +23,8 @@ export function StuckButton({ isOpen, setOpen }: StuckButtonProps) {
 }
 
 /** The button together with its panel, for a task without a bar. */
-export function Stuck({ children }: { readonly children: ReactNode }) {
-  const [isOpen, setOpen] = useState(false);
+export function Stuck({ cell, children }: { readonly cell: string; readonly children: ReactNode }) {
+  const [isOpen, setOpen] = useStuck(cell);
   return (
     <div className="lc-stuck-alone">
       <StuckButton isOpen={isOpen} setOpen={setOpen} />
