@@ -9,7 +9,7 @@ import { paperScene, sharedStory, stagingOf, storyOf } from "../scene.ts";
 function printed(execution) {
   const staging = stagingOf(execution);
   const panels = [{ name: "", staging, story: storyOf(staging) }];
-  return paperScene(panels, sharedStory(panels, null), null)
+  return paperScene(panels, sharedStory(panels, null))
     .map((part) => renderHtml(part))
     .join("");
 }
