@@ -24,6 +24,7 @@ import { offersAt } from "../src/game/step-offers.ts";
 import {
   eventWords,
   floorOf,
+  focusedOn,
   momentAt,
   momentWords,
   sharedStory,
@@ -281,6 +282,7 @@ function wordsOf(english, script, translation: Translation | undefined) {
       ...steps.flatMap(({ words, stress }) => [words(), stress?.isUntranslated ? null : stress?.text]),
       ...steps.map(({ changes }) => changes && inOneLanguage(changes)),
       ...execution.events.map((_, event) => eventWords(staging, [event])),
+      eventWords(focusedOn({ event: 1 }, staging), [1]),
       ...moments.flatMap((moment) => [
         momentWords(staging, moment),
         ...moment.members.map(({ speech }) => speech?.text),

@@ -16,6 +16,7 @@ export const sceneMessages = {
     deedGot: { other: "got {message} from {node}" },
     deedSent: { other: "sent {messages}" },
     deedSentMany: { other: "sent {first} and other messages" },
+    deedSentNothing: { other: "sent nothing" },
     messageTo: "{message} to {nodes}",
     deedStarted: { other: "started" },
     deedCrashed: { other: "crashed" },

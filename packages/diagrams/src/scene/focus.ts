@@ -2,6 +2,7 @@
 import { causesOf } from "@lightcone/checkers/causes";
 import type { Verdict } from "@lightcone/histories";
 import { type Execution, linksOf } from "@lightcone/simulation";
+import { isIdleTimer } from "@lightcone/simulation/parts";
 import { nodesInConflict } from "./conflict.ts";
 import { speechOf } from "./speech.ts";
 import { type Focus, stagedFor, type Staging } from "./staging.ts";
@@ -9,13 +10,16 @@ import { type Focus, stagedFor, type Staging } from "./staging.ts";
 type Failure = {
   /** The index of the event at which a check fails. */
   readonly event: number;
+  /** Whether the check has named this event. Otherwise it may just be the last one. */
+  readonly isChosen?: boolean | undefined;
   readonly headline?: string;
   /** The verdict on the run's history, whose conflict is among the causes. */
   readonly historyVerdict?: Verdict | undefined;
 };
 
 /** The staging of a run in which a check fails. */
-export function focusedOn({ event, headline = "", historyVerdict }: Failure, whole: Staging): Staging {
+export function focusedOn(failure: Failure, whole: Staging): Staging {
+  const { event, headline = "", historyVerdict } = failure;
   const { execution } = whole;
   const { events } = execution;
   const named = namedNodes(execution, headline);
@@ -24,16 +28,18 @@ export function focusedOn({ event, headline = "", historyVerdict }: Failure, who
   const steps = stepsTo(execution, event, causes, named);
   const { node } = events[event]!;
   const inConflict = nodesInConflict(staging, event);
-  const isAtFault = named.includes(node) || isKnownToFail(staging, event);
+  const isAtFault = isKnownToFail(execution, failure) || seemsToFail(staging, event, named);
   const marked = [...new Set([...(isAtFault ? [node] : []), ...inConflict])];
   const messages = new Set([
     ...steps.flatMap((step) => events[step]!.envelope ?? []),
-    ...missingMessages(staging, event, [node, ...marked, ...named]),
+    ...(isAtFault ? missingMessages(staging, event) : []),
     ...faultyMessages(execution, steps),
     ...(execution.appearance?.mustLabel ?? []),
   ]);
   const involved = steps.toReversed().flatMap((step) => nodesOf(execution, step));
-  const nodes = [...new Set([...named, ...marked, ...involved])];
+  // A headline about the whole run may mean any client without naming it.
+  const others = isAtFault ? [] : execution.nodes.keys();
+  const nodes = [...new Set([...named, ...marked, ...involved, ...others])];
   const focus: Focus = { event, headline, steps, nodes, marked, messages };
   return { ...staging, focus };
 }
@@ -83,15 +89,24 @@ function stepsTo(
 }
 
 /** A check of a run's outcome fails at its last event, which may have nothing to do with the mistake. */
-function isKnownToFail({ execution, servers }: Staging, event: number): boolean {
+function isKnownToFail(execution: Execution, { event, isChosen = false, historyVerdict }: Failure): boolean {
   const { events, violations, appearance } = execution;
-  const { node } = events[event]!;
   return (
-    violations.some((violation) => violation.event === event) ||
+    isChosen ||
+    historyVerdict?.kind === "illegal" ||
     appearance?.wrongAnswer === event ||
-    (!servers.includes(node) && speechOf(execution, node).some((speech) => speech.event === event)) ||
-    events.slice(event + 1).some(({ before, after }) => before !== after)
+    violations.some((violation) => violation.event === event) ||
+    events.some(
+      ({ before, after }, later) => later > event && before !== after && !isIdleTimer(execution, later),
+    )
   );
+}
+
+/** Whether the last event belongs to the only node that the headline names, or to a client that it names or that gives up. */
+function seemsToFail({ execution, servers }: Staging, event: number, named: readonly number[]): boolean {
+  const { node } = execution.events[event]!;
+  if (servers.includes(node)) return named.length === 1 && named[0] === node;
+  return named.includes(node) || speechOf(execution, node).at(-1)?.mood === "gave up";
 }
 
 /** The node of an event, and the sender of its message. */
@@ -100,29 +115,32 @@ function nodesOf({ events, envelopes }: Execution, event: number): number[] {
   return envelope === undefined ? [node] : [node, envelopes[envelope]!.from];
 }
 
-const MOST_MESSAGES = 2;
+const MOST_AWAITED = 3;
 
 /**
- * The messages that are still on their way at the failure. Of a crowd, only the oldest ones to these nodes remain. If a client
- * gets an answer, they are those that its server had not received when it answered.
+ * The messages that the failing node has not received in time: those that a timer has not waited for, or else the oldest news.
+ * If a client gets an answer, they are those of its server when it answered.
  */
-function missingMessages(
-  { execution, servers }: Staging,
-  failing: number,
-  nodes: readonly number[],
-): number[] {
+function missingMessages({ execution, servers }: Staging, failing: number): number[] {
   const { events, envelopes } = execution;
-  const { node, envelope = -1 } = events[failing]!;
-  const answer = servers.includes(node) ? undefined : envelopes[envelope];
+  const answer = servers.includes(events[failing]!.node)
+    ? undefined
+    : envelopes[events[failing]!.envelope ?? -1];
   const moment = answer?.sentBy ?? failing;
+  const { node, kind } = events[moment] ?? events[failing]!;
+  if (kind === "start") return [];
   const underWay = [...envelopes.keys()].filter((index) => {
     const { sentBy, deliveredBy, fate } = envelopes[index]!;
     return sentBy < moment && (fate === "pending" || (deliveredBy ?? -1) > moment);
   });
-  if (answer === undefined && underWay.length <= MOST_MESSAGES) return underWay;
-  return [...new Set(answer ? [answer.from] : nodes)]
-    .flatMap((receiver) => underWay.filter((index) => envelopes[index]!.to === receiver))
-    .slice(0, MOST_MESSAGES);
+  const incoming = underWay.filter((index) => envelopes[index]!.to === node);
+  const outgoing = underWay.filter((index) => envelopes[index]!.from === node);
+  if (kind === "timer") return [...incoming, ...outgoing].slice(0, MOST_AWAITED);
+  const isNews = (index: number) => {
+    const arrival = events[envelopes[index]!.deliveredBy ?? -1];
+    return arrival === undefined || arrival.before !== arrival.after;
+  };
+  return incoming.filter(isNews).slice(0, 1);
 }
 
 /** The latest messages that a fault struck or that were lost. Those that one of the steps sent are preferred. */

@@ -45,12 +45,13 @@ export type Emphasis = {
 };
 
 export function momentAt(staging: Staging, now: Instant, { since, subject }: Emphasis): Moment {
-  const { execution, layout, clients, focus, t } = staging;
+  const { execution, layout, clients, focus } = staging;
   const { ranks } = layout.timetable;
   const hasHappened = (event: number) => ranks[event]! <= ranks[now.event]!;
   const { members, flights, links } = sceneAt(layout, now);
   const earlier = since === null ? null : latestBy(layout, since);
-  const wrong = [focus?.event, execution.appearance?.wrongAnswer];
+  const isAtFault = focus?.marked.includes(execution.events[focus.event]!.node);
+  const wrong = [isAtFault ? focus?.event : null, execution.appearance?.wrongAnswer];
   const failures = [...wrong, ...execution.violations.map(({ event }) => event)].filter(
     (event) => event != null,
   );
@@ -71,18 +72,18 @@ export function momentAt(staging: Staging, now: Instant, { since, subject }: Emp
     members: members.map((member): Present => {
       const { node, lastEvent } = member;
       const isClient = clients.some((client) => client.node === node);
-      const speech = isClient
-        ? speechOf(execution, node, t).findLast(({ event }) => hasHappened(event))
-        : null;
+      const speech = isClient ? drawnSpeech(staging, node).findLast(({ event }) => hasHappened(event)) : null;
       const acts = subject !== null && execution.events[subject]!.node === node;
       const view = viewAfter(lastEvent, now.event);
+      // The story of a failure skips events, and their changes at other nodes would distract.
+      const compared = focus === null || acts ? earlier?.[node] : null;
       return {
         ...member,
         isClient,
         hasShortName: staging.hasShortNames,
         isIdle: staging.idle.includes(node),
         view,
-        before: earlier?.[node] == null ? view : viewAfter(earlier[node], since!),
+        before: compared == null ? view : viewAfter(compared, since!),
         acts,
         fails: focus?.event === subject ? focus.marked.includes(node) : acts && failures.includes(subject),
         speech: speech ?? null,
@@ -95,6 +96,14 @@ export function momentAt(staging: Staging, now: Instant, { since, subject }: Emp
     links,
     hasFailed: failures.some(hasHappened),
   };
+}
+
+/** If a failure is a wrong answer, the answer that contradicts it stays in its bubble, although that client goes on. */
+function drawnSpeech({ execution, servers, focus, t }: Staging, client: number): readonly Speech[] {
+  const all = speechOf(execution, client, t);
+  if (focus === null || focus.marked.every((node) => servers.includes(node))) return all;
+  const last = all.findLast(({ event }) => focus.steps.includes(event));
+  return last === undefined || last.mood === "waits" ? all : all.filter(({ event }) => event <= last.event);
 }
 
 /** Whether an event has sent a message, at once or after a write to disk. */

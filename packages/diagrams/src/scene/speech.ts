@@ -18,8 +18,8 @@ export type Speech = {
   readonly caption: string | null;
   /** The reply to a standard request, without that request. */
   readonly answer: string | undefined;
-  /** Whether the answer contains a record, which the bubble shows and the caption leaves out. */
-  readonly hasFields?: boolean;
+  /** Whether the answer is a record or a long list, which the bubble shows and the caption leaves out. */
+  readonly hasData?: boolean;
   /** The server that the client talks to. */
   readonly server: number;
 };
@@ -32,7 +32,7 @@ type SpeechWords = {
 
 /** The words are written when they are read, because a longer sentence that quotes them may need them in English. */
 const spoken = (
-  facts: Pick<Speech, "event" | "mood" | "server" | "hasFields">,
+  facts: Pick<Speech, "event" | "mood" | "server" | "hasData">,
   { text, caption, answer }: SpeechWords,
 ): Speech => ({
   ...facts,
@@ -52,8 +52,11 @@ type Fields = Readonly<Record<string, Value | undefined>>;
 const fieldsOf = (message: Value | undefined): Fields =>
   isRecord(message ?? null) ? (message as Fields) : {};
 
-const containsRecord = (value: Value): boolean =>
-  isList(value) ? value.some(containsRecord) : isRecord(value);
+const MOST_ITEMS = 4;
+
+/** A record or a long list does not fit into a sentence. */
+const isData = (value: Value): boolean =>
+  isList(value) ? value.length > MOST_ITEMS || value.some(isData) : isRecord(value);
 
 /** An async service says no with its status. */
 const isRefusal = ({ type, status }: Fields) =>
@@ -93,13 +96,11 @@ function listen(execution: Execution, client: number, t: Wording): Speech[] {
       t("event", { nodes: name, deed: t("deedGot", { count: 1, message: t("anAnswer"), node: speaker }) });
     if (!isOfClient(messages[message])) {
       const given = appearance?.labels?.[message] ? null : fieldsOf(messages[message])["result"];
+      const hasData = isData(given ?? null);
       const text = () => (given == null ? label : `${label} ${resultWords(given, t)}`);
       const mood = isRefusal(fieldsOf(messages[message])) ? "refused" : "told";
-      const hasFields = containsRecord(given ?? null);
-      const caption = hasFields
-        ? gotAnswer
-        : () => t("told", { server: speaker, client: name, text: text() });
-      return speeches.push(spoken({ event, server, mood, hasFields }, { text, caption }));
+      const caption = hasData ? gotAnswer : () => t("told", { server: speaker, client: name, text: text() });
+      return speeches.push(spoken({ event, server, mood, hasData }, { text, caption }));
     }
     const { id, outcome, result = null } = fieldsOf(messages[message]);
     const asked = open.get(id);
@@ -117,9 +118,9 @@ function listen(execution: Execution, client: number, t: Wording): Speech[] {
       isWorded
         ? t("told", { server: speaker, client: name, text: label })
         : t("answered", { server: speaker, client: name, request: asked.words(), answer: answer() });
-    const hasFields = !isWorded && mood === "told" && containsRecord(result);
-    const caption = hasFields ? gotAnswer : quoteAnswer;
-    return speeches.push(spoken({ event, server, mood, hasFields }, { text, caption, answer }));
+    const hasData = !isWorded && mood === "told" && isData(result);
+    const caption = hasData ? gotAnswer : quoteAnswer;
+    return speeches.push(spoken({ event, server, mood, hasData }, { text, caption, answer }));
   };
 
   const ask = (event: number, { to: server, message }: Execution["envelopes"][number]) => {

@@ -27,8 +27,8 @@ const clockRules = `
 `;
 
 const timelineRules = `
-.lc-sc-preview { opacity: 0.3; }
-.lc-sc-future { stroke: var(--lc-rope); stroke-dasharray: 1 5; }
+.lc-sc-preview { opacity: 0.55; }
+.lc-sc-future { stroke: var(--lc-quiet); stroke-dasharray: 1 5; }
 .lc-floor .lc-sc-timeline :is(.lc-label, .lc-torn, .lc-opening) { stroke: var(--lc-ground); }
 .lc-floor .lc-sc-timeline .lc-message-label { fill: var(--lc-shade, var(--lc-ink)); }
 .lc-floor .lc-sc-timeline .lc-sc-role { fill: var(--lc-node); font-weight: 600; }

@@ -75,7 +75,14 @@ export function FailureScene({ finding, verdict, advice, hasAdvice, tools }: Fai
           <PrintedLinesContext value={lines}>
             <Scene
               execution={execution}
-              failure={{ event, says: sentence, headline, historyVerdict, advice: help }}
+              failure={{
+                event,
+                isChosen: shows?.event !== undefined,
+                says: sentence,
+                headline,
+                historyVerdict,
+                advice: help,
+              }}
               shrinking="done"
               tools={tools}
             />

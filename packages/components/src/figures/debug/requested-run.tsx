@@ -92,7 +92,7 @@ export function RequestedRun({ request, result, says, onClose }: RequestedRunPro
         <InnerRun of={of}>
           <Scene
             execution={answer.execution}
-            failure={answer.failure ?? undefined}
+            failure={answer.failure ? { ...answer.failure, isChosen: says !== undefined } : undefined}
             shrinking={answer.shrinking}
             followed={answer.followed}
             name={name}

@@ -16,7 +16,7 @@ import { useTranslation } from "../../ui/page/language.tsx";
 import { TroubleText } from "../trouble-text.tsx";
 
 /** What a check has found. `event` is a number in the whole run. */
-type SceneFailure = Pick<Picture, "historyVerdict"> & {
+type SceneFailure = Pick<Picture, "historyVerdict" | "isChosen"> & {
   readonly event: number;
   readonly says: ReactNode;
   /** The sentence as plain text. The scene draws the fields that it names. */
@@ -48,13 +48,14 @@ export const Scene = memo(function Scene({
   tools,
 }: SceneProps) {
   const origin = useContext(OriginContext);
-  const { event: failingEvent, headline, historyVerdict } = failure ?? {};
+  const { event: failingEvent, isChosen, headline, historyVerdict } = failure ?? {};
   const translation = useTranslation();
   const picture = useMemo(
     (): Picture => ({
       data,
       caption,
       failingEvent,
+      isChosen,
       headline,
       historyVerdict,
       shrinking,
@@ -62,7 +63,18 @@ export const Scene = memo(function Scene({
       origin,
       translation,
     }),
-    [data, caption, failingEvent, headline, historyVerdict, shrinking, followed, origin, translation],
+    [
+      data,
+      caption,
+      failingEvent,
+      isChosen,
+      headline,
+      historyVerdict,
+      shrinking,
+      followed,
+      origin,
+      translation,
+    ],
   );
   const figure = useRef<HTMLElement>(null);
   const [first] = useState(data);

@@ -45,7 +45,7 @@ export const executionIn = memoized((data: object) => readExecution(data));
 const MAX_RUNS = 4;
 
 function readScene(
-  { data, caption, failingEvent, headline = "", historyVerdict, translation }: Picture,
+  { data, caption, failingEvent, isChosen, headline = "", historyVerdict, translation }: Picture,
   part?: Part,
 ): Scene | null {
   const runs = Array.isArray(data) ? data.slice(0, MAX_RUNS) : [{ name: "", execution: data }];
@@ -59,7 +59,9 @@ function readScene(
     const whole = wordedIn(wordingFor(translation), stagingOf(execution));
     const verdict = part?.of ? undefined : historyVerdict;
     const staging =
-      failing === null ? whole : focusedOn({ event: failing, headline, historyVerdict: verdict }, whole);
+      failing === null
+        ? whole
+        : focusedOn({ event: failing, isChosen, headline, historyVerdict: verdict }, whole);
     const story = storyOf(staging, { title: runs.length === 1 ? caption : null, focus: staging.focus });
     panels.push({ name: String(run.name), staging, story });
   }

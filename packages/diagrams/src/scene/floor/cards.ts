@@ -69,7 +69,8 @@ export function cardSeating(
         if (box === undefined) return [];
         if (body !== null) return drawCard(member, box, body, { staging, micros: now.micros });
         const halo =
-          (member.acts || member.roleLabel?.isLeading) && circle(middleOf(box), radius + 4, "lc-sc-halo");
+          (member.acts || member.fails || member.roleLabel?.isLeading) &&
+          circle(middleOf(box), radius + 4, "lc-sc-halo");
         return group(nodeLook(member), [halo, disc(member.name, middleOf(box), radius)]);
       }),
   };

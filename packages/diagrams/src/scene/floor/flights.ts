@@ -125,12 +125,12 @@ function travelerOf(
   return { flight, link, route, share, dot: dotOn(route, share, obstacles) };
 }
 
-function needsLabel({ execution }: Staging, { envelope, isLost, share }: Flight): boolean {
+function needsLabel({ execution, focus }: Staging, { envelope, isLost, share }: Flight): boolean {
   const { message, fate } = execution.envelopes[envelope]!;
   // A client's bubble already has the words.
   const isSpoken = !isLost && isOfClient(execution.messages[message]);
   // An exploration leaves many messages on their way forever.
-  const isLeftOver = execution.seed === 0 && fate === "pending" && share > 0;
+  const isLeftOver = focus === null && execution.seed === 0 && fate === "pending" && share > 0;
   return !isSpoken && !isLeftOver;
 }
 

@@ -71,7 +71,11 @@ export const logStrip: StripOf = (staging, members, room) => {
     );
     return place === -1 ? [] : [first + place];
   });
-  const from = Math.max(lowest, Math.min(end - count, ...replaced));
+  // At a failure, it also keeps the entry that a failing node has just committed.
+  const committed = logs.flatMap(({ now, before }, row) =>
+    members[row]!.fails && now.committed !== before.committed ? (now.committed ?? []) : [],
+  );
+  const from = Math.max(lowest, Math.min(end - count, ...replaced, ...committed));
   const indices = Array.from({ length: count }, (_, place) => from + place);
   const cellAt = (box: Box, place: number): Box => {
     const height = Math.min(46, box.height - Math.min(14, box.height / 4));
@@ -79,7 +83,7 @@ export const logStrip: StripOf = (staging, members, room) => {
     return { x, y: middleOf(box).y - height / 2, width, height };
   };
   return {
-    note: all.some(({ committed }) => committed !== undefined) ? t("logLegend") : "",
+    note: all.some((log) => log.committed !== undefined) ? t("logLegend") : "",
     scale: (box) =>
       indices.map((index, place) =>
         write(

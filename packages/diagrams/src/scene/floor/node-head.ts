@@ -52,9 +52,9 @@ export const nodeLook = ({ node, condition, roleLabel, fails, isIdle }: Present)
     fails && "lc-sc-fails",
   );
 
-/** The card of a node, with a halo if the current step is about it. */
+/** The card of a node, with a halo if the current step is about it or it fails. */
 export const cardOf = (member: Present, box: Box, rx = 10): SvgElement[] => [
-  ...(member.acts ? [rectangle(grown(box, 4), "lc-sc-halo", rx + 4)] : []),
+  ...(member.acts || member.fails ? [rectangle(grown(box, 4), "lc-sc-halo", rx + 4)] : []),
   rectangle(box, "lc-sc-card", rx),
 ];
 

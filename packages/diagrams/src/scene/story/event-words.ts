@@ -38,8 +38,8 @@ function captionOfEvents(staging: Staging, events: readonly number[]): string {
   const outcomes = new Set(events.map((one) => outcomeOf(staging, viewsAround(staging, one), count)));
   const [first, second, third] = [
     causeOf(staging, event, count),
-    sendsOf(staging, event, count),
     ...(outcomes.size === 1 ? outcomes : []),
+    staysSilent(staging, event) ? t("deedSentNothing", { count }) : sendsOf(staging, event, count),
   ].filter((deed) => deed !== null);
   const sentence = (deed: string) => t("event", { nodes: namesOrCount(names, 4, t), deed });
   if (first === undefined) return sentence(t("deedWrote", { count }));
@@ -49,12 +49,24 @@ function captionOfEvents(staging: Staging, events: readonly number[]): string {
   );
 }
 
+/** Whether a failure ends at a node that does not react and never sends anything, as with code that is still empty. */
+function staysSilent({ execution, focus }: Staging, event: number): boolean {
+  const { events, envelopes, violations } = execution;
+  const { node, kind, before, after } = events[event]!;
+  if (focus?.event !== event || violations.some((violation) => violation.event === event)) return false;
+  const isUnmoved = kind === "start" || (kind === "message" && before === after);
+  return isUnmoved && !envelopes.some(({ from }) => from === node);
+}
+
 function viewsAround({ execution }: Staging, event: number) {
-  const previous = linksOf(execution).previous[event] ?? event;
-  return { before: viewAt(execution, previous), after: viewAt(execution, event) };
+  const previous = linksOf(execution).previous[event];
+  const after = viewAt(execution, event);
+  // A node's first role is no news, but a decision at its start is.
+  return { before: previous == null ? { role: after.role } : viewAt(execution, previous), after };
 }
 
 function changesAt(staging: Staging, event: number): string[] {
+  if (linksOf(staging.execution).previous[event] == null) return [];
   const { before, after } = viewsAround(staging, event);
   return changesOf(staging, before, after);
 }
@@ -66,7 +78,7 @@ export function eventChangeWords(staging: Staging, event: number): string {
   const speech = servers.includes(node)
     ? undefined
     : speechOf(execution, node, t).find((one) => one.event === event);
-  const changes = speech ? (speech.hasFields ? [speech.text] : []) : changesAt(staging, event);
+  const changes = speech ? (speech.hasData ? [speech.text] : []) : changesAt(staging, event);
   return changes.length === 0 ? "" : t("nowState", { changes: changes.join("; ") });
 }
 

@@ -1,6 +1,6 @@
 /** The steps of a scene: the moments at which it stops, each with a caption. */
 import { inOneLanguage } from "@lightcone/base";
-import { noExceptions } from "@lightcone/simulation";
+import { type Execution, noExceptions } from "@lightcone/simulation";
 import { type Instant, instantAt, spanOf } from "../../cluster/clock.ts";
 import { nodeName } from "../../words/message.ts";
 import { brief } from "../../words/visible.ts";
@@ -175,16 +175,22 @@ function causeSteps(staging: Staging, { event: failing, headline, steps, message
   const { at } = execution.events[failing]!;
   const narration = new Map(execution.appearance?.narration?.map(({ event, text }) => [event, text]));
   if (repeats(narration.get(failing) ?? "", headline)) narration.delete(failing);
+  // If nothing ever happens, the node that starts last is like all others.
+  const starts = [...execution.events.keys()];
+  const isStill = failing === starts.at(-1) && onlyStarts(execution);
   const faults = inOrder(staging, networkSteps(staging, messages)).filter(({ micros }) => micros < at);
   return [
     ...steps.map((event) =>
       narration.has(event)
         ? writtenStep(staging, event, narration.get(event)!)
-        : generatedStep(staging, [event]),
+        : generatedStep(staging, isStill ? starts : [event]),
     ),
     ...faults.slice(-MOST_FAULTS),
   ];
 }
+
+const onlyStarts = ({ events, envelopes, violations }: Execution): boolean =>
+  envelopes.length === 0 && violations.length === 0 && events.every(({ kind }) => kind === "start");
 
 /** Two sentences say the same if they share this much of their words. */
 const SAME = 0.7;
