@@ -33,7 +33,11 @@ export function firstMissing(calls: readonly Call[], dueMs: (confirmedMs: number
     if (operation.f === "read")
       for (const [value, earlier] of confirmed)
         if (dueMs(earlier.endMs) < startMs && !values.has(value)) {
-          const says = `${earlier.operation.at} ${earlier.operation.f === "read" ? "listed" : "confirmed"} ${value} at ${ms(earlier.endMs)}, but ${operation.at} does not list it in a read at ${ms(startMs)}.`;
+          const reader =
+            operation.at === earlier.operation.at
+              ? "no longer lists"
+              : `node ${operation.at} still doesn't list`;
+          const says = `Node ${earlier.operation.at} ${earlier.operation.f === "read" ? "listed" : "confirmed"} the number ${value}, but ${reader} it ${ms(startMs - earlier.endMs)} later`;
           return { says, value, node: operation.at, sinceMs: earlier.endMs, readMs: startMs };
         }
     for (const value of values) if (!confirmed.has(value)) confirmed.set(value, call);
@@ -58,22 +62,19 @@ export function wrongHistory(history: readonly HistoryEvent[]): Failure | null {
       calls.filter(({ operation }) => operation.at === node),
       (time) => time,
     );
-    if (missing)
-      return fails(`${missing.says} A node must keep every number that it has confirmed or listed.`, {
-        reason: "forgotten",
-      });
+    if (missing) return fails(`${missing.says}.`, { reason: "forgotten" });
   }
   return null;
 }
 
 function flawIn(result: unknown, broadcast: ReadonlySet<unknown>) {
   if (!Array.isArray(result))
-    return { reason: "not a list", says: `returns ${JSON.stringify(result)}. Reply with a list of numbers.` };
+    return { reason: "not a list", says: `returns ${JSON.stringify(result)} instead of a list of numbers.` };
   const seen = new Set<unknown>();
   for (const value of result) {
     if (!broadcast.has(value))
       return { reason: "invented", says: `lists ${JSON.stringify(value)}, which nobody has broadcast.` };
-    if (seen.has(value)) return { reason: "duplicate", says: `lists ${value} twice.` };
+    if (seen.has(value)) return { reason: "duplicate", says: `lists the number ${value} twice.` };
     seen.add(value);
   }
   return null;

@@ -2,6 +2,7 @@
 import { type Failure, type Scenario, serviceChecks, serviceModel } from "lightcone/checkers/judge";
 import {
   complete,
+  type PictureOptions,
   type Run,
   type ScriptLine,
   scripted,
@@ -13,14 +14,37 @@ import { patienceMs, unanswered, undelivered } from "./progress.ts";
 
 export type Answer = { broadcaster: Parameters<typeof serviceChecks>[0] };
 
+const advice = {
+  "no reply": "Answer both operations with reply, even if the node can reach no other node.",
+  "not a list": "Reply to a read with an array, even if it is empty.",
+  invented: "List only the numbers that came from a client or a neighbor.",
+  duplicate: "A number can reach a node more than once. Does the node check whether it already has it?",
+  forgotten:
+    "A node must keep every number that it has confirmed or listed, in whatever order the numbers arrive.",
+};
+
+/** Leaves out the node that an operation names, because the picture shows it. */
+const picture: PictureOptions<unknown> = {
+  label({ type }, { operation }) {
+    if (type !== "Request" || operation === null) return undefined;
+    return operation.f === "read" ? "read" : `broadcast ${operation.value}`;
+  },
+};
+
 export const checksOf = ({ broadcaster }: Answer, scenarios: Record<string, Scenario<unknown>>) =>
-  serviceChecks(broadcaster, { specification: null, progress: false, seeds: 0, wrongHistory, scenarios });
+  serviceChecks(
+    { picture, ...broadcaster },
+    { specification: null, progress: false, seeds: 0, wrongHistory, advice, scenarios },
+  );
 
 /** `count` times, evenly spaced. */
 export const times = (count: number, everyMs: number, fromMs = 10): number[] =>
   Array.from({ length: count }, (_, i) => fromMs + i * everyMs);
 
-type Plan = Pick<Scenario<unknown>, "sentence" | "seeds" | "harsh" | "faults" | "crashAfterMessages"> & {
+type Plan = Pick<
+  Scenario<unknown>,
+  "sentence" | "advice" | "seeds" | "harsh" | "faults" | "crashAfterMessages"
+> & {
   size: number;
   model?: Partial<SystemModel>;
   broadcastsAt: readonly number[];
@@ -93,13 +117,14 @@ export function scenario(plan: Plan): Scenario<unknown> {
   };
 }
 
-/** The messages that nodes send to each other in a period. */
+/** The messages that nodes send to each other in a period, and the event that sends the last of them. */
 export function traffic({ trace: { envelopes }, nodes }: Run, fromMs: number, toMs: number) {
-  const { message, from, to, sentAt } = envelopes;
-  return message.filter(
-    (_, i) =>
+  const { message, from, to, sentAt, sentBy } = envelopes;
+  const rows = [...message.keys()].filter(
+    (i) =>
       Math.max(from.at(i), to.at(i)) < nodes.length &&
       sentAt.at(i) >= 1000 * fromMs &&
       sentAt.at(i) < 1000 * toMs,
   );
+  return { messages: rows.map((row) => message[row]), event: rows.map((row) => sentBy.at(row)).at(-1) };
 }

@@ -8,7 +8,7 @@ import {
   type Variation,
 } from "lightcone/checkers/judge";
 import { amnesic, effects, type HistoryEvent, type NodeView, type Run } from "lightcone/simulation";
-import { type Answer, type Role, viewAt, viewIn, viewInvariants, wrongView } from "./views.ts";
+import { type Answer, type Role, viewAdvice, viewAt, viewIn, viewInvariants, wrongView } from "./views.ts";
 
 /** The first view with a backup must exist by this time. Scripted clients and faults begin afterward. */
 export const settledMs = 1_000;
@@ -43,6 +43,7 @@ export function clusterChecks(answer: Answer, given: Scenarios): Checks {
     recoverMs: 3_000,
     invariants: viewInvariants(answer),
     wrongHistory: refusal,
+    advice: viewAdvice,
     // Some scenarios let the service stop answering, but it must have worked before.
     sometimes: {
       "the view had a primary and a backup": (run) => hadBothRoles(answer, run),
@@ -62,12 +63,12 @@ function hadBothRoles(answer: Answer, { trace: { events }, nodes }: Run): boolea
 }
 
 function refusal(history: readonly HistoryEvent[]) {
-  const id = history.find(({ kind }) => kind === "fail")?.id;
-  if (id === undefined) return null;
-  return fails(
-    `A server refuses the request ${id}, which ends it for good. Use redirect, or let the client retry.`,
-    { reason: "refused" },
-  );
+  const client = history.find(({ kind }) => kind === "fail")?.client;
+  if (client === undefined) return null;
+  return fails(`A server refuses a request of ${client}, but every operation must succeed in the end.`, {
+    reason: "refused",
+    advice: "A refusal is final. Use redirect, or let the client retry.",
+  });
 }
 
 /** If a role is vacant, any server gets it, and the scenario itself shows the failure. */
@@ -120,12 +121,19 @@ export const travels =
       const to = names[envelopes.to.at(i)]!;
       if (!servers.includes(from) || !JSON.stringify(envelopes.message[i]).includes(text)) continue;
       const atMs = envelopes.sentAt.at(i) / 1000;
-      const sending = `At ${atMs} ms ${from} sends the value "${text}" to ${to}`;
+      const event = envelopes.sentBy.at(i);
+      const sending = `${from} sends the value "${text}" to ${to}`;
       if (to === "V")
-        return fails(`${sending}, but the view service must not see the data.`, { reason: "data at V" });
+        return fails(`${sending}, but the view service must not see the data.`, {
+          reason: "data at V",
+          advice: "Keep the store and the operations out of the pings.",
+          event,
+        });
       if (servers.includes(to) && atMs > sinceMs)
-        return fails(`${sending}, long after it was written. Send only the new operations.`, {
+        return fails(`${sending}, long after it was written.`, {
           reason: "whole state",
+          advice: "Send only the new operations, not the whole store.",
+          event,
         });
     }
     return null;

@@ -25,29 +25,40 @@ export const inWords = ({ number, primary, backup }: View) =>
   `view ${number} (primary ${primary ?? "none"}, backup ${backup ?? "none"})`;
 
 export const wrongView = (run: Run, view: View, expected: string) =>
-  stalled(run, `At ${run.options.untilMs} ms the view service has ${inWords(view)}, but ${expected}.`, {
+  stalled(run, `After ${run.options.untilMs} ms, the view service has ${inWords(view)}, but ${expected}.`, {
     reason: "wrong view",
     node: "V",
   });
 
+export const viewAdvice = {
+  "each new view has a higher number":
+    "Servers recognize a newer view by its number, so raise it with every change.",
+  "no server is its own backup": "Choose the backup among the live servers other than the new primary.",
+  "only the backup can succeed the primary":
+    "Nobody else has the data. Without a live backup, keep the primary, even if it is dead.",
+};
+
 export function viewInvariants(answer: Answer): Record<string, Invariant<unknown>> {
   const onChange =
-    (holds: (old: View, view: View) => boolean): Invariant<unknown> =>
+    (flaw: string, holds: (old: View, view: View) => boolean): Invariant<unknown> =>
     () =>
     ({ node, before, after }) => {
       if (node !== "V") return null;
       const old = viewIn(answer, before ?? after);
       const view = viewIn(answer, after);
-      return holds(old, view) || `The view service goes from ${inWords(old)} to ${inWords(view)}.`;
+      return holds(old, view) || `The view service goes from ${inWords(old)} to ${inWords(view)}, ${flaw}.`;
     };
   return {
     "each new view has a higher number": onChange(
+      "but the number doesn't grow",
       (old, view) => view.number > old.number || inWords(old) === inWords(view),
     ),
     "no server is its own backup": onChange(
+      "so one server has both roles",
       (_, { primary, backup }) => backup === null || backup !== primary,
     ),
     "only the backup can succeed the primary": onChange(
+      "but only the backup may replace the primary",
       (old, { primary }) =>
         old.primary === null || primary === old.primary || (primary !== null && primary === old.backup),
     ),

@@ -37,6 +37,16 @@ export const describeRoles = (cluster: Cluster, group: readonly string[]): strin
 export const staysBehind = (cluster: Cluster, node: string, index: number): string =>
   `Entry ${index} is committed, but after 5 seconds with a working network ${node} has committed only up to index ${cluster(node).commitIndex}.`;
 
+/** A request as its client made it, such as `write("x", 1)`. */
+export function describeRequest({ history }: Run, id: string): string {
+  const request = history.find((event) => event.id === id);
+  if (request === undefined) return "its request";
+  const { f, ...values } = request.operation as { f: string };
+  return `${f}(${Object.values(values)
+    .map((value) => JSON.stringify(value))
+    .join(", ")})`;
+}
+
 export const read = (key: string) => ({ f: "read", key });
 export const write = (key: string, value: unknown) => ({ f: "write", key, value });
 export const cas = (key: string, from: unknown, to: unknown) => ({ f: "cas", key, from, to });

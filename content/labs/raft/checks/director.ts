@@ -11,6 +11,7 @@ import {
   type Cluster,
   clusterOf,
   deadlineMs,
+  describeRequest,
   lastNodes,
   leaderOf,
   staysBehind,
@@ -133,12 +134,18 @@ export class Director extends Schedule {
   }
 
   /** Ends the script. Its run fails unless the condition holds at the end. With `waiting`, it also says what stands still. */
-  fail(reason: string, condition: Condition, says: (cluster: Cluster) => string, waiting?: Waiting): never {
+  fail(
+    reason: string,
+    condition: Condition,
+    says: (cluster: Cluster, run: Run) => string,
+    waiting?: Waiting,
+  ): never {
     this.verdict = (run) => {
       const cluster = clusterOf(this.answer, lastNodes(run));
       const answered = new Set(run.history.flatMap(({ kind, id }) => (kind === "ok" ? [id] : [])));
       if (condition(cluster, answered)) return null;
-      return waiting ? stalled(run, says(cluster), { reason, ...waiting }) : fails(says(cluster), { reason });
+      const sentence = says(cluster, run);
+      return waiting ? stalled(run, sentence, { reason, ...waiting }) : fails(sentence, { reason });
     };
     throw new Stop();
   }
@@ -149,7 +156,7 @@ export class Director extends Schedule {
     const problem =
       group.length === 1
         ? "A single server had 5 seconds to elect itself, but did not"
-        : `${group.join(", ")} were connected for 5 seconds from ${Math.round(sinceMs)} ms on, but did not agree on one leader`;
+        : `${group.slice(0, -1).join(", ")} and ${group.at(-1)} could reach each other for 5 seconds, but did not agree on one leader`;
     const hasLeader = (cluster: Cluster) => leaderOf(cluster, group) !== undefined;
     if (!this.seek(hasLeader))
       this.fail("no leader", hasLeader, () => `${problem}.`, { node: group[0]!, sinceMs });
@@ -174,12 +181,13 @@ export class Director extends Schedule {
       // The first unanswered request has been sent by now, so it has waited long enough after one more round.
       const id = this.awaited.find((other) => !this.answered.has(other))!;
       const client = id.split("-")[0]!;
-      const says = `Client ${client} got no result for its request ${id} for more than 5 seconds, although it kept trying and the servers that it needs were reachable.`;
+
       if (id === overdue)
         this.fail(
           "no progress",
           (_, answered) => answered.has(id),
-          () => says,
+          (_, run) =>
+            `Client ${client} got no result for ${describeRequest(run, id)} within 5 seconds, although the servers that it needs were reachable.`,
           { node: client, sinceMs: this.nowMs - deadlineMs },
         );
       overdue = id;

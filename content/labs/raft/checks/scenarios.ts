@@ -11,12 +11,14 @@ import {
   type SystemModel,
   type Workload,
 } from "lightcone/simulation";
+import { commonAdvice } from "./advice.ts";
 import { type Answer, cas, clusterOf, deadlineMs, lastNodes, leaderOf, read, write } from "./cluster.ts";
 import { Director } from "./director.ts";
 import { endsRun, firstSnapshotMs, takesSnapshots, withSecondChance } from "./scope.ts";
 
 type Common = {
   readonly sentence: string;
+  readonly advice?: Readonly<Record<string, string>>;
   /** Successive seeds take these cluster sizes in turn. */
   readonly nodes: readonly number[];
   readonly seeds: number;
@@ -150,7 +152,7 @@ function settingOf({ nodes: sizes }: Common, seed: number, links?: Partial<Links
 
 function checkOf(
   { raft, facts }: Answer,
-  { sentence, seeds, ignoresFacts }: Common,
+  { sentence, advice, seeds, ignoresFacts }: Common,
   scenario: Scenario<unknown>,
 ): Check {
   const ofFacts = raftView(facts);
@@ -161,6 +163,7 @@ function checkOf(
   return serviceChecks(ignoresFacts ? raft : { ...raft, view }, {
     specification: casRegister,
     invariants: ignoresFacts ? {} : raftInvariants(facts),
+    advice: { ...commonAdvice, ...advice },
     scenarios: { only: { sentence, seeds, ...scenario } },
     seeds: 0,
   })["only"]!;

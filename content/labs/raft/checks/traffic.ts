@@ -1,7 +1,7 @@
 /** Checks on the messages and timers of a run. They use senders, receivers and times, but no names or contents. */
 import { fails } from "lightcone/checkers/judge";
 import { executionOf, type Run } from "lightcone/simulation";
-import type { Answer } from "./cluster.ts";
+import { type Answer, describeRequest } from "./cluster.ts";
 
 /** The messages that were sent, without the network's duplicates. */
 export function messagesOf({ trace: { envelopes }, names }: Run) {
@@ -27,7 +27,7 @@ export function silentServer(run: Run, node: string, sinceMs: number) {
  * candidacy reveals both things: its timer is the election timer, and its messages ask for votes.
  */
 export function postponedElection({ facts }: Answer, run: Run) {
-  const { events, envelopes, timers, states, nodes } = executionOf(run);
+  const { events, envelopes, timers, states, nodes, skipped = 0 } = executionOf(run);
   const stepOf = (event: number) => events[events[event]!.wroteBy ?? event]!;
   const factsAround = ({ before, after }: (typeof events)[number]) =>
     [facts(states[before ?? after]), facts(states[after])] as const;
@@ -45,24 +45,25 @@ export function postponedElection({ facts }: Answer, run: Run) {
     if (!isPostponed || !request || !isCandidacy(stepOf(request.sentBy))) continue;
     const [before, after] = factsAround(step);
     if (before.term !== after.term || after.votedFor === nodes[request.from]) continue;
-    const says = `At ${Math.round(step.at / 1000)} ms, ${nodes[step.node]} did not give ${nodes[request.from]} its vote and stayed in term ${after.term}, but restarted its timer “${timer.name}”.`;
-    return fails(says, { reason: "refusal restarts the timer" });
+    const says = `${nodes[step.node]} did not give ${nodes[request.from]} its vote and stayed in term ${after.term}, but restarted its timer “${timer.name}”.`;
+    return fails(says, { reason: "refusal restarts the timer", event: skipped + events.indexOf(step) });
   }
   return null;
 }
 
 /** Finds a client that got both results for one compare-and-set. A client may have missed the first one. */
-export function changedResult({ trace: { envelopes }, history }: Run) {
+export function changedResult(run: Run) {
+  const { envelopes } = run.trace;
   const replies = envelopes.message as { type: string; id?: string; outcome?: string; result?: unknown }[];
-  for (const { id, operation } of history) {
+  for (const { id, client, operation } of run.history) {
     if ((operation as { f: string }).f !== "cas") continue;
     const own = replies.filter(
       (reply) => reply.type === "Reply" && reply.id === id && reply.outcome === "ok",
     );
     const other = own.find(({ result }) => result !== own[0]!.result);
     if (!other) continue;
-    const says = `The request ${id} was first answered with ${JSON.stringify(own[0]!.result)}, and its retry with ${JSON.stringify(other.result)}.`;
-    return fails(says, { reason: "another result" });
+    const says = `The request ${describeRequest(run, id)} of ${client} was first answered with ${JSON.stringify(own[0]!.result)}, but its retry with ${JSON.stringify(other.result)}.`;
+    return fails(says, { reason: "another result", event: envelopes.sentBy.at(replies.indexOf(other)) });
   }
   return null;
 }

@@ -19,14 +19,26 @@ function factsOf({ facts }: Answer, { state }: Replica): Facts {
   return { configuration: given.configuration, serving: given.serving.toSorted((a, b) => a - b) };
 }
 
+const shardWords = (shards: readonly number[]) =>
+  shards.length === 0 ? "no shards" : `shard${shards.length === 1 ? "" : "s"} ${shards.join(", ")}`;
 const inWords = ({ configuration, serving }: Facts) =>
-  `serves the shards [${serving.join(", ")}] in configuration ${configuration}`;
+  `${shardWords(serving)} in configuration ${configuration}`;
 const publishedIn = (nodes: readonly NodeView<unknown>[]) =>
   (nodes.find(({ id }) => id === "controller")?.state as Controller | undefined)?.published ?? [];
 
 type Observer = (
   seen: Facts & { node: string; group: string; applied: number; published: string[] },
 ) => string | null;
+
+export const adviceOnFacts = {
+  "only the log changes what a group serves":
+    "Replicas agree only on their log. Propose each new configuration or shard, and adopt it in Committed.",
+  "a group serves only its own shards":
+    "A shard that a group has lost must stay out of service, both before and after its data is deleted.",
+  "no two groups serve a shard at once":
+    "The old owner must stop before it sends the shard, and the new owner must wait for that very copy.",
+  "not settled": "Does each group keep asking for the next configuration, skip none, and finish every move?",
+};
 
 export function invariants(answer: Answer): Record<string, Invariant<unknown>> {
   const onFacts =
@@ -56,7 +68,7 @@ export function invariants(answer: Answer): Record<string, Invariant<unknown>> {
         const earlier = first.get(key) ?? { node: seen.node, words };
         first.set(key, earlier);
         if (earlier.words === words) return null;
-        return `After entry ${seen.applied} of the log, ${earlier.node} ${earlier.words}. After the same entry, ${seen.node} now ${words}. These facts must depend on nothing but the Committed messages.`;
+        return `${seen.node} serves ${words}, but with the same log entries applied, ${earlier.node} served ${earlier.words}.`;
       };
     }),
     "a group serves only its own shards": onFacts(
@@ -77,7 +89,9 @@ export function invariants(answer: Answer): Record<string, Invariant<unknown>> {
         const rival = [...latest.values()].find(
           (other) => other !== seen && other.serving.some((shard) => seen.serving.includes(shard)),
         );
-        return rival ? `${seen.node} ${inWords(seen)}, while ${rival.node} ${inWords(rival)}.` : null;
+        if (!rival) return null;
+        const shared = seen.serving.filter((shard) => rival.serving.includes(shard));
+        return `Two groups serve ${shardWords(shared)} at once: ${seen.node} in configuration ${seen.configuration}, and ${rival.node} in configuration ${rival.configuration}.`;
       };
     }),
   };
@@ -85,11 +99,20 @@ export function invariants(answer: Answer): Record<string, Invariant<unknown>> {
 
 export const runningAtEnd = (run: Run) => run.worldAt(run.metrics.events - 1).nodes.filter(({ up }) => up);
 
+/** The event at which a running replica first got as far in its log as it is at the end. */
+export function latestCommit({ trace: { events }, names }: Run, { id, state }: NodeView<unknown>): number {
+  const { applied } = state as Replica;
+  return events.state.findIndex(
+    (each, event) => names[events.node.at(event)] === id && (each as Replica | null)?.applied === applied,
+  );
+}
+
 /** In the end, every running replica serves what the last configuration says. */
 export function unsettled(answer: Answer, run: Run) {
   const nodes = runningAtEnd(run);
   const published = publishedIn(nodes);
-  for (const { id, state } of nodes.filter((node) => node.id !== "controller")) {
+  for (const replica of nodes.filter(({ id }) => id !== "controller")) {
+    const { id, state } = replica;
     const serving = [...published.at(-1)!].flatMap((owner, shard) => (owner === groupOf(id) ? shard : []));
     const [found, expected] = [
       factsOf(answer, state as Replica),
@@ -98,8 +121,14 @@ export function unsettled(answer: Answer, run: Run) {
     if (found !== expected)
       return stalled(
         run,
-        `At the end of the run, facts says that ${id} ${found}. By then it should say that it ${expected}.`,
-        { reason: "not settled", node: id, sinceMs: run.options.untilMs - 4_000, supplied },
+        `In the end, ${id} reports that it serves ${found}, but it should serve ${expected}.`,
+        {
+          reason: "not settled",
+          node: id,
+          sinceMs: run.options.untilMs - 4_000,
+          supplied,
+          event: latestCommit(run, replica),
+        },
       );
   }
   return null;

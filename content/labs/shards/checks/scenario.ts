@@ -4,7 +4,7 @@ import { crash, delay, type Fault, partition, pause, type Run } from "lightcone/
 import { type Operation, shardCount, shardOf } from "../supplied/cluster.ts";
 import { applications, type Scripts } from "./applications.ts";
 import { controller, type Plan } from "./controller.ts";
-import { invariants, runningAtEnd, unsettled } from "./invariants.ts";
+import { adviceOnFacts, invariants, runningAtEnd, unsettled } from "./invariants.ts";
 import { type Replica, replicated, supplied } from "./replicas.ts";
 import { type Answer, groupOf, replicasOf } from "./roles.ts";
 
@@ -139,6 +139,7 @@ export function checksOf(answer: Answer, situations: Record<string, Situation>) 
     recoverMs: 4_000,
     untilMs: 7_200,
     invariants: invariants(answer),
+    advice: adviceOnFacts,
     wrong: (run) => unsettled(answer, run),
     scenarios: Object.fromEntries(scenarios),
   });

@@ -35,10 +35,11 @@ export const mutualExclusion: Rule = (history) => {
     const holder = holders.get(name);
     if (f === "acquire" && kind === "ok") {
       if (holder)
-        return fails(
-          `Two holders: ${client} acquires "${name}" at ${at / 1000} ms, but ${holder} has not released it.`,
-          { reason: "two holders" },
-        );
+        return fails(`${client} acquires the lock "${name}" while ${holder} still holds it.`, {
+          reason: "two holders",
+          advice:
+            "Check that the lock is free and take it in a single operation on the store. Reply only if that succeeds.",
+        });
       holders.set(name, client);
     } else if (f === "release" && kind === "invoke" && holder === client) {
       holders.delete(name);
@@ -46,8 +47,12 @@ export const mutualExclusion: Rule = (history) => {
     } else if (f === "release" && kind === "ok" && result !== rightful.has(id)) {
       const held = rightful.has(id) ? "held" : "did not hold";
       return fails(
-        `${client} ${held} "${name}", so its release must return ${rightful.has(id)}, but it returns ${JSON.stringify(result)}.`,
-        { reason: "wrong release" },
+        `${client} ${held} the lock "${name}", so its release must return ${rightful.has(id)}, but it returns ${JSON.stringify(result)}.`,
+        {
+          reason: "wrong release",
+          advice:
+            "Only the holder may free a lock. Does the release check who holds it, and report the outcome?",
+        },
       );
     }
   }
@@ -60,14 +65,19 @@ export const growingTokens: Rule = (history) => {
     const { f, name } = operation as { f: string; name: string };
     if (f !== "acquire" || kind !== "ok") continue;
     if (typeof token !== "number")
-      return fails(`${client}'s acquire returns ${JSON.stringify(token)}, but a token is a number.`, {
-        reason: "no token",
-      });
+      return fails(
+        `${client} acquires the lock "${name}", but gets ${JSON.stringify(token)} instead of a fencing token.`,
+        { reason: "no token", advice: "Reply to acquire with a number that grows from holder to holder." },
+      );
     const before = latest.get(name);
     if (before && token <= before.token)
       return fails(
-        `The token does not grow: ${client} acquires "${name}" with ${token}, after ${before.client} held it with ${before.token}.`,
-        { reason: "old token" },
+        `The token does not grow: ${client} acquires the lock "${name}" with ${token}, after ${before.client} held it with ${before.token}.`,
+        {
+          reason: "old token",
+          advice:
+            "Clients share neither a clock nor a variable. Count in the store, while you hold the lock.",
+        },
       );
     latest.set(name, { client, token });
   }

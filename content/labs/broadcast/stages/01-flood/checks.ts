@@ -1,6 +1,12 @@
 import { grid, line, ring } from "lightcone/simulation";
 import { type Answer, checksOf, scenario, times } from "../../checks/scenario.ts";
 
+const advice = {
+  passOn:
+    "A number may need several hops. Does each node pass on every new one, and does an acknowledgment count only for the numbers that it names?",
+  droppedZero: "JavaScript treats 0 as false. Does an if, an || or a filter drop it?",
+};
+
 const few = { broadcastsAt: times(6, 20), readsAt: times(6, 20, 40) };
 
 export const checks = (answer: Answer) =>
@@ -8,6 +14,7 @@ export const checks = (answer: Answer) =>
     alone: scenario({ sentence: "a single node lists what it has confirmed", size: 1, ...few }),
     line: scenario({
       sentence: "a number travels along a line of nodes",
+      advice: { "not delivered": advice.passOn },
       size: 4,
       model: { topology: line },
       broadcastsAt: [10],
@@ -15,6 +22,7 @@ export const checks = (answer: Answer) =>
     }),
     ring: scenario({
       sentence: "numbers do not circle in a ring",
+      advice: { "not delivered": advice.passOn },
       size: 5,
       model: { topology: ring },
       ...few,
@@ -22,6 +30,7 @@ export const checks = (answer: Answer) =>
     }),
     zero: scenario({
       sentence: "0 is a number like any other",
+      advice: { "not delivered": advice.droppedZero, forgotten: advice.droppedZero },
       size: 2,
       broadcastsAt: times(2, 400),
       hasZero: true,
@@ -29,6 +38,10 @@ export const checks = (answer: Answer) =>
     }),
     grid: scenario({
       sentence: "late and repeated messages do no harm",
+      advice: {
+        "not delivered":
+          "Messages can be late or arrive twice. Can an old one make a node believe that a neighbor has a newer number?",
+      },
       size: 6,
       model: { topology: grid(2, 3) },
       ...few,

@@ -1,10 +1,18 @@
 import { line, partition, ring } from "lightcone/simulation";
 import { type Answer, checksOf, scenario, times } from "../../checks/scenario.ts";
 
+const advice = {
+  droppedZero: "JavaScript treats 0 as false. Does an if, an || or a filter drop it?",
+};
+
 export const checks = (answer: Answer) =>
   checksOf(answer, {
     split: scenario({
       sentence: "both sides of a partition keep working, and catch up afterward",
+      advice: {
+        "not delivered":
+          "A partition loses messages, and nobody announces its end. Does a timer send the numbers again?",
+      },
       size: 2,
       broadcastsAt: times(2, 50),
       readsAt: times(2, 50, 200),
@@ -13,6 +21,7 @@ export const checks = (answer: Answer) =>
     }),
     zero: scenario({
       sentence: "the number 0 gets across after a partition too",
+      advice: { "not delivered": advice.droppedZero, forgotten: advice.droppedZero },
       size: 2,
       broadcastsAt: [10],
       hasZero: true,
@@ -21,6 +30,10 @@ export const checks = (answer: Answer) =>
     }),
     "long-split": scenario({
       sentence: "a partition may last for a long time",
+      advice: {
+        "not delivered":
+          "A partition can last for 20 seconds. Does every node keep trying for that long, with each of its neighbors?",
+      },
       size: 3,
       model: { topology: line },
       broadcastsAt: times(3, 50),
@@ -29,6 +42,9 @@ export const checks = (answer: Answer) =>
     }),
     "dead-link": scenario({
       sentence: "numbers find a way around a link that never heals",
+      advice: {
+        "not delivered": "The link between A and B never heals. Do their numbers also travel through C?",
+      },
       size: 3,
       broadcastsAt: times(3, 50),
       faults: [partition({ groups: [["A"], ["B"]] }, { atMs: 0 })],

@@ -2,6 +2,14 @@ import type { Scenario } from "lightcone/checkers/judge";
 import { crash, durable, line, partition, restart } from "lightcone/simulation";
 import { type Answer, checksOf, scenario, times } from "../../checks/scenario.ts";
 
+const advice = {
+  droppedZero: "JavaScript treats 0 as false. Does it get lost on its way to the disk, or back?",
+  syncBeforeReplies:
+    "A number in memory may not be on disk yet. Does sync() come before every reply, even to a read or a repeated request?",
+  syncBeforeMessages:
+    "Neighbors rely on a node's messages, even after it restarts. Does sync() come before each one that reports or acknowledges a number?",
+};
+
 /** One of two nodes restarts just after a message. */
 const afterMessages = {
   size: 2,
@@ -25,6 +33,10 @@ const restartAlone = [
 function restartBeforeAnswer(sentence: string): Scenario<unknown> {
   const base = scenario({
     sentence,
+    advice: {
+      "not delivered":
+        "An answer can reach a node that has restarted since it asked. Does the answer still fit what that node has?",
+    },
     ...afterMessages,
     crashAfterMessages: false,
     broadcastsAt: times(40, 15),
@@ -55,6 +67,12 @@ export const checks = (answer: Answer) =>
   checksOf(answer, {
     restart: scenario({
       sentence: "a node spreads its numbers after a restart",
+      advice: {
+        "not delivered":
+          "A crash erases the state and the timers. Does onRestart set the timer again, and does the node still know what to send?",
+        forgotten:
+          "A crash erases the state. Does the number reach the disk before the reply, and come back in onRestart?",
+      },
       size: 2,
       origin: "A",
       broadcastsAt: [10],
@@ -63,6 +81,10 @@ export const checks = (answer: Answer) =>
     }),
     "origin-gone": scenario({
       sentence: "the others finish the work of a node that never returns",
+      advice: {
+        "not delivered":
+          "The first node may crash for good. Do the others keep sending the numbers that they got from it?",
+      },
       size: 3,
       origin: "A",
       gone: "A",
@@ -76,6 +98,7 @@ export const checks = (answer: Answer) =>
     }),
     zero: scenario({
       sentence: "the number 0 survives a restart",
+      advice: { "not delivered": advice.droppedZero, forgotten: advice.droppedZero },
       size: 2,
       origin: "A",
       broadcastsAt: [10],
@@ -85,6 +108,7 @@ export const checks = (answer: Answer) =>
     }),
     "after-sending": scenario({
       sentence: "a node restarts just after it has sent or received a message",
+      advice: { forgotten: advice.syncBeforeReplies, "not delivered": advice.syncBeforeMessages },
       ...afterMessages,
       broadcastsAt: times(40, 15),
       readsAt: times(20, 30, 12),
@@ -93,12 +117,14 @@ export const checks = (answer: Answer) =>
     // An acknowledgment may wait for a slow timer, and no later request makes the node sync by accident.
     "after-acknowledging": scenario({
       sentence: "a number arrives even if its receiver answers and then restarts",
+      advice: { "not delivered": advice.syncBeforeMessages },
       ...afterMessages,
       broadcastsAt: [10],
       seeds: 18,
     }),
     "slow-disks": scenario({
       sentence: "restarts and power cuts lose nothing, even with slow disks",
+      advice: { forgotten: advice.syncBeforeReplies, "not delivered": advice.syncBeforeMessages },
       size: 3,
       model: { topology: line, storage: durable({ write: { betweenMs: [2, 10] } }) },
       broadcastsAt: times(30, 60),

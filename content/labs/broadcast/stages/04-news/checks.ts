@@ -5,10 +5,13 @@ import { type Answer, checksOf, scenario, times, traffic } from "../../checks/sc
 const mostPerSecond = 3_000;
 
 function budget(run: Run) {
-  const perSecond = Math.ceil(JSON.stringify(traffic(run, 5_000, 9_000)).length / 4);
+  const { messages, event } = traffic(run, 5_000, 9_000);
+  const perSecond = Math.ceil(JSON.stringify(messages).length / 4);
   if (perSecond <= mostPerSecond) return null;
-  const says = `From 5,000 to 9,000 ms, only four numbers are new, but the nodes send ${perSecond} characters per second. The budget is ${mostPerSecond}.`;
-  return fails(says, { reason: "too much data" });
+  const says = `With only one new number per second, the nodes send ${perSecond} characters per second, but the budget is ${mostPerSecond}.`;
+  const advice =
+    "Stop sending a number once the neighbor has it. Does the sender find that out, even if an acknowledgment gets lost?";
+  return fails(says, { reason: "too much data", advice, event });
 }
 
 const burst = {

@@ -31,19 +31,30 @@ export function checks(answer: Answer) {
       return wrongView(run, late, `it had no reason to leave ${inWords(early)}`);
     const { sent } = run.metrics;
     return sent > 2_000
-      ? fails(`The idle nodes send ${sent} messages in 3 seconds. The limit is 2,000.`, { reason: "flood" })
+      ? fails(`The idle nodes send ${sent} messages in 3 seconds, but the limit is 2,000.`, {
+          reason: "flood",
+          advice: "Ping only on a timer, at most every 25 ms.",
+        })
       : null;
   }
 
   return clusterChecks(answer, {
     "first-view": {
       sentence: "there is a primary and a backup within a second",
+      advice: {
+        "wrong view":
+          "Does each server keep pinging, and does the view service give vacant roles to the servers that it hears from?",
+      },
       untilMs: settledMs,
       seeds: 3,
       wrong: vacancy,
     },
     "stable-view": {
       sentence: "the view stays the same if single pings are lost",
+      advice: {
+        "wrong view":
+          "One lost ping doesn't mean that a server is dead. Wait for at least three, and keep the view until then.",
+      },
       plan: ({ primary }, seed) => ({
         faults: [cut([primary], ["V"], 1_480 + 20 * (seed % 5), 1_500 + 20 * (seed % 5))],
       }),
@@ -53,16 +64,28 @@ export function checks(answer: Answer) {
     },
     "backup-dies": {
       sentence: "the spare replaces a dead backup",
+      advice: {
+        "wrong view":
+          "The first backup has crashed. Does the view service notice its silence, and replace it with the spare?",
+      },
       plan: ({ backup }) => ({ faults: [crash(backup, { atMs: 1_100 })] }),
       ...expecting(2_100, "primary", "spare"),
     },
     "primary-dies": {
       sentence: "the backup replaces a dead primary",
+      advice: {
+        "wrong view":
+          "The first primary has crashed. Does the view service promote the backup, and then fill the vacancy?",
+      },
       plan: ({ primary }) => ({ faults: [crash(primary, { atMs: 1_100 })] }),
       ...expecting(2_100, "backup", "spare"),
     },
     "no-spare": {
       sentence: "a dead spare does not become the backup",
+      advice: {
+        "wrong view":
+          "The spare and the backup have both crashed. Only a server that still pings may be the backup.",
+      },
       plan: ({ backup, spare }) => ({
         faults: [crash(spare, { atMs: 1_100 }), crash(backup, { atMs: 2_000 })],
       }),
@@ -70,6 +93,10 @@ export function checks(answer: Answer) {
     },
     "spare-returns": {
       sentence: "a server that pings again fills a vacancy",
+      advice: {
+        "wrong view":
+          "The backup has crashed, and the spare is reachable again. Does its ping fill the vacancy?",
+      },
       plan: ({ backup, spare }) => ({
         faults: [cut([spare], ["V"], 1_100, 3_000), crash(backup, { atMs: 2_000 })],
       }),

@@ -21,6 +21,9 @@ export const checks = (answer: Answer) =>
   clusterChecks(answer, {
     serves: {
       sentence: "clients can put, append and get, whichever server they ask first",
+      advice: {
+        "no progress": "Does the primary reply to every request, and does the backup redirect clients to it?",
+      },
       nodes,
       plan: ({ primary, backup }) => ({
         workload: requests(
@@ -33,6 +36,12 @@ export const checks = (answer: Answer) =>
     },
     failover: {
       sentence: "a write survives the crash of the primary",
+      advice: {
+        "not linearizable":
+          "After a failover, only the backup's data is left. Does the primary forward every write, and does the backup apply it?",
+        "no progress":
+          "After this failover, there is no backup to confirm anything. Does the new primary take over, and work alone?",
+      },
       nodes,
       wrong: withoutTakeover(answer),
       plan: ({ primary, backup }) => ({
@@ -42,6 +51,10 @@ export const checks = (answer: Answer) =>
     },
     "backup-first": {
       sentence: "no client learns of a write before the backup has it",
+      advice: {
+        "not linearizable":
+          "The primary can crash at any time. Does it wait for the backup's confirmation before any client learns of a write?",
+      },
       nodes,
       plan: ({ primary, backup }) => ({
         workload: requests([1_020, primary, append("a;")], [1_100, primary, get()], [1_400, backup, get()]),
@@ -54,6 +67,10 @@ export const checks = (answer: Answer) =>
     },
     "retry-waits": {
       sentence: "a retry is not answered before the backup has the write either",
+      advice: {
+        "not linearizable":
+          "A retry can arrive while its write is still unconfirmed. Does its answer wait for the backup too?",
+      },
       nodes,
       plan: ({ primary, backup }) => ({
         workload: requests(
@@ -67,6 +84,10 @@ export const checks = (answer: Answer) =>
     },
     "empty-strings": {
       sentence: '"" is a key, a value and a result like any other',
+      advice: {
+        "not linearizable":
+          'JavaScript treats "" as false. Does an if or an || mistake an empty key or value for a missing one?',
+      },
       nodes,
       plan: ({ primary, backup }) => ({
         workload: requests(
@@ -79,6 +100,10 @@ export const checks = (answer: Answer) =>
     },
     "lost-forward": {
       sentence: "a write ends although messages between the servers are lost",
+      advice: {
+        "no progress":
+          "A forwarded write or its confirmation can get lost. Does the primary repeat it, and does the backup confirm it again?",
+      },
       nodes,
       plan: ({ primary, backup }) => ({
         workload: requests([1_020, primary, append("a;")], [2_000, primary, get()]),
@@ -87,6 +112,10 @@ export const checks = (answer: Answer) =>
     },
     alone: {
       sentence: "the primary goes on alone if the backup crashes",
+      advice: {
+        "no progress":
+          "A dead backup confirms nothing. Does the primary finish its waiting requests when the view has no backup?",
+      },
       nodes,
       plan: ({ primary, backup }) => ({
         workload: requests([1_020, primary, append("a;")], [2_200, primary, get()]),
@@ -95,6 +124,10 @@ export const checks = (answer: Answer) =>
     },
     "retry-after-failover": {
       sentence: "a retry at the next primary takes effect once",
+      advice: {
+        "not linearizable":
+          "A retry can reach the next primary. Does the backup also keep the records that detect retries?",
+      },
       nodes,
       plan: ({ primary, backup }) => ({
         workload: requests([1_020, primary, append("a;")], [3_000, backup, get()]),
@@ -111,6 +144,10 @@ export const checks = (answer: Answer) =>
     },
     "same-order": {
       sentence: "three busy clients see one store despite losses and a failover",
+      advice: {
+        "not linearizable":
+          "The backup must apply every write once, in the primary's order. Can a repeated message or confirmation count for another write?",
+      },
       nodes,
       seeds: 20,
       untilMs: 5_200,

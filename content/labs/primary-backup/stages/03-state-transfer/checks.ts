@@ -17,6 +17,9 @@ export const checks = (answer: Answer) =>
   clusterChecks(answer, {
     "two-failovers": {
       sentence: "a write survives two failovers",
+      advice: {
+        "not linearizable": "A new backup starts without data. Does the primary send it the whole store?",
+      },
       plan: ({ primary, backup, spare }) => ({
         workload: requests([1_010, primary, append("a;")], [3_400, spare, get()]),
         faults: [crash(primary, { atMs: 1_300 }), crash(backup, { atMs: 3_300 })],
@@ -24,6 +27,10 @@ export const checks = (answer: Answer) =>
     },
     "sessions-move": {
       sentence: "a retry after two failovers takes effect once",
+      advice: {
+        "not linearizable":
+          "A retry can reach a server that was only a spare at first. Does the transfer include the records that detect retries?",
+      },
       plan: ({ primary, backup, spare }) => ({
         workload: requests([1_020, primary, append("a;")], [5_500, spare, get()]),
         faults: [
@@ -43,6 +50,10 @@ export const checks = (answer: Answer) =>
     },
     "lost-transfer": {
       sentence: "a transfer ends although its messages are lost for a while",
+      advice: {
+        "no progress":
+          "The copy or its confirmation can get lost. Does the primary repeat it, and does the backup confirm every copy?",
+      },
       plan: ({ primary, backup, spare }) => ({
         workload: requests(
           [1_010, primary, append("a;")],
@@ -58,6 +69,10 @@ export const checks = (answer: Answer) =>
     },
     "not-ready": {
       sentence: "a backup without the data does not take over",
+      advice: {
+        "not linearizable":
+          "A backup without the data must not take over. How does the view service know that the transfer of the current view is complete?",
+      },
       progress: false,
       plan: ({ primary, backup, spare }) => ({
         workload: requests([1_020, primary, append("a;")], [2_700, spare, get()]),
@@ -70,6 +85,10 @@ export const checks = (answer: Answer) =>
     },
     "dies-in-transfer": {
       sentence: "the primary goes on if the backup dies during the transfer",
+      advice: {
+        "no progress":
+          "A backup can die during its transfer. Does the view service still remove it, so that the primary can go on?",
+      },
       plan: ({ primary, backup, spare }) => ({
         workload: requests([1_020, primary, append("a;")], [2_700, primary, append("b;")]),
         faults: [

@@ -3,6 +3,13 @@ import { clusterChecks, model, withoutTakeover } from "../../checks/cluster.ts";
 import { append, busy, cut, get, put, requests, suspicions } from "../../checks/scripts.ts";
 import type { Answer } from "../../checks/views.ts";
 
+const advice = {
+  replaceOldData:
+    'A former primary returns with old data. Does the transfer replace all of it, even where the new value is ""?',
+  oldMessages:
+    "A message can arrive twice, or several views late. Can an old view, copy, write or confirmation pass for a new one?",
+};
+
 const calmAtMs = 4_600;
 const stormy = { workload: busy(300), calmAtMs, untilMs: 8_000, shrink: true };
 const echoing = links({
@@ -30,6 +37,10 @@ export const checks = (answer: Answer) =>
   clusterChecks(answer, {
     "stale-read": {
       sentence: "a former primary returns no old value, during a partition or after it",
+      advice: {
+        "not linearizable":
+          "A primary may have been replaced without knowing it. Does even a get wait for the backup's confirmation, and does the backup refuse messages from an earlier view?",
+      },
       wrong: withoutTakeover(answer),
       plan: ({ primary, backup, spare }) => ({
         workload: requests([2_300, backup, append("a;")], [2_900, primary, get()], [4_100, primary, get()]),
@@ -41,6 +52,10 @@ export const checks = (answer: Answer) =>
     },
     "paused-primary": {
       sentence: "a primary that wakes up from a pause returns no old value",
+      advice: {
+        "not linearizable":
+          "A primary may have been replaced during a pause. Does a get wait for the confirmation of a message that was sent after it arrived?",
+      },
       seeds: 6,
       plan({ primary, backup, spare }, seed, preview) {
         // The last confirmations from before the pause arrive before the second get, after it, or after the pause.
@@ -65,6 +80,10 @@ export const checks = (answer: Answer) =>
     },
     "old-primary": {
       sentence: "the new primary confirms nothing for the old one",
+      advice: {
+        "not linearizable":
+          "A replaced primary can still reach its former backup. Does that server reject messages from an earlier view?",
+      },
       plan: ({ primary, backup }) => ({
         workload: requests(
           [2_300, backup, append("a;")],
@@ -77,6 +96,7 @@ export const checks = (answer: Answer) =>
     },
     "primary-returns": {
       sentence: "a former primary returns as the backup, and takes over with the right data",
+      advice: { "not linearizable": advice.replaceOldData },
       plan: ({ primary, backup, spare }) => ({
         workload: requests(
           [1_120, primary, append("a;", "y")],
@@ -94,6 +114,7 @@ export const checks = (answer: Answer) =>
     },
     "emptied-meanwhile": {
       sentence: "a former primary takes over with a value that was emptied in its absence",
+      advice: { "not linearizable": advice.replaceOldData },
       plan: ({ primary, backup, spare }) => ({
         workload: requests([1_010, primary, put("a;")], [2_500, backup, put("")], [5_100, primary, get()]),
         faults: [
@@ -113,6 +134,7 @@ export const checks = (answer: Answer) =>
     },
     "same-roles-again": {
       sentence: "messages from an earlier view with the same two servers do no harm",
+      advice: { "not linearizable": advice.oldMessages },
       nodes: ["A", "B", "V"],
       model: {
         ...model,
@@ -134,6 +156,7 @@ export const checks = (answer: Answer) =>
     "late-copies": {
       ...stormy,
       sentence: "late copies of messages do no harm while the views change",
+      advice: { "not linearizable": advice.oldMessages },
       model: { ...model, links: echoing },
       plan: (_, seed) => ({ faults: suspicions(seed, calmAtMs) }),
       seeds: 30,

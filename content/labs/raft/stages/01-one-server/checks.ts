@@ -5,6 +5,12 @@ import { changedResult } from "../../checks/traffic.ts";
 export const checks = (answer: Answer) => ({
   operations: directed(answer, {
     sentence: "read, write and compare-and-set give the right results",
+    advice: {
+      "no progress":
+        "Does onRequest return a reply for every kind of operation? A refusal doesn't count as a result.",
+      "not linearizable":
+        "Compare each result with the table in the task. A new key holds null, and a failed compare-and-set changes nothing.",
+    },
     nodes: [1],
     ignoresFacts: true,
     seeds: 1,
@@ -16,6 +22,10 @@ export const checks = (answer: Answer) => ({
 
   "lost-reply": directed(answer, {
     sentence: "a retry takes no second effect and gets the original result",
+    advice: {
+      "not linearizable":
+        "If a reply is lost, the client retries. Does the retry get the stored result, without being executed again?",
+    },
     nodes: [1],
     ignoresFacts: true,
     seeds: 6,
@@ -35,6 +45,10 @@ export const checks = (answer: Answer) => ({
 
   "falsy-values": directed(answer, {
     sentence: '0 and "" are values like any other, and false and null are results',
+    advice: {
+      "not linearizable":
+        '0, "" and null are three different values. Does an if, an || or an == confuse them?',
+    },
     nodes: [1],
     ignoresFacts: true,
     seeds: 1,
@@ -60,6 +74,10 @@ export const checks = (answer: Answer) => ({
 
   "unreliable-network": random(answer, {
     sentence: "the store is linearizable when messages are lost, duplicated and late",
+    advice: {
+      "not linearizable":
+        "A copy of a request can arrive after its client has moved on. Does the store ignore it?",
+    },
     nodes: [1],
     ignoresFacts: true,
     seeds: 24,

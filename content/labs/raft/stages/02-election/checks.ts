@@ -10,6 +10,10 @@ export const checks = (answer: Answer) => checksOf(withoutLogs(answer));
 const checksOf = (answer: Answer) => ({
   "first-leader": directed(answer, {
     sentence: "clusters of one to five servers elect a leader",
+    advice: {
+      "no leader":
+        "Does a server start an election after a timeout of random length, and another if nobody wins? Does facts report its real role and term?",
+    },
     nodes: [3, 5, 4, 2, 1],
     seeds: 10,
     script: (d) => d.leader(),
@@ -38,7 +42,7 @@ const checksOf = (answer: Answer) => ({
         const rate = Math.ceil(
           messagesOf(run).filter(({ atMs }) => atMs >= sinceMs).length / 3 / (d.nodes.length - 1),
         );
-        const says = `The idle cluster sends ${rate} messages per second for each follower. The limit is 100.`;
+        const says = `The idle cluster sends ${rate} messages per second for each follower, but the limit is 100.`;
         return rate > 100 ? fails(says, { reason: "too many messages" }) : null;
       };
     },
@@ -46,6 +50,10 @@ const checksOf = (answer: Answer) => ({
 
   "split-vote": directed(answer, {
     sentence: "a leader emerges after all timers have fired together",
+    advice: {
+      "no leader":
+        "If all servers become candidates together, nobody wins. Does each try again, after a timeout of random length?",
+    },
     nodes: [3, 4, 5],
     seeds: 12,
     script(d) {

@@ -1,5 +1,5 @@
 import { fails } from "lightcone/checkers/judge";
-import { type Answer, type Cluster, describeRoles } from "../../checks/cluster.ts";
+import { type Answer, type Cluster } from "../../checks/cluster.ts";
 import type { Director } from "../../checks/director.ts";
 import { directed, networkFaults, random } from "../../checks/scenarios.ts";
 import { withoutLogs } from "../../checks/scope.ts";
@@ -43,7 +43,7 @@ function refuseLateRequest(d: Director) {
   d.wait(120);
   d.verdict = (run) => {
     if (campaignIn(messagesOf(run), dueMs - 5)) return null;
-    const says = `${voter} would have started an election at ${Math.round(dueMs)} ms. Just before, it got a request for a vote from ${candidate} that it had to refuse. It then restarted its timer, and has still not started 100 ms later.`;
+    const says = `${voter} was about to start an election, but put it off after a request for a vote from ${candidate} that it had to refuse.`;
     return fails(says, { reason: "refusal restarts the timer" });
   };
 }
@@ -53,6 +53,10 @@ export const checks = (answer: Answer) => checksOf(withoutLogs(answer));
 const checksOf = (answer: Answer) => ({
   "new-leader": directed(answer, {
     sentence: "a leader that is cut off is replaced, and steps down when it returns",
+    advice: {
+      "no leader":
+        "Followers must replace a silent leader. Do they start an election, and does the old leader step down when it sees a higher term?",
+    },
     nodes: [3, 5],
     seeds: 8,
     script(d) {
@@ -142,6 +146,9 @@ const checksOf = (answer: Answer) => ({
 
   "deaf-leader": directed(answer, {
     sentence: "heartbeats from an earlier term do not prevent an election",
+    advice: {
+      "no leader": "A heartbeat from an earlier term must be refused. Does it restart the election timer?",
+    },
     nodes: [5],
     seeds: 4,
     script(d) {
@@ -156,8 +163,8 @@ const checksOf = (answer: Answer) => ({
       d.expect(
         "no leader",
         (cluster) => cluster(old).role !== "leader" || rest.some((node) => cluster(node).role === "leader"),
-        (cluster) =>
-          `${second} crashed, and ${rest.join(", ")} elected nobody for 5 seconds while they got outdated heartbeats from ${old}: ${describeRoles(cluster, [old, ...rest])}.`,
+        () =>
+          `The leader ${second} crashed, and ${rest.join(", ")} elected nobody for 5 seconds while they got outdated heartbeats from ${old}.`,
       );
     },
   }),

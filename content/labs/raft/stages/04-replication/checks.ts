@@ -12,6 +12,11 @@ import {
 import type { Director } from "../../checks/director.ts";
 import { directed } from "../../checks/scenarios.ts";
 
+const advice = {
+  applyCommitted:
+    "Does each server apply only committed entries, in order, and does the leader reply only after that?",
+};
+
 /** Changes of leader belong to the next stage, so a run ends if its faults happen to start an election. */
 function onlyLeader(d: Director): string {
   d.leader();
@@ -27,6 +32,7 @@ const situation = "one leader answered all requests, and no other election began
 export const checks = (answer: Answer) => ({
   "equal-logs": directed(answer, {
     sentence: "every server commits every write, whichever server the client asks",
+    advice: { "not linearizable": advice.applyCommitted },
     situation,
     nodes: [3, 5, 1, 2],
     seeds: 10,
@@ -38,7 +44,7 @@ export const checks = (answer: Answer) => ({
         "not in the log",
         isLogged,
         (cluster) =>
-          `Five writes were answered one after another, but the facts of the leader ${leader} give the commit index ${cluster(leader).commitIndex}.`,
+          `Five writes were answered one after another, but the leader ${leader} reports a commit index of only ${cluster(leader).commitIndex}.`,
         200,
       );
       const servers = d.variant(d.nodes, d.nodes, d.nodes, d.nodes, d.nodes.slice(-1));
@@ -63,6 +69,7 @@ export const checks = (answer: Answer) => ({
 
   majority: directed(answer, {
     sentence: "a write is answered with a majority, and never without one",
+    advice: { "not linearizable": advice.applyCommitted },
     situation,
     nodes: [3, 5, 4],
     seeds: 6,
@@ -79,7 +86,7 @@ export const checks = (answer: Answer) => ({
         d.fail(
           "answered without a majority",
           (_, answered) => !answered.has(id),
-          () => `The write ${id} was answered while too many servers were down for a majority to store it.`,
+          () => `A write was answered while too many servers were down for a majority to store it.`,
         );
     },
   }),

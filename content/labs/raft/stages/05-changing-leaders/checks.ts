@@ -123,6 +123,10 @@ export const checks = (answer: Answer) => ({
 
   "unverified-tail": directed(answer, {
     sentence: "a follower confirms and commits only what a message has verified",
+    advice: {
+      "an entry is committed only when a majority stores it":
+        "The end of a follower's log may come from an old leader. Does the follower confirm only what the message has verified?",
+    },
     nodes: [3],
     seeds: 18,
     links: { latency: constant({ ms: 5 }) }, // entries that overtake each other would be rejected
@@ -194,6 +198,10 @@ export const checks = (answer: Answer) => ({
 
   "second-term": directed(answer, {
     sentence: "a leader that is elected again forgets what its followers had",
+    advice: {
+      "an entry is committed only when a majority stores it":
+        "A new leader knows nothing about its followers, even if it has led before. Does it reset what they have confirmed?",
+    },
     situation: reelected,
     nodes: [5],
     seeds: 8,
@@ -202,6 +210,10 @@ export const checks = (answer: Answer) => ({
 
   "late-replies": directed(answer, {
     sentence: "a leader ignores confirmations from its earlier term",
+    advice: {
+      "an entry is committed only when a majority stores it":
+        "A confirmation from an earlier term may be about other entries. Does the leader ignore it?",
+    },
     situation: reelected,
     nodes: [5],
     seeds: 8,
@@ -229,7 +241,7 @@ export const checks = (answer: Answer) => ({
         const { length } = messagesOf(run).filter(
           ({ from, to, atMs }) => from === leader && to === old && atMs >= sinceMs && atMs < d.nowMs - 20,
         );
-        const says = `The new leader ${leader} needed ${length} messages ${task}. The limit is 60.`;
+        const says = `The new leader ${leader} needed ${length} messages ${task}, but the limit is 60.`;
         return length > 60 ? fails(says, { reason: "slow repair" }) : null;
       };
     },

@@ -1,9 +1,20 @@
 import { type Answer, cas, falsyReads, falsyWrites, read, write, writes } from "../../checks/cluster.ts";
 import { allFaults, directed, onlyWrites, random } from "../../checks/scenarios.ts";
 
+const advice = {
+  syncBeforeConfirming:
+    "A copy counts only once it is on disk. Does sync() come before every confirmation, even of a duplicate or a replacement?",
+};
+
 export const checks = (answer: Answer) => ({
   "power-cut": directed(answer, {
     sentence: "answered writes survive a power cut",
+    advice: {
+      "not linearizable":
+        "An answered write must survive a restart. Is its entry on disk before the reply, and is the store rebuilt from the log?",
+      "no leader": "A crash erases all timers. Does onRestart set the election timer?",
+      "an entry is committed only when a majority stores it": advice.syncBeforeConfirming,
+    },
     nodes: [3, 5, 1],
     seeds: 8,
     script(d) {
@@ -47,6 +58,7 @@ export const checks = (answer: Answer) => ({
 
   "durable-entries": directed(answer, {
     sentence: "an entry is on disk before it counts",
+    advice: { "an entry is committed only when a majority stores it": advice.syncBeforeConfirming },
     situation: "a write reached the logs of a bare majority",
     nodes: [3],
     seeds: 12,
@@ -70,6 +82,7 @@ export const checks = (answer: Answer) => ({
 
   "durable-repair": directed(answer, {
     sentence: "an entry that replaces another is on disk before it counts",
+    advice: { "an entry is committed only when a majority stores it": advice.syncBeforeConfirming },
     situation: "a leader committed an entry with the help of its predecessor",
     nodes: [3],
     seeds: 6,
@@ -91,6 +104,11 @@ export const checks = (answer: Answer) => ({
   // With one or two servers, every vote and every confirmation is needed.
   "after-messages": directed(answer, {
     sentence: "a crash just after any kind of message breaks no promise",
+    advice: {
+      "an entry is committed only when a majority stores it": advice.syncBeforeConfirming,
+      "not linearizable":
+        "A crash can undo an entry that isn't on disk yet. Does every reply wait for a sync(), even for a retry or on a single server?",
+    },
     nodes: [2, 1, 2, 2, 2],
     seeds: 90,
     crashAfterMessages: true,

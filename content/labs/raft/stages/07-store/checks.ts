@@ -4,6 +4,13 @@ import type { Director } from "../../checks/director.ts";
 import { allFaults, allOperations, directed, random } from "../../checks/scenarios.ts";
 import { instantMs } from "../../checks/schedule.ts";
 
+const advice = {
+  confirmReads:
+    "A leader may have been replaced without knowing it. Does a read wait until a majority confirms a message that was sent after the read arrived?",
+  detectDuplicates:
+    "A request can be in the log twice. Does every server detect the duplicate when it applies the entry?",
+};
+
 /** A leader commits a request with one follower, and is cut off before that follower learns of the commit. */
 function commitInSecret(d: Director, operation: unknown) {
   const old = d.leader();
@@ -88,6 +95,7 @@ const secretCommit = "a leader committed an entry with one follower, which then 
 export const checks = (answer: Answer) => ({
   "replaced-leader": directed(answer, {
     sentence: "a leader that has been replaced gives no stale results",
+    advice: { "not linearizable": advice.confirmReads },
     nodes: [3],
     seeds: 16,
     script(d) {
@@ -108,6 +116,7 @@ export const checks = (answer: Answer) => ({
 
   "paused-leader": directed(answer, {
     sentence: "a leader that wakes up from a pause gives no stale results",
+    advice: { "not linearizable": advice.confirmReads },
     nodes: [3, 3, 3, 3, 3, 3, 5],
     seeds: 30,
     script: readAtPausedLeader,
@@ -115,6 +124,10 @@ export const checks = (answer: Answer) => ({
 
   "fresh-leader": directed(answer, {
     sentence: "a new leader's first read sees every answered write",
+    advice: {
+      "not linearizable":
+        "A new leader may not know yet which entries are committed. Does it commit one of its own term before it answers a read?",
+    },
     situation: secretCommit,
     nodes: [3],
     seeds: 12,
@@ -127,6 +140,10 @@ export const checks = (answer: Answer) => ({
 
   "replaced-entry": directed(answer, {
     sentence: "a request whose entry is replaced does not get another request's result",
+    advice: {
+      "not linearizable":
+        "Another entry may be committed at a request's index. Does the reply go to the id in the entry that is applied?",
+    },
     nodes: [3],
     seeds: 8,
     script(d) {
@@ -145,6 +162,7 @@ export const checks = (answer: Answer) => ({
 
   "retry-elsewhere": directed(answer, {
     sentence: "a retry at the next leader is answered, and takes no second effect",
+    advice: { "not linearizable": advice.detectDuplicates },
     situation: secretCommit,
     nodes: [3],
     seeds: 8,
@@ -158,6 +176,7 @@ export const checks = (answer: Answer) => ({
 
   "slow-commit": directed(answer, {
     sentence: "a request that arrives again before it is committed takes effect once",
+    advice: { "not linearizable": advice.detectDuplicates },
     nodes: [3],
     seeds: 8,
     links: { duplication: 0.5 },
@@ -176,6 +195,9 @@ export const checks = (answer: Answer) => ({
 
   "after-messages": directed(answer, {
     sentence: "no result reveals a write that a crash can undo",
+    advice: {
+      "not linearizable": "A read can see an entry that isn't on disk yet. Does its reply wait for a sync()?",
+    },
     nodes: [1, 1, 2],
     seeds: 30,
     crashAfterMessages: true,
@@ -200,6 +222,7 @@ export const checks = (answer: Answer) => ({
 
   "quick-successor": directed(answer, {
     sentence: "a leader that is replaced between two heartbeats gives no stale results",
+    advice: { "not linearizable": advice.confirmReads },
     situation: "a follower that was cut off asked for votes, and the leader was replaced",
     nodes: [3],
     seeds: 12,

@@ -33,7 +33,7 @@ function expectShortLogs(d: Director, group: readonly string[]) {
     "long log",
     (cluster) => longOne(cluster) === undefined,
     (cluster) =>
-      `After a second without requests, ${longOne(cluster)} has ${cluster(longOne(cluster)!).log.length} entries in its log. The limit is ${mostEntries}.`,
+      `After a second without requests, ${longOne(cluster)} has ${cluster(longOne(cluster)!).log.length} entries in its log, but the limit is ${mostEntries}.`,
     1_000,
   );
 }
@@ -86,7 +86,7 @@ const checksOf = (answer: Answer) => ({
         const sizes = lastNodes(run).map(
           ({ state }) => JSON.stringify(answer.raft.durable?.(state) ?? null).length,
         );
-        const says = `A server keeps ${Math.max(...sizes)} characters on disk for a few keys. The limit is ${mostCharacters}.`;
+        const says = `A server keeps ${Math.max(...sizes)} characters on disk for a few keys, but the limit is ${mostCharacters}.`;
         return Math.max(...sizes) > mostCharacters ? fails(says, { reason: "large disk" }) : null;
       };
     },
@@ -94,6 +94,10 @@ const checksOf = (answer: Answer) => ({
 
   "late-follower": directed(answer, {
     sentence: "a snapshot brings values and sessions to a late follower, and through a power cut",
+    advice: {
+      "not linearizable":
+        "A snapshot must hold the sessions as well as the values. Do both come back after a restart, and when a follower installs it?",
+    },
     nodes: [3],
     seeds: 12,
     script(d) {
@@ -118,6 +122,10 @@ const checksOf = (answer: Answer) => ({
 
   "falsy-values": directed(answer, {
     sentence: 'a snapshot keeps the values 0 and "", and the results false and null',
+    advice: {
+      "not linearizable":
+        'JavaScript treats 0, "" and null as false. Does a snapshot drop such values or results?',
+    },
     nodes: [3],
     seeds: 2,
     script(d) {
@@ -145,6 +153,10 @@ const checksOf = (answer: Answer) => ({
 
   "after-messages": directed(answer, {
     sentence: "a follower catches up even if it crashes just after it has confirmed a snapshot",
+    advice: {
+      "stays behind":
+        "The leader may never repeat a confirmed snapshot. Does the follower sync before it confirms one?",
+    },
     nodes: [3],
     seeds: 16,
     crashAfterMessages: ["C"],

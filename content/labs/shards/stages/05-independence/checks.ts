@@ -1,9 +1,13 @@
 import { fails } from "lightcone/checkers/judge";
 import { partition, type Run } from "lightcone/simulation";
-import { runningAtEnd, unsettled } from "../../checks/invariants.ts";
+import { latestCommit, runningAtEnd, unsettled } from "../../checks/invariants.ts";
 import type { Replica } from "../../checks/replicas.ts";
 import { type Answer, groupOf, replicasOf } from "../../checks/roles.ts";
 import { append, checksOf, get, put, script, switchOff } from "../../checks/scenario.ts";
+
+const advice = {
+  keepServing: "C is down, so one of A's new shards never arrives. Does A serve its other shards meanwhile?",
+};
 
 const bulky = "a bulky value;";
 
@@ -12,10 +16,12 @@ function leftover(run: Run) {
     ({ id, state }) => groupOf(id) === "A" && JSON.stringify((state as Replica).state).includes(bulky),
   );
   if (!keeper) return null;
-  return fails(
-    `Shard 0 has moved to B, but at the end of the run, the state of ${keeper.id} still contains its value "${bulky}".`,
-    { reason: "not deleted" },
-  );
+  return fails(`Shard 0 has moved to B, but ${keeper.id} still stores its data at the end of the run.`, {
+    reason: "not deleted",
+    advice:
+      "Every replica must delete its copy. Does the deletion go through the log, and is a lost confirmation repeated?",
+    event: latestCommit(run, keeper),
+  });
 }
 
 const hasAdopted = ({ facts }: Answer, run: Run) =>
@@ -58,7 +64,17 @@ export function checks(answer: Answer) {
       ...cleanUp,
       faults: [partition({ from: replicasOf("B"), to: replicasOf("A") }, { atMs: 1_400, forMs: 1_100 })],
     },
-    staying: { sentence: "a stuck move does not stop the shards that stay", ...stuck, scripts: using(0) },
-    arrived: { sentence: "a shard works as soon as it has arrived", ...stuck, scripts: using(1) },
+    staying: {
+      sentence: "a stuck move does not stop the shards that stay",
+      advice: { "no progress": advice.keepServing },
+      ...stuck,
+      scripts: using(0),
+    },
+    arrived: {
+      sentence: "a shard works as soon as it has arrived",
+      advice: { "no progress": advice.keepServing },
+      ...stuck,
+      scripts: using(1),
+    },
   });
 }

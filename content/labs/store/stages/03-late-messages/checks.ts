@@ -4,6 +4,11 @@ import type { Answer } from "../../checks/applications.ts";
 import { append, get, put } from "../../checks/operations.ts";
 import { appending, every, mixed, storeChecks, times } from "../../checks/store.ts";
 
+const advice = {
+  oldMessages:
+    "A message can arrive after its client has moved on. Does the server ignore an old request, and the client an old answer?",
+};
+
 const usual = serviceModel(1);
 const veryLate = links({
   ...usual.links,
@@ -19,19 +24,28 @@ function growth(run: Run) {
   const late = sizeAt(events - 1);
   if (late <= early + 200) return null;
   const says = `The server's state grows from ${early} to ${late} characters of JSON, although two clients only overwrite one key.`;
-  return fails(says, { reason: "memory" });
+  return fails(says, {
+    reason: "memory",
+    advice:
+      "A client has one open operation at a time. What does the server still need to know about its earlier ones?",
+  });
 }
 
 export const checks = (answer: Answer) =>
   storeChecks(answer, {
     "late-appends": {
       sentence: "late and duplicated messages change nothing",
+      advice: { "not linearizable": advice.oldMessages },
       scripts: appending,
       harsh: ["stragglers", "duplicates"],
       seeds: 20,
     },
     "very-late": {
       sentence: "a request changes nothing a minute and 150 operations later",
+      advice: {
+        "not linearizable":
+          "A copy of a request can arrive at any later time. Does the server still recognize it after many other operations?",
+      },
       scripts: {
         c1: [...every(5, append("x", "a;"), append("x", "b;")), ...puts(150), ...every(72_000, get("x"))],
       },
@@ -48,6 +62,7 @@ export const checks = (answer: Answer) =>
     },
     "bad-network": {
       sentence: "three clients see one store on a bad network",
+      advice: { "not linearizable": advice.oldMessages },
       scripts: mixed,
       harsh: ["loss", "stragglers", "duplicates"],
       seeds: 100,

@@ -8,10 +8,15 @@ export const checks = (answer: Answer) =>
   lockChecks(answer, mutualExclusion, {
     "one-holder": {
       sentence: "a client acquires and releases a lock twice",
+      advice: {
+        "no progress":
+          "Does the lock hand an operation to the store, and reply when the result arrives? After a release, the lock must be free again.",
+      },
       scripts: { c1: [...holding(5), ...holding(5)] },
     },
     waiting: {
       sentence: "a second client waits until the first releases",
+      advice: { "no progress": "Nobody tells a waiting client that the lock is free. Does it keep looking?" },
       scripts: { c1: holding(12_000), c2: every(200, acquire("door")) },
     },
     "wrong-release": {
@@ -23,6 +28,10 @@ export const checks = (answer: Answer) =>
     },
     "two-names": {
       sentence: "locks with different names are independent",
+      advice: {
+        "no progress":
+          "Holding one lock must not block another. Does each name have its own key in the store?",
+      },
       scripts: {
         c1: every(5, acquire("door"), acquire("gate"), release("door")),
         c2: every(200, acquire("door")),
