@@ -19,6 +19,11 @@ export class Scene {
   get caption(): Locator {
     return this.locator.locator(".lc-scene-caption [aria-live]");
   }
+
+  /** The new values that screen readers hear after the caption. */
+  get changes() {
+    return this.locator.locator(".lc-scene-changes");
+  }
   /** One for each run. Its name describes the moment. */
   get drawings(): Locator {
     return this.locator.locator("svg.lc-floor[role=img]:visible");

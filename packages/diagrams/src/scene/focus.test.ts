@@ -1,4 +1,5 @@
-import { effects, executionOf, scripted, simulate } from "@lightcone/simulation";
+import { checkLinearizability, register } from "@lightcone/checkers";
+import { drop, effects, executionOf, scripted, simulate } from "@lightcone/simulation";
 import { expect, test } from "vitest";
 import { eager, model } from "../../test/scenes.ts";
 import { floorOf, focusedOn, momentAt, sizeOf, stagingOf, storyOf } from "../scene.ts";
@@ -58,6 +59,16 @@ test("the last answer of a run is wrong only if the check or its headline says s
   expect(opened(run, { headline: "The nodes send too many messages." }).red).toEqual([]);
   expect(opened(run, { headline: "Bob reads too much." }).red).toEqual(["Bob"]);
   expect(opened(run, { isChosen: true }).red).toEqual(["Bob"]);
+});
+
+test("the answer that contradicts a wrong one stays in its bubble", () => {
+  const workload = scripted([write, read, { ...read, client: "Ann", at: "A", atMs: 65 }]);
+  const run = simulate(eager, { nodes: 2, model, workload, faults: [drop("A", "B", { nth: 1 })] });
+  const { events, nodes } = executionOf(run);
+  const event = events.findLastIndex(({ node, kind }) => nodes[node] === "Bob" && kind === "message");
+  const { texts, red } = opened(run, { event, historyVerdict: checkLinearizability(register, run.history) });
+  expect(texts).toContain("write 7: done");
+  expect(red).toEqual(["Bob"]);
 });
 
 test("of a crowd of messages, only one to the failing node remains", () => {

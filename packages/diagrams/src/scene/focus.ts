@@ -25,7 +25,12 @@ export function focusedOn(failure: Failure, whole: Staging): Staging {
   const named = namedNodes(execution, headline);
   const staging = withSeatsFor(named, stagedFor(headline, whole));
   const causes = causesOf(execution, event, historyVerdict).map((cause) => cause.event);
-  const steps = stepsTo(execution, event, causes, named);
+  const steps = stepsTo(
+    execution,
+    event,
+    [...causes, ...contradictingAnswer(execution, historyVerdict)],
+    named,
+  );
   const { node } = events[event]!;
   const inConflict = nodesInConflict(staging, event);
   const isAtFault = isKnownToFail(execution, failure) || seemsToFail(staging, event, named);
@@ -68,6 +73,14 @@ function withSeatsFor(nodes: readonly number[], staging: Staging): Staging {
   };
 }
 
+/** The event at which the other client in a verdict got its answer. The causes have it only for standard clients. */
+function contradictingAnswer({ events, nodes }: Execution, verdict: Verdict | undefined): number[] {
+  // A page passes on the sandbox's verdict unchecked.
+  const other = verdict?.kind === "illegal" ? verdict.evidence?.conflict?.operation : undefined;
+  const event = events.findIndex(({ node, at }) => nodes[node] === other?.client && at === other?.returnedAt);
+  return event === -1 ? [] : [event];
+}
+
 const MOST_ADDED = 3;
 
 /** The causes, the last event of each named node that has none among them, and the failing event. */
@@ -92,7 +105,7 @@ function stepsTo(
 function isKnownToFail(execution: Execution, { event, isChosen = false, historyVerdict }: Failure): boolean {
   const { events, violations, appearance } = execution;
   return (
-    isChosen ||
+    (isChosen && events[event]!.kind !== "start") ||
     historyVerdict?.kind === "illegal" ||
     appearance?.wrongAnswer === event ||
     violations.some((violation) => violation.event === event) ||
