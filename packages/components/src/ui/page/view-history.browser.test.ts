@@ -113,3 +113,9 @@ test("after a reload, the next view reuses the entry, or Back skips it", async (
   await go(-1);
   await expectPlace("#before", 0, -1);
 });
+
+test("after the address has changed, a link to the earlier one does not count as Back", async () => {
+  await page.evaluate(() => history.replaceState(history.state, "", "#saved"));
+  await follow("here");
+  await expectPlace("#here", 1, 2);
+});

@@ -14,7 +14,7 @@ export type View = {
 /** The state of a view's entry. Later entries have higher ids, and `openedAt` is the address of the preceding entry. */
 type Entry = { readonly id: number; readonly openedAt: string };
 
-type Place = { readonly entry: Entry | undefined; readonly address: string };
+type Place = { readonly entry: Entry | undefined; readonly address: string; readonly historyLength: number };
 
 /** The open views. A view has null while it waits for its entry. */
 const views = new Map<View, Entry | null>();
@@ -30,6 +30,7 @@ export const hasBackLeftView = (): boolean => hasLeftView;
 export function followHistory(): void {
   lastPlace ??= currentPlace();
   addEventListener("popstate", onStep);
+  addEventListener("pageshow", updatePlace); // the reader may return from another page
 }
 
 /** Returns a function to call when the view has closed. */
@@ -47,7 +48,12 @@ export function enterView(view: View): () => void {
 export const stateWithoutView = (): unknown =>
   history.state && { ...history.state, lightconeView: undefined };
 
-const currentPlace = (): Place => ({ entry: history.state?.lightconeView, address: location.href });
+const currentPlace = (): Place => ({
+  entry: history.state?.lightconeView,
+  address: location.href,
+  historyLength: history.length,
+});
+const updatePlace = (): void => void (lastPlace = currentPlace());
 const idOf = ({ entry }: Place): number => entry?.id ?? 0;
 const isUnused = ({ entry }: Place): boolean =>
   entry !== undefined && ![...views.values()].some((used) => used?.id === entry.id);
@@ -82,10 +88,14 @@ function onStep(): void {
   const from = lastPlace!;
   const to = currentPlace();
   lastPlace = to;
-  hasLeftView = precedes(to, from.entry);
+  // A link may lead to the address at which a view was opened, but it is not a step back.
+  const isNewEntry = history.state === null && to.historyLength !== from.historyLength;
+  hasLeftView = !isNewEntry && precedes(to, from.entry);
   if (hasLeftView) setTimeout(() => (history.scrollRestoration = "auto"));
 
-  const left = [...views].filter(([, entry]) => entry && entry.id <= idOf(from) && precedes(to, entry));
+  const left = [...views].filter(
+    ([, entry]) => !isNewEntry && entry && entry.id <= idOf(from) && precedes(to, entry),
+  );
   for (const [view] of left.reverse()) view.close();
   if (isGoingBack) {
     isGoingBack = false;
