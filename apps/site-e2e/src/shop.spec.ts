@@ -61,7 +61,11 @@ test("each stage opens with its whole task in view, and its scene below it", asy
   }
 
   await page.setViewportSize({ width: 360, height: 740 });
+  // On a phone, the header scrolls away and leaves the whole window to the lab.
+  await page
+    .locator(".lc-lab")
+    .evaluate((lab) => scrollBy({ top: lab.getBoundingClientRect().top, behavior: "instant" }));
   await expect(task).toBeInViewport({ ratio: 1 });
-  await scene.scrollIntoViewIfNeeded();
+  await scene.evaluate((player) => player.scrollIntoView({ block: "end", behavior: "instant" }));
   await expect(scene.locator("[data-do=next]")).toBeInViewport();
 });
