@@ -13,7 +13,16 @@ import { checkedOptions } from "@lightcone/simulation/parts";
 import { crashesOnly, faultLimit, noLoss } from "../shared/assumptions.ts";
 import { areIdentical } from "../shared/cached.ts";
 import { timelyRounds } from "../shared/timing-assumptions.ts";
-import { alwaysOf, eventuallyWithin, inputOf, type Inputs, sometimesOf, union } from "./consensus.ts";
+import {
+  agreement,
+  alwaysOf,
+  eventuallyWithin,
+  inputOf,
+  type Inputs,
+  sometimesOf,
+  union,
+  validity,
+} from "./consensus.ts";
 import { floodSetOptions } from "./option-rules.ts";
 
 /** All values that the sender knows. */
@@ -41,6 +50,9 @@ export const defaultValue = 0;
 /** Decides the only known value, or the default if there are several. */
 export const decide = (W: readonly number[]): number => (W.length === 1 ? W[0]! : defaultValue);
 
+const outcomeOf = (node: string, { W, decision }: State): string =>
+  `${node} has heard ${W.length === 1 ? "only " : ""}of ${W.join(" and ")} and decides ${decision}`;
+
 /**
  * Only the rounds, without a clock: for `inRounds` or `playRounds`.
  *
@@ -63,6 +75,15 @@ export const floodSetRounds = ({ inputs, f, rounds = f + 1 }: Options): RoundAlg
   },
 
   always: alwaysOf(inputs),
+
+  explain: {
+    [agreement](nodes, { node, state: { inner } }) {
+      const other = nodes.find(({ state }) => ![null, inner.decision].includes(state.inner.decision))!;
+      return `The nodes disagree after round ${rounds}: ${outcomeOf(other.id, other.state.inner)}, but ${outcomeOf(node, inner)}.`;
+    },
+    [validity]: (_, { node, state }) =>
+      `Every node started with ${inputs[0]}, but ${outcomeOf(node, state.inner)}.`,
+  },
 
   onStep: {
     "a node forgets no value": (before, _event, after) =>

@@ -168,6 +168,28 @@ export const brachaBroadcast = (options: Options, rules: Rules = brachaRules) =>
       },
     },
 
+    explain: {
+      [agreement](nodes, { node, state }) {
+        const other = nodes.filter(isDelivered).find(({ id }) => id !== node)!;
+        return `${node} delivers ${state.delivered}, but ${other.id} has delivered ${other.state.delivered}.`;
+      },
+      [integrity]: (_, { node, state }) =>
+        `${node} delivers ${state.delivered}, although the honest sender ${sender} has sent ${value}.`,
+      [totality](nodes) {
+        const { id, state } = nodes.find(isDelivered)!;
+        const waiting = nodes.find((node) => !isDelivered(node))!;
+        return `${id} has delivered ${state.delivered}, but ${waiting.id} has not, even with every Echo and Ready that the correct nodes have sent.`;
+      },
+      [validity](nodes) {
+        const { id, state } = nodes.find((node) => node.up && !isDelivered(node))!;
+        const reason =
+          state.ready === null
+            ? `echoes from ${state.echoes[value]?.length ?? 0} of the nodes do not make it ready`
+            : `it still waits when ${state.readies[value]?.length ?? 0} of the nodes are ready`;
+        return `The sender is honest, but ${id} never delivers its value: ${reason}.`;
+      },
+    },
+
     sometimes: {
       "some have delivered, and others not yet": (nodes) => new Set(nodes.map(isDelivered)).size > 1,
       "correct nodes have echoed different values": (nodes) =>

@@ -161,6 +161,17 @@ export const bank = (rules: Rules = writeAhead, options: Partial<BankOptions> = 
       }),
     },
 
+    explain: {
+      [noMoneyLost]([a], { past }) {
+        const { alice, bob } = a!.state.bank;
+        const crashes = past.filter(({ kind, node }) => kind === "crash" && node === a!.id).length;
+        const when = ["Without any crash", "After a crash"][crashes] ?? `After ${crashes} crashes`;
+        return `${when}, Alice has ${alice} and Bob has ${bob}, so the bank holds ${alice + bob} instead of 30.`;
+      },
+      [paidForGood]: ([a, b]) =>
+        `The client was told that Bob has been paid ${10 * b!.state.paid}, but he has ${a!.state.bank.bob}, and the log does not make up for it.`,
+    },
+
     sometimes: { "a payment is acknowledged": ([, b]) => b!.state.paid > 0 },
   });
 };

@@ -70,6 +70,13 @@ type Passage = { readonly fault: Place | null; readonly copy: Copy; readonly fro
 const conditionOf = ({ damagedBy }: Copy) =>
   damagedBy.length === 0 ? "intact" : `damaged by ${damagedBy.join(", ")}`;
 
+const placeWords: Record<Place, string> = {
+  disk: "on a disk",
+  memory: "in a computer's memory",
+  link: "on a link",
+  router: "in a router",
+};
+
 const { send, choose } = effects<Message, Timer>();
 
 const isFirst = ({ self, cluster }: Context) => self === cluster[0];
@@ -163,6 +170,13 @@ export const fileTransfer = (options: Partial<Options> = {}) => {
 
     always: {
       [faithful]: (nodes) => !isOver(nodes) || nodes.at(-1)!.state.copy!.damagedBy.length === 0,
+    },
+    explain: {
+      [faithful](nodes) {
+        const { id, state } = nodes.at(-1)!;
+        const places = state.copy!.damagedBy.map((place) => placeWords[place]);
+        return `The file is damaged ${places.join(" and ")}, but no check notices, and ${id} accepts it.`;
+      },
     },
     sometimes: { [arrives]: (nodes) => isOver(nodes) && nodes.at(-1)!.state.copy!.damagedBy.length === 0 },
     onStep: { [oneAtATime]: isAssumed },

@@ -126,6 +126,20 @@ export const workQueue = (work: Work = remember, options: Partial<Options> = {})
       },
     },
 
+    explain: {
+      [once](nodes) {
+        const { queue, worker } = pair(nodes);
+        return `The worker's count is ${worker.state.count}, although the queue has only got as far as job ${Math.min(queue.next, jobs)}.`;
+      },
+      [kept](nodes, { past }) {
+        const { queue, worker } = pair(nodes);
+        const hasCrashed = past.some(({ kind, node }) => kind === "crash" && node === worker.id);
+        return `The worker has told the queue that job ${queue.next - 1} is done, but ${hasCrashed ? "after a crash, " : ""}its count is only ${worker.state.count}.`;
+      },
+      [allDone]: (nodes) =>
+        `The queue is stuck at job ${pair(nodes).queue.next}, because it never hears that this job is done.`,
+    },
+
     sometimes: { [allDone]: (nodes) => pair(nodes).queue.next > jobs },
 
     eventually: { [allDone]: { withinMs: 100 * againMs, holds: (nodes) => pair(nodes).queue.next > jobs } },

@@ -4,7 +4,7 @@
  * does with it. Both may crash: their state is on disk, and the shop repeats its call after a restart.
  * Left out: a shop that gives up, and keys that expire.
  */
-import { type Context, defineProtocol, effects } from "@lightcone/simulation";
+import { areDistinct, type Context, defineProtocol, effects } from "@lightcone/simulation";
 import { checkedOptions } from "@lightcone/simulation/parts";
 import { benignFaults } from "../shared/assumptions.ts";
 
@@ -87,6 +87,18 @@ export function payments(options: PaymentRules) {
       context.self === context.cluster[0] ? call(party, context) : [party],
 
     always: { [paidOnce]: ([, bank]) => bank!.state.account.charged <= total },
+    explain: {
+      [paidOnce](_, { state, past }) {
+        const charged = past
+          .filter(
+            (event) =>
+              event.message?.type === "Pay" && event.state.account.charged > event.before!.account.charged,
+          )
+          .map(({ message }) => message!["payment"]);
+        const mistake = areDistinct(charged) ? "too much for a payment" : "again when a call is repeated";
+        return `The bank charges ${mistake}, so the customer pays ${state.account.charged} cents for goods that cost ${total}.`;
+      },
+    },
     sometimes: { "everything is paid": ([, bank]) => bank!.state.account.charged === total },
   });
 }

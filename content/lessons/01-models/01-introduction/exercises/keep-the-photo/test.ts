@@ -8,10 +8,16 @@ judge({
     const run = upload(plan, "none", "neither");
     const [phone] = run.worldAt(run.metrics.events - 1).nodes;
     if (phone!.state!.hasPhoto)
-      return fails("The phone never hears `Saved`.", { reason: "silent", shows: run });
+      return fails("Nothing fails in this run, yet the phone is never told that its photo is saved.", {
+        reason: "silent",
+        shows: run,
+      });
     return (
       !plan.afterCopied.includes("copy to B") ||
-      fails("A and B never stop copying.", { reason: "endless", shows: run })
+      fails("B already has the photo, but A keeps sending it copies, and never stops.", {
+        reason: "endless",
+        shows: run,
+      })
     );
   },
 

@@ -1,4 +1,4 @@
-/** The photo is safe, but the phone can never free its storage. Which messages have to lead up to `Saved`? */
+/** Without `Saved`, the phone can never free its storage. Which messages have to lead up to it? */
 const plan: Plan = {
   afterUpload: ["copy to B"],
   afterCopied: [],

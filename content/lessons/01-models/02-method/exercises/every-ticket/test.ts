@@ -4,20 +4,38 @@ import { type NodeView, simulate, synchronous, systemModel } from "@lightcone/si
 const _slow = systemModel({ timing: synchronous({ deltaMs: 200 }) });
 const _nodes = ["Office", "Ann", "Bob", "Carl", "Dora", "Emil"];
 
+type _Nodes = readonly NodeView<Owner>[];
+const _property = "the alarm rings exactly when a ticket is not in the book";
+const _violated = `“${_property}” is violated.`;
+
+const _bookIn = ([office]: _Nodes) => office!.state;
+const _ticketsIn = ([, ...customers]: _Nodes) =>
+  customers.filter(({ id, state }) => state === id).map(({ id }) => id);
+const _isWell: typeof isBooked = (book, tickets) => tickets.every((customer) => customer === book);
+
+function _explain(nodes: _Nodes) {
+  const book = _bookIn(nodes);
+  const tickets = _ticketsIn(nodes);
+  const holders = `${tickets.join(" and ") || "nobody"} ${tickets.length > 1 ? "hold" : "holds"} a ticket`;
+  const facts = `The book ${book === null ? "is empty" : `names ${book}`}, and ${holders}.`;
+  return _isWell(book, tickets)
+    ? `${facts} Nothing is wrong with that, but your property raises the alarm.`
+    : `${facts} That calls for an alarm, but your property says that all is well.`;
+}
+
 /** One morning, watched by a property of book and tickets. */
 const _watched = (isWell: typeof isBooked) => (seed: number) => {
-  const isFine = ([office, ...customers]: readonly NodeView<Owner>[]) =>
-    isWell(
-      office!.state,
-      customers.filter(({ id, state }) => state === id).map(({ id }) => id),
-    );
-  const always = { "every ticket is in the book": isFine };
-  return simulate({ ...nightTrain, always }, { nodes: _nodes, model: _slow, seed });
+  const always = { [_property]: (nodes: _Nodes) => isWell(_bookIn(nodes), _ticketsIn(nodes)) };
+  const explain = { [_property]: _explain };
+  return simulate({ ...nightTrain, always, explain }, { nodes: _nodes, model: _slow, seed });
 };
-
 const _alarm = (run: ReturnType<typeof morning>) => run.violations[0]?.event ?? null;
 const _yours = _watched(isBooked);
-const _truth = _watched((book, tickets) => tickets.every((customer) => customer === book));
+const _truth = _watched(_isWell);
+
+// These runs fail where the answer is wrong, so they still show its mistake after they are shrunk.
+const _falseAlarm = _watched((book, tickets) => !_isWell(book, tickets) || isBooked(book, tickets));
+const _missedAlarm = _watched((book, tickets) => _isWell(book, tickets) || !isBooked(book, tickets));
 
 const _mornings = Array.from({ length: 200 }, (_, i) => {
   const seed = i + 1;
@@ -26,30 +44,20 @@ const _mornings = Array.from({ length: 200 }, (_, i) => {
 const _bad = _mornings.filter(({ expected }) => expected !== null);
 
 judge({
-  "no alarm on a morning on which all is well": () => {
-    const wrong = _mornings.filter(({ expected, given }) => expected === null && given !== null);
-    if (wrong.length === 0) return true;
-    return fails(`Your property raises an alarm on ${wrong.length} good mornings.`, {
-      reason: "false alarm",
-      shows: _yours(wrong[0]!.seed),
-    });
+  "there is no alarm on a morning on which all is well": () => {
+    const wrong = _mornings.find(({ expected, given }) => expected === null && given !== null);
+    return !wrong || fails(_violated, { reason: "false alarm", shows: _falseAlarm(wrong.seed) });
   },
 
-  "an alarm on every bad morning": () => {
+  "there is an alarm on every bad morning": () => {
     const missed = _bad.filter(({ given }) => given === null);
     if (missed.length === 0) return true;
     const reason = missed.length === _bad.length ? "silent on all" : "silent on some";
-    return fails(
-      `Your property raises no alarm on ${missed.length} of ${_bad.length} bad mornings. The picture shows a mistake that it misses.`,
-      {
-        reason,
-        shows: _truth(missed[0]!.seed),
-      },
-    );
+    return fails(_violated, { reason, shows: _missedAlarm(missed[0]!.seed) });
   },
 
-  "the alarm comes as soon as the book does not know of a ticket": () => {
+  "the alarm comes as soon as a ticket is not in the book": () => {
     const late = _bad.find(({ expected, given }) => given !== null && given > expected!);
-    return !late || fails("It comes later than it could.", { reason: "late", shows: _truth(late.seed) });
+    return !late || fails(_violated, { reason: "late", shows: _missedAlarm(late.seed) });
   },
 });

@@ -1,5 +1,2 @@
-/**
- * The alarm never rings. On a bad morning two customers hold a ticket, and the book has one name. Does your property
- * compare the names?
- */
+/** Your alarm stays silent on every bad morning. Does it compare the names on the tickets with the one in the book? */
 const isBooked = (book: Owner, tickets: readonly string[]) => tickets.length === 0 || book !== null;

@@ -1,6 +1,5 @@
 /**
- * The alarm is silent on some bad mornings. They end with two customers who hold a ticket, and only one of them is in the
- * book. Which tickets have to be in it?
+ * You catch some bad mornings, but not all. If two customers hold a ticket, how many of them have to be in the book?
  */
 const isBooked = (book: Owner, tickets: readonly string[]) =>
   tickets.length === 0 || tickets.some((customer) => customer === book);

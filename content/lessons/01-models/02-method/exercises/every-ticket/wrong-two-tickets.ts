@@ -1,5 +1,5 @@
 /**
- * You find all bad mornings, some of them a little late. As soon as Bob's name is written over Ann's, her ticket and the
- * book disagree, even if Bob's ticket is still under way. What should be compared with what?
+ * Your alarm does ring in the end, but too late. A ticket and the book can disagree before the second ticket arrives.
+ * What do you need to compare?
  */
 const isBooked = (book: Owner, tickets: readonly string[]) => tickets.length <= 1;

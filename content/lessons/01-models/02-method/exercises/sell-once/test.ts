@@ -16,7 +16,7 @@ const _office = {
 };
 
 judge({
-  "whoever comes first gets the seat": () => {
+  "the first customer gets the seat": () => {
     const refused = ["Ann", "Bob", "Carl"].find((customer) => sell(null, customer)[1] !== "Ticket");
     return !refused || `${refused} comes first, but the second item of your result is not "Ticket".`;
   },

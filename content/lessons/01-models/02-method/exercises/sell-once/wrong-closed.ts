@@ -1,7 +1,4 @@
-/**
- * The seat is free, and yet the first customer gets the answer _No_. A seat that is never sold is not sold once. Which
- * customer should get it?
- */
+/** A seat that's never sold isn't sold once. What should `sell` answer while `owner` is still null? */
 const sell = (owner: Owner, customer: string): readonly [Owner, "Ticket" | "No"] => {
   return [owner, "No"];
 };

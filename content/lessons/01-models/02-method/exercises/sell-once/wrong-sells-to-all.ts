@@ -1,7 +1,4 @@
-/**
- * Two customers hold a ticket for one seat. When a `Buy` comes, somebody else may have bought the seat since this customer
- * asked. How does the office know?
- */
+/** By the time a `Buy` arrives, somebody else may have bought the seat. How can the office tell? */
 const sell = (owner: Owner, customer: string): readonly [Owner, "Ticket" | "No"] => {
   return [owner ?? customer, "Ticket"];
 };

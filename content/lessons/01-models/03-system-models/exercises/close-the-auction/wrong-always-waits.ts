@@ -1,4 +1,4 @@
-/** Every bidder has answered, so waiting can teach A nothing more. How can `onBid` tell that it has the last bid? */
+/** Once every bidder has answered, there's nothing left to wait for. How can `onBid` tell that it has the last bid? */
 type Auction = { bids: Bid[]; isOverdue: boolean; isSold: boolean };
 
 const auctioneer: Auctioneer<Auction> = {

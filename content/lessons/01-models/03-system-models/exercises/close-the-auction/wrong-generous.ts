@@ -1,4 +1,4 @@
-/** A goes on waiting for a bidder that must have crashed. How long a silence proves that on this network? */
+/** On this network, how long a silence proves that a bidder has crashed? */
 type Auction = { bids: Bid[]; isOverdue: boolean; isSold: boolean };
 
 const auctioneer: Auctioneer<Auction> = {

@@ -1,4 +1,4 @@
-/** A had received a higher bid than the one that it chose. Bids arrive in any order, so compare their `dollars`. */
+/** The higher bid was already there. Bids arrive in any order, so keep them all, and compare their `dollars`. */
 type Auction = { bids: Bid[]; isOverdue: boolean; isSold: boolean };
 
 const auctioneer: Auctioneer<Auction> = {

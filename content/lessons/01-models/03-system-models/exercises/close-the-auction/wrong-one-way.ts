@@ -1,7 +1,4 @@
-/**
- * A sells while a better bid can still come. Which messages have to travel before A has a bid, and how long may
- * each of them take?
- */
+/** Which messages have to travel before A has a bid, and how long may each of them take? */
 type Auction = { bids: Bid[]; isOverdue: boolean; isSold: boolean };
 
 const auctioneer: Auctioneer<Auction> = {

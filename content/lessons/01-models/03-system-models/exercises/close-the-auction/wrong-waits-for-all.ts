@@ -1,4 +1,4 @@
-/** A has a bid, but keeps the lamp. A crashed bidder never answers. What can make A act when no message arrives? */
+/** Some handler has to sell, even if a crashed bidder never answers. What can make A act when no message arrives? */
 type Auction = { bids: Bid[]; isOverdue: boolean; isSold: boolean };
 
 const auctioneer: Auctioneer<Auction> = {

@@ -29,6 +29,10 @@ const _detector: typeof _ping = {
     "A suspects no running node": (nodes) =>
       nodes.every(({ id, up }) => !up || !nodes.some(({ state }) => state?.suspected.includes(id))),
   },
+  explain: {
+    "A suspects no running node": (_, { state: { suspected } }) =>
+      `A gives up after ${settings.timeoutMs} ms and takes ${suspected.join(" and ")} for dead, although nobody has crashed.`,
+  },
   label: ({ type }) => type,
   view({ waitingFor, suspected }, { self }) {
     if (self !== "A") return { role: "healthy" };
@@ -42,7 +46,7 @@ const _detector: typeof _ping = {
       if (message?.type === "Pong") return `${from}'s answer arrives.`;
       const { suspected } = state as State;
       if (timer !== "timeout" || suspected.length === 0) return undefined;
-      return `After ${settings.timeoutMs} ms without an answer, A takes ${suspected.join(" and ")} for dead.`;
+      return `A's timeout expires before it has heard from ${suspected.join(" or ")}.`;
     },
   },
 };
@@ -82,14 +86,17 @@ judge({
     times.push(_noticedAfter(_justAnsweredMs, _quick));
     const isNever = times.includes(null);
     const longest = Math.ceil(Math.max(...times.map((time) => time ?? 0)));
-    if (isNever) return fails("After some crashes, A never suspects the node.", { reason: "never" });
+    if (isNever) return fails("B crashes, and A never suspects it.", { reason: "never" });
     // The timeout is to blame if no period that the last check allows can make up for it.
     const reason = settings.timeoutMs > 100 ? "late by timeout" : "late by period";
-    return longest <= 300 || fails(`After one crash, it takes ${longest} ms.`, { reason });
+    return (
+      longest <= 300 ||
+      fails(`If B crashes at the worst moment, A needs ${longest} ms to notice.`, { reason })
+    );
   },
 
   "the nodes send at most 20 messages per second": () => {
     const { sent } = simulate(_detector, { ..._options, seed: 1, until: { timeMs: 3999 } }).metrics;
-    return sent <= 80 || `They send ${Math.round(sent / 4)} per second.`;
+    return sent <= 80 || `They send about ${Math.round(sent / 4)} messages per second.`;
   },
 });

@@ -1,5 +1,2 @@
-/**
- * A suspects nodes that are still running, because their answers arrive after the timeout. Which messages have to
- * arrive within the timeout, and how slow may each of them be?
- */
+/** Which messages have to travel before A has an answer, and how long may each of them take? */
 const settings = { periodMs: 200, timeoutMs: 40 };

@@ -27,9 +27,10 @@ function _splitVote(pick: Picker) {
 
 judge({
   "a node that has not voted yet votes for the first candidate that asks": () =>
-    grants(null, "B") || "It refuses.",
+    grants(null, "B") || "B asks first, and the node refuses.",
 
-  "a node that has voted for B does not vote for C": () => !grants("B", "C") || "It votes again.",
+  "a node that has voted for B does not vote for C": () =>
+    !grants("B", "C") || "C asks next, and gets the node's vote too.",
 
   "at most one of three nodes leads, in every order of events": () =>
     explore(_protocol, { nodes: 3, model: _calm }),

@@ -1,7 +1,4 @@
-/**
- * Among two nodes, both lead. Each has only its own vote. How many votes guarantee that two winners always **share a
- * voter**?
- */
+/** Half of the votes can be won twice. How many votes guarantee that two winners **share a voter**? */
 import type { NodeId } from "lightcone/simulation";
 
 const grants = (votedFor: NodeId | null, candidate: NodeId): boolean => votedFor === null;

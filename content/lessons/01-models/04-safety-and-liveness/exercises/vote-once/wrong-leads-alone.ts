@@ -1,7 +1,4 @@
-/**
- * Two of three nodes lead. Look at the votes that each of them has counted. Do they share a voter, and if so, why did
- * it vote twice?
- */
+/** Do the two leaders share a voter? If so, why did it vote twice? If not, how many votes should it take to win? */
 import type { NodeId } from "lightcone/simulation";
 
 const grants = (votedFor: NodeId | null, candidate: NodeId): boolean => votedFor === null;

@@ -1,7 +1,4 @@
-/**
- * Among four nodes, two candidates lead. Which votes has each of them counted? How many votes guarantee that two
- * winners always **share a voter**, for any number of nodes?
- */
+/** How many votes guarantee that two winners **share a voter**, whatever the size of the cluster? */
 import type { NodeId } from "lightcone/simulation";
 
 const grants = (votedFor: NodeId | null, candidate: NodeId): boolean => votedFor === null;

@@ -1,7 +1,4 @@
-/**
- * If one node has crashed, no candidate ever gets enough votes. How many votes can a candidate still get if one of
- * three nodes does not answer?
- */
+/** If one of three nodes has crashed, how many votes can a candidate still get? Are they enough for your `wins`? */
 import type { NodeId } from "lightcone/simulation";
 
 const grants = (votedFor: NodeId | null, candidate: NodeId): boolean => votedFor === null;

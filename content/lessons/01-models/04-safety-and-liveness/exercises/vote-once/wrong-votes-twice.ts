@@ -1,7 +1,4 @@
-/**
- * A node that has already voted for B also votes for C, and both count its vote. If messages are slow enough, both
- * can win. What must a node check before it votes?
- */
+/** A vote that's given twice can elect two leaders. What must a node check before it votes? */
 import type { NodeId } from "lightcone/simulation";
 
 const grants = (votedFor: NodeId | null, candidate: NodeId): boolean => true;

@@ -41,7 +41,17 @@ const _isAlike = (run: ReturnType<typeof _worst>) => {
   if (violated === undefined) return true;
   return fails(`“${violated}” is violated.`, {
     reason: violated === agreement ? _cause() : "other",
-    shows: run,
+    shows: run.drawn({
+      narrate({ node, timer, state: { round, inner } }) {
+        const decision = inner.decision === null ? "" : `, and decides ${inner.decision}`;
+        return (
+          timer !== null && `${node} ends round ${round - 1} knowing ${inner.W.join(" and ")}${decision}.`
+        );
+      },
+    }),
+    // Without its crash, a node would seem to withhold messages for no reason.
+    isSame: ({ violations, options }) =>
+      violations[0]?.property === violated && options.faults.length === run.options.faults.length,
   });
 };
 

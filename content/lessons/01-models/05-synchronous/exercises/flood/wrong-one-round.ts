@@ -1,6 +1,3 @@
-/**
- * One crash is enough to cause a disagreement. A node sends its vote to one other node and crashes. After that, there
- * is no round left in which the other node could pass the vote on. How many rounds do you need?
- */
+/** A crashing node may reach only one of the others. When does that one get to pass the vote on? */
 const howMany = (f: number) => 1;
 const tells = (own: number, known: readonly number[]) => known;

@@ -1,6 +1,6 @@
 /**
- * More rounds alone do not help if nodes do not pass on what they have learned. In this run, a node knows A's vote
- * and others do not. What should this node send in the next round?
+ * However many rounds you add, they won't help unless nodes pass on what they've learned. What should a node send once
+ * it has heard A's vote?
  */
 const howMany = (f: number) => f + 1;
 const tells = (own: number, known: readonly number[]) => [own];

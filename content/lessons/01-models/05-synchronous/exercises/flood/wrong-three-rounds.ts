@@ -1,6 +1,6 @@
 /**
- * Your rounds are enough for two crashes, but not for three. Each additional crash can disturb another round. How
- * does the number of rounds depend on `f`?
+ * Your rounds are enough for two crashes, but each further crash can spoil another one. How does their number depend on
+ * `f`?
  */
 const howMany = (f: number) => 3;
 const tells = (own: number, known: readonly number[]) => known;

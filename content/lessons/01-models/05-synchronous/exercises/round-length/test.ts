@@ -11,7 +11,15 @@ const _networks = [
 
 /** The slowest run on a network, with the largest difference between the clocks. */
 const _worst = ({ deltaMs, skewMs }: { deltaMs: number; skewMs: number }) =>
-  simulate(greetings(roundLength(deltaMs, skewMs), skewMs), { nodes: 2, model: slowest(deltaMs) });
+  simulate(greetings(roundLength(deltaMs, skewMs), skewMs), { nodes: 2, model: slowest(deltaMs) }).drawn({
+    as: "space-time",
+    narrate({ node, from, received, timer, state, timeMs }) {
+      if (timer !== null) return state.round <= 3 && `At ${timeMs} ms, ${node} starts round ${state.round}.`;
+      if (received === null) return undefined;
+      const verdict = received.round < state.round ? ", which has already ended that round" : " in time";
+      return `At ${timeMs} ms, ${from}'s message for round ${received.round} reaches ${node}${verdict}.`;
+    },
+  });
 
 /** One millisecond more than necessary is allowed, after rounding up. */
 const _isShort = (networks: typeof _networks) => {

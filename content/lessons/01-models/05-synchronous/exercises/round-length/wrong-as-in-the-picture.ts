@@ -1,5 +1,5 @@
 /**
- * On one of our networks, a single message takes longer than your whole round. We test your formula on several
- * networks, not only on the one in the picture. What do `deltaMs` and `skewMs` tell you about the network?
+ * We try several networks, and on one of them a single message outlasts your whole round. What do `deltaMs` and
+ * `skewMs` tell you about the network?
  */
 const roundLength = (deltaMs: number, skewMs: number) => 70;

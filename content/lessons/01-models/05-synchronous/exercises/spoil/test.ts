@@ -5,7 +5,16 @@ const _run = runPattern(
   floodSetRounds({ inputs: [0, 1, 1, 1, 1], f: 3, rounds: 3 }),
   ["A", "B", "C", "D", "E"],
   spoiling,
-);
+).drawn({
+  narrate({ node, timer, before, state: { round, inner } }) {
+    if (timer === null) return undefined;
+    if (inner.decision !== null)
+      return `${node} ends the last round knowing ${inner.W.join(" and ")}, and decides ${inner.decision}.`;
+    return (
+      inner.W.includes(0) && !before!.inner.W.includes(0) && `${node} learns of the 0 in round ${round - 1}.`
+    );
+  },
+});
 
 const _decisions = _run
   .worldAt(_run.metrics.events - 1)
@@ -27,5 +36,8 @@ judge({
 
   "two of the remaining nodes decide differently": () =>
     _run.violations.some(({ property }) => property === agreement) ||
-    fails(`All of them decide ${_decisions[0]}.`, { reason: _reason(), shows: _run }),
+    fails(`All the surviving nodes decide ${_decisions[0]}, but you were to make two of them disagree.`, {
+      reason: _reason(),
+      shows: _run,
+    }),
 });

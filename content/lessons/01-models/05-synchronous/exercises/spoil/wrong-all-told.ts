@@ -1,6 +1,6 @@
 /**
- * All nodes decide 0, although every round has a crash. Before the end, the 0 has reached all remaining nodes. Which
- * of them should not receive it?
+ * Every round has a crash, yet the 0 still reached every survivor. A node that knows it and doesn't crash tells
+ * everybody, so who may hear it, and when?
  */
 import type { CrashPattern } from "lightcone/protocols/flood-set";
 

@@ -1,6 +1,6 @@
 /**
- * All nodes decide 0. In one of the rounds, a node that knew the 0 sent it to everybody, because no node crashed. How
- * can you distribute three crashes, so that every round has one?
+ * One of your rounds has no crash, and after such a round, all nodes know the same votes. How can you spread three
+ * crashes over three rounds?
  */
 import type { CrashPattern } from "lightcone/protocols/flood-set";
 

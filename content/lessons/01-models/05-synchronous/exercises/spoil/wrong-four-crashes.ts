@@ -1,6 +1,4 @@
-/**
- * You use more than three crashes. Three are enough. How many rounds can each crash disturb?
- */
+/** Three crashes are enough. How many rounds can each of them spoil? */
 import type { CrashPattern } from "lightcone/protocols/flood-set";
 
 const spoiling: CrashPattern = [

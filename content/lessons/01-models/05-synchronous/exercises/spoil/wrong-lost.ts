@@ -1,7 +1,4 @@
-/**
- * All nodes decide 1, because every node that knew the 0 has crashed. Which nodes must still receive the 0,
- * and which ones must not?
- */
+/** The 0 died with the nodes that knew it. Which survivor should still receive it, and which shouldn't? */
 import type { CrashPattern } from "lightcone/protocols/flood-set";
 
 const spoiling: CrashPattern = [

@@ -19,7 +19,7 @@ const _noneIs = (wrong: (pair: _Pair) => boolean, reason: string | null = null) 
   return (
     !first ||
     fails(
-      `Your answer is wrong for ${others.length + 1} pairs, such as ${_told(first.a)} and ${_told(first.b)}.`,
+      `isEarlier gets ${others.length + 1} pairs wrong, such as a = ${_told(first.a)} and b = ${_told(first.b)}.`,
       {
         reason,
       },

@@ -1,8 +1,24 @@
 import { fails, judge, privateSeed } from "lightcone/checkers/judge";
-import { adjacency, asynchronous, scripted, simulate, systemModel } from "lightcone/simulation";
+import {
+  adjacency,
+  asynchronous,
+  executionOf,
+  type Run,
+  scripted,
+  simulate,
+  systemModel,
+} from "lightcone/simulation";
 
 const _maxEvents = 500;
 const _dayMs = 86_400_000;
+
+/** The event in which the client gets its answer, if it does. */
+function _answerIn(run: Run) {
+  const event = executionOf(run).events.findIndex(
+    ({ kind, node }) => kind === "message" && run.names[node] === "client",
+  );
+  return event < 0 ? undefined : event;
+}
 
 /** Asks for the total in one garage. Each cable, such as "AB", links two sensors. */
 function _count(cables: string[], seed: number) {
@@ -25,14 +41,21 @@ function _count(cables: string[], seed: number) {
   });
 
   const failure = (reason: string, text: string) =>
-    fails(`With the links ${cables.join(", ")}, ${text}.`, { reason, shows: run });
+    fails(`The client asks ${request.at}, one of ${nodes.length} sensors, ${text}.`, {
+      reason,
+      shows: run,
+      event: reason === "endless" ? undefined : _answerIn(run),
+    });
   const answer = run.history.find(({ kind }) => kind === "ok");
   if (run.metrics.events >= _maxEvents)
-    return failure("endless", `the sensors are still busy after ${_maxEvents} events`);
-  if (!answer) return failure("no answer", "the client gets no answer");
+    return failure(
+      "endless",
+      `and the sensors don't come to rest: they're still busy after ${_maxEvents} events`,
+    );
+  if (!answer) return failure("no answer", "but never gets an answer");
   return (
     answer.result === total ||
-    failure("wrong total", `the answer is ${JSON.stringify(answer.result)}, but there are ${total} cars`)
+    failure("wrong total", `and is told ${JSON.stringify(answer.result)}, but the garage has ${total} cars`)
   );
 }
 

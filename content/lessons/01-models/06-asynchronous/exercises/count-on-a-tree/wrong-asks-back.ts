@@ -1,4 +1,4 @@
-/** The messages never stop. Does a sensor send something back that makes its neighbor start over? */
+/** Does a sensor send something back that makes its neighbor start over? */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type TreeCount = { type: "Count" };

@@ -3,7 +3,9 @@ import {
   adjacency,
   asynchronous,
   delay,
+  executionOf,
   type Fault,
+  type Run,
   scripted,
   simulate,
   systemModel,
@@ -11,6 +13,14 @@ import {
 
 const _maxEvents = 3000;
 const _hourMs = 3_600_000;
+
+/** The event in which the client gets its answer, if it does. */
+function _answerIn(run: Run) {
+  const event = executionOf(run).events.findIndex(
+    ({ kind, node }) => kind === "message" && run.names[node] === "client",
+  );
+  return event < 0 ? undefined : event;
+}
 
 /** Asks for the total in one garage. Each cable, such as "AB", links two sensors. */
 function _count(cables: string[], seed: number, faults: Fault[]) {
@@ -20,6 +30,7 @@ function _count(cables: string[], seed: number, faults: Fault[]) {
   // Some levels are empty, and some have equal counts.
   const cars = nodes.map((_, level) => ((seed + level) % 4) * (seed + 2));
   const total = cars.reduce((sum, count) => sum + count);
+  const asked = nodes[seed % nodes.length]!;
   const run = simulate(sensor(cars[0]!), {
     nodes,
     seed: privateSeed(seed),
@@ -29,28 +40,31 @@ function _count(cables: string[], seed: number, faults: Fault[]) {
       topology: adjacency(Object.fromEntries(nodes.map((node) => [node, neighborsOf(node)]))),
     }),
     faults,
-    workload: scripted(
-      [{ client: "client", at: nodes[seed % nodes.length]!, atMs: 1, operation: { f: "total" } }],
-      { patienceMs: 24 * _hourMs },
-    ),
+    workload: scripted([{ client: "client", at: asked, atMs: 1, operation: { f: "total" } }], {
+      patienceMs: 24 * _hourMs,
+    }),
     until: { timeMs: 23 * _hourMs, events: _maxEvents },
   });
 
   const answer = run.history.find(({ kind }) => kind === "ok");
   const levels = nodes.map((node, level) => `${node} has ${cars[level]}`).join(", ");
-  const garage = cables.length > 0 ? `With the links ${cables.join(", ")}` : "With one level";
+  const question = `The client asks ${asked}, ${cables.length > 0 ? `one of ${nodes.length} sensors` : "the only sensor"}`;
   if (run.metrics.events >= _maxEvents)
-    return fails(`${garage}, the sensors are still busy after ${_maxEvents} events.`, {
-      reason: "endless",
-      shows: run,
-    });
-  if (!answer) return fails(`${garage}, the client gets no answer.`, { reason: "no answer", shows: run });
+    return fails(
+      `${question}, and the garage doesn't come to rest: it's still busy after ${_maxEvents} events.`,
+      {
+        reason: "endless",
+        shows: run,
+      },
+    );
+  if (!answer) return fails(`${question}, but never gets an answer.`, { reason: "no answer", shows: run });
   return (
     answer.result === total ||
     fails(
-      `${garage}, the answer is ${JSON.stringify(answer.result)}, but there are ${total} cars: ${levels}.`,
+      `${question}, and is told ${JSON.stringify(answer.result)}, but there are ${total} cars: ${levels}.`,
       {
         reason: Number(answer.result) < total ? "too few" : "wrong total",
+        event: _answerIn(run),
         shows: run,
       },
     )

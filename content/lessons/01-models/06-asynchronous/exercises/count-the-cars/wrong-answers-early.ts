@@ -1,4 +1,4 @@
-/** Some cars are missing. How does a sensor know that it has heard about all of them? */
+/** How does a sensor know that it has heard about all the cars before it answers? */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type Message = { type: "Level"; node: string; cars: number };

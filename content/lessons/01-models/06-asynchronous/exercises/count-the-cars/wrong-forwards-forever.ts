@@ -1,6 +1,4 @@
-/**
- * The sensors never come to rest. Which message or timer keeps coming back, and does it tell anybody something new?
- */
+/** Which message or timer keeps coming back, and does it tell anybody something new? */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type Message = { type: "Level"; node: string; cars: number };

@@ -24,12 +24,15 @@ const _isWrong = (timeoutMs: number) =>
     : detector(timeoutMs, pongTakes(timeoutMs)).violations.length > 0;
 
 judge({
-  "A is wrong even if it knows how slow your messages are and waits twice as long": () => {
+  "A is fooled even if it learns how slow your Pong is, and waits twice as long": () => {
     const patienceMs = Math.max(1000, 2 * pongTakes(1000));
-    return _isWrong(patienceMs) || `With a timeout of ${patienceMs} ms, A is right.`;
+    return (
+      _isWrong(patienceMs) ||
+      `With a timeout of ${patienceMs} ms, your Pong arrives in time, and A isn't fooled.`
+    );
   },
 
-  "every message arrives eventually": () =>
+  "the Pong takes a finite number of milliseconds": () =>
     _timeouts.every((timeoutMs) => Number.isFinite(pongTakes(timeoutMs))),
 
   "for every timeout, A suspects B although B has not crashed": () => {
@@ -38,7 +41,7 @@ judge({
     const first = isFooled.indexOf(false);
     return (
       first === -1 ||
-      fails(`With a timeout of ${_inWords[first]}, A is right.`, {
+      fails(`With a timeout of ${_inWords[first]}, your Pong arrives in time, and A isn't fooled.`, {
         reason: isFooled[0] ? "some" : "all",
       })
     );

@@ -1,5 +1,2 @@
-/**
- * Somebody can choose a timeout that is longer than your delay. Then A waits long enough and is right. How can your
- * delay be too long for _every_ timeout?
- */
+/** A can always pick a longer timeout. How can your delay be too long for _every_ one of them? */
 const pongTakes = (timeoutMs: number) => 5000;

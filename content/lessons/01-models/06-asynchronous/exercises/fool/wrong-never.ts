@@ -1,5 +1,2 @@
-/**
- * If the answer never arrives, you have lost the message. In this model, a message may take any amount of time, but
- * it must arrive. Which number is large enough?
- */
+/** An answer that never arrives is lost, and this model doesn't allow that. Which finite delay is long enough? */
 const pongTakes = (timeoutMs: number) => Infinity;

@@ -3,7 +3,25 @@ import { checkLinearizability, classify, register } from "@lightcone/checkers";
 import { abd, abdsRules, readersAndWriters, slowNews } from "@lightcone/protocols/abd";
 import { asynchronous, crash, crashStop, type HistoryEvent, systemModel } from "@lightcone/simulation";
 
-const _register = abd({ writer: "A", writesBack: readsWriteBack }, { ...abdsRules, isEnough });
+/** The writer c1 numbers its values, from "c1 1" on. */
+const _pictureOf = (value: unknown) =>
+  value === null ? "no picture" : String(value).replace("c1", "picture");
+
+const _register: ReturnType<typeof abd> = {
+  ...abd({ writer: "A", writesBack: readsWriteBack }, { ...abdsRules, isEnough }),
+  view: ({ value }) => ({ role: `has ${_pictureOf(value)}` }),
+  picture: {
+    label({ type, value, result }, { operation }) {
+      const isWrite = operation?.f === "write";
+      if (type === "Request") return isWrite ? `Save ${_pictureOf(operation.value)}` : "Which picture?";
+      if (type === "Reply") return isWrite ? "Saved" : _pictureOf(result);
+      return (
+        { Store: `store ${_pictureOf(value)}`, Stored: "stored", Query: "which one?" }[type] ??
+        `I have ${_pictureOf(value)}`
+      );
+    },
+  },
+};
 const _options = {
   nodes: 3,
   model: systemModel({ timing: asynchronous({ medianMs: 20 }), failures: crashStop({ f: 1 }) }),

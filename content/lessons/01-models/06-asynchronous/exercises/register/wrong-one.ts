@@ -1,6 +1,3 @@
-/**
- * A read can end before any node with the newest value has answered. How many nodes must answer, so that at least one
- * of them has this value?
- */
+/** How many nodes must answer a write, and how many a read, so that the read is sure to meet the newest value? */
 const isEnough = (answered: readonly string[], cluster: readonly string[]) => answered.length >= 1;
 const readsWriteBack = true;

@@ -4,6 +4,7 @@ import {
   crash,
   crashStop,
   delay,
+  executionOf,
   type Fault,
   simulate,
   systemModel,
@@ -24,7 +25,27 @@ const _watch = (deltaMs: number, seed: number, delays: readonly Fault[] = []) =>
     faults: [crash("B", { atMs: 4001 }), ...delays],
     seed,
     until: { timeMs: 6000 },
+  }).drawn({
+    view({ suspected, timeoutMs }, { self }) {
+      if (self !== "A") return {};
+      return {
+        role: suspected.length > 0 ? "suspects B" : "trusts B",
+        timeout: `${Math.round(timeoutMs["B"]!)} ms`,
+      };
+    },
+    narrate({ node, before, state, down, timeMs }) {
+      if (node !== "A" || !before || before.suspected.length === state.suspected.length) return undefined;
+      const timeout = `${Math.round(state.timeoutMs["B"]!)} ms`;
+      if (state.suspected.length === 0)
+        return `A heartbeat arrives after all. A's next timeout is ${timeout}.`;
+      const truth = down.includes("B") ? `crashed ${Math.round(timeMs - 4001)} ms ago` : "is running";
+      return `After ${timeout} of silence, A suspects B, which ${truth}.`;
+    },
   });
+
+/** A's last event up to this time. */
+const _eventAt = (run: ReturnType<typeof _watch>, timeMs: number) =>
+  executionOf(run).events.findLastIndex(({ node, at }) => node === 0 && at <= Math.round(1000 * timeMs));
 
 /** The worst case for δ = 500 ms: six heartbeats of B arrive together, and then there are 600 ms of silence. */
 const _inSixes = Array.from({ length: 40 }, (_, i) =>
@@ -47,8 +68,8 @@ const _learned = (deltaMs: number) => {
 judge({
   "A wrongly suspects B at most three times": () => {
     const counted = _runs.map(({ deltaMs, run }) => {
-      const mistakes = mistakesIn(suspicionsOf(run)).filter(({ by }) => by === "A").length;
-      return { deltaMs, run, mistakes };
+      const mistakes = mistakesIn(suspicionsOf(run)).filter(({ by }) => by === "A");
+      return { deltaMs, run, mistakes: mistakes.length, fourth: mistakes[3] };
     });
     const worst = counted.reduce((most, one) => (one.mistakes > most.mistakes ? one : most));
     if (worst.mistakes <= 3) return true;
@@ -60,10 +81,14 @@ judge({
         : isGrowing
           ? "growing steps"
           : "too often";
-    return fails(`With δ = ${worst.deltaMs} ms, A wrongly suspects B ${worst.mistakes} times.`, {
-      reason,
-      shows: worst.run,
-    });
+    return fails(
+      `With δ = ${worst.deltaMs} ms, A wrongly suspects B ${worst.mistakes} times, but only three mistakes are allowed.`,
+      {
+        reason,
+        shows: worst.run,
+        event: _eventAt(worst.run, worst.fourth!.fromMs),
+      },
+    );
   },
 
   "if B crashes, A suspects it permanently within 200 ms + 3δ": () => {
@@ -73,10 +98,13 @@ judge({
     });
     if (!late) return true;
     const isConstant = learn(100) === learn(300);
-    return fails(`With δ = ${late.deltaMs} ms, it takes longer.`, {
-      reason: isConstant ? "as on a slow network" : "too long",
-      shows: late.run,
-    });
+    return fails(
+      `With δ = ${late.deltaMs} ms, A has ${200 + 3 * late.deltaMs} ms to suspect the crashed B for good, but it misses that deadline.`,
+      {
+        reason: isConstant ? "as on a slow network" : "too long",
+        shows: late.run,
+      },
+    );
   },
 
   "this also holds for every other δ up to 500 ms": () => {

@@ -1,5 +1,2 @@
-/**
- * On a slow network, the timeout is still too short after many mistakes. What does a mistake tell you about the
- * timeout, and how much longer should the next one be?
- */
+/** What does a mistake tell you about the timeout, and how much longer should the next one be? */
 const learn = (timeoutMs: number): number => timeoutMs + 1;

@@ -1,6 +1,5 @@
 /**
- * One correct node is never suspected, and this is all that S requires. What has to happen to this node, at
- * least for a moment, so that S is violated?
+ * S asks only for one correct node that nobody ever suspects. What has to happen to that node, at least for a moment?
  */
 import type { Suspicion } from "lightcone/protocols/failure-detectors";
 

@@ -1,7 +1,4 @@
-/**
- * Your list contains no mistake after 1000 ms, so it also satisfies ◇P. Which mistakes may a detector of
- * class ◇S make forever?
- */
+/** ◇P demands that all mistakes end. Which ones may a detector of class ◇S go on making forever? */
 import type { Suspicion } from "lightcone/protocols/failure-detectors";
 
 const suspicions: Suspicion[] = [

@@ -80,10 +80,14 @@ function _problemIn(
       for (const other of world.nodes) {
         const isSuspected = state.suspected.includes(other.id);
         if (isSuspected && other.up && (isSettled || world.timeMs < cutAtMs))
-          return failure(`At ${atMs} ms, ${id} suspects ${other.id}, which is running.`, "accuracy", atMs);
+          return failure(
+            `At ${atMs} ms, ${id} suspects ${other.id}, although that node is running and isn't cut off.`,
+            "accuracy",
+            atMs,
+          );
         if (!isSuspected && !other.up && isSettled)
           return failure(
-            `At ${atMs} ms, ${id} does not suspect the crashed node ${other.id}.`,
+            `At ${atMs} ms, ${id} doesn't suspect ${other.id}, although it has had 1,000 ms to notice the crash.`,
             "completeness",
             atMs,
           );

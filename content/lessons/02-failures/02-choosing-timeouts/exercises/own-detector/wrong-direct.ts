@@ -1,4 +1,4 @@
-/** Two nodes cannot hear each other, but a third hears both. Does its news reach them in time? */
+/** Two nodes can't hear each other, but a third hears both. Does its news reach them in time? */
 import { defineProtocol, effects, type NodeId } from "lightcone/simulation";
 
 type Signal = { type: "Alive"; node: NodeId };

@@ -18,7 +18,7 @@ judge({
 
   "there are at least 1000 s between two mistakes, on average": () =>
     _quality.recurrence >= 1000 ||
-    fails(`The average is ${_quality.recurrence.toFixed(0)} s.`, {
+    fails(`On average, the detector makes a mistake every ${_quality.recurrence.toFixed(0)} s.`, {
       reason: delta <= eta ? "one heartbeat" : "no time for the second",
     }),
 

@@ -1,7 +1,6 @@
 /**
- * Mistakes are rare enough, but you send more heartbeats than necessary. A mistake should require that two
- * heartbeats fail. How far apart can you send two heartbeats if both have to be able to arrive before the
- * first one is due?
+ * It's enough if a mistake takes two failed heartbeats. How far apart can two be, if the second must arrive before the
+ * first is due?
  */
 const eta = 0.5;
 const delta = 1.5;

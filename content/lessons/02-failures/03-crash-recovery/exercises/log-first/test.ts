@@ -2,7 +2,19 @@ import { explore } from "@lightcone/checkers";
 import { fails, judge } from "@lightcone/checkers/judge";
 import { applyLog, type Bank, bank, noMoneyLost, paidForGood } from "@lightcone/protocols/stable-storage";
 
-const _bank = bank({ pay, recover });
+const _bank: ReturnType<typeof bank> = {
+  ...bank({ pay, recover }),
+  view({ bank: { alice, bob, log }, paid }, { self }) {
+    if (self !== "A") return { "payments confirmed": paid };
+    return {
+      role: "the bank",
+      balances: `Alice ${alice}, Bob ${bob}`,
+      log: log ? `Alice ${log.alice}, Bob ${log.bob}` : "empty",
+      total: { value: alice + bob, shouldBe: alice + bob === 30 ? undefined : 30 },
+    };
+  },
+  picture: { clients: ["B"], label: ({ type }) => (type === "Pay" ? "Pay Bob 10" : "Paid") },
+};
 
 /** The bank with only one of its properties, so that each property gets its own counterexample. */
 const _only = (property: string) => ({ ..._bank, always: { [property]: _bank.always![property]! } });
@@ -21,7 +33,12 @@ judge({
   "a payment first writes one place only": () => {
     const places = _placesWritten();
     const reason = places.includes("log") ? "log and accounts" : "accounts";
-    return places.length <= 1 || fails(`It writes ${places.length} places at the same time.`, { reason });
+    return (
+      places.length <= 1 ||
+      fails(`pay changes ${places.length} places on the disk at once, and a crash can come between them.`, {
+        reason,
+      })
+    );
   },
   "the balances are eventually copied from the log": () =>
     (pay({ alice: 30, bob: 0, log: null }) as readonly unknown[]).includes(applyLog) ||

@@ -1,6 +1,6 @@
 /**
- * The total is wrong after two crashes. The state that `recover` returns is written to the disk too, and the second
- * crash can interrupt that write. What does the next recovery find?
+ * The state that `recover` returns goes to the disk too, and a second crash can tear that write. What does the next
+ * recovery find?
  */
 import { afterPayment, applyLog, type Bank, onceOnDisk, sayPaid } from "lightcone/protocols/stable-storage";
 

@@ -1,6 +1,6 @@
 /**
- * The bank can crash while only one of the two balances has changed. After the restart, where does it find
- * the correct balances? Does it look there, and were they written before the balances changed?
+ * A crash can leave one balance new and the other old. Where can the bank find the right ones after the restart, and
+ * does it look there?
  */
 import { afterPayment, applyLog, type Bank, onceOnDisk, sayPaid } from "lightcone/protocols/stable-storage";
 

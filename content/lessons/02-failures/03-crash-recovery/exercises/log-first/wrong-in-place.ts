@@ -1,6 +1,6 @@
 /**
- * The bank writes both balances at the same time, and a crash can come between them. Then nothing on the disk
- * says what the balances should be. What can the bank write first, in a single place?
+ * If the write is torn, nothing on the disk says what the balances should be. What can the bank write first, in a
+ * single place?
  */
 import { afterPayment, applyLog, type Bank, onceOnDisk, sayPaid } from "lightcone/protocols/stable-storage";
 

@@ -1,4 +1,4 @@
-/** The bank writes the log, but the balances never change. Which effect copies the log to them? */
+/** Writing the log is only half of a payment. Which effect copies it to the balances? */
 import { afterPayment, applyLog, type Bank, onceOnDisk, sayPaid } from "lightcone/protocols/stable-storage";
 
 const pay = (bank: Bank) => [{ ...bank, log: afterPayment(bank) }, onceOnDisk, sayPaid] as const;

@@ -1,7 +1,4 @@
-/**
- * The bank acknowledges a payment, and later has no record of it. What is on the disk when the acknowledgment leaves,
- * and what does `recover` keep of it?
- */
+/** What's on the disk when the acknowledgment leaves, and what does `recover` keep of it? */
 import { afterPayment, applyLog, type Bank, onceOnDisk, sayPaid } from "lightcone/protocols/stable-storage";
 
 const pay = (bank: Bank) => [{ ...bank, log: afterPayment(bank) }, sayPaid, onceOnDisk, applyLog] as const;

@@ -1,7 +1,6 @@
 /**
- * The bank writes the log and the balances at the same time, so a crash can come between them. Then Bob's
- * balance is new, while Alice's balance and the log are old. What must be on the disk before the first
- * balance changes?
+ * A log that's written together with the balances may not be there when you need it. What must be on the disk before
+ * the first balance changes?
  */
 import { afterPayment, applyLog, type Bank, onceOnDisk, sayPaid } from "lightcone/protocols/stable-storage";
 

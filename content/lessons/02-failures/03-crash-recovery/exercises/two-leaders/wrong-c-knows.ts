@@ -1,6 +1,6 @@
 /**
- * C has received the message from A, so it knows about term 1 and asks for votes in term 2. B may vote again
- * there. What has to happen to the message from A to C?
+ * C heard of term 1 before it became a candidate, so it ran in term 2, where everybody has a fresh vote. How can you
+ * keep term 1 a secret from C?
  */
 import { crash, type Fault, restart } from "lightcone/simulation";
 

@@ -1,7 +1,4 @@
-/**
- * Only C leads at the end. A has to stay up and get a vote from B. When does its request reach B, and what happens to
- * the answer?
- */
+/** A has to stay up and get B's vote first. When does its request reach B, and what happens to the answer? */
 import { crash, delay, type Fault, restart } from "lightcone/simulation";
 
 const accidents: Fault[] = [

@@ -1,6 +1,6 @@
 /**
- * Only A leads, because C gets no second vote. Only B could give it. B has to return in time, and it must
- * have forgotten its first vote. When does B send this vote, and when is the vote on disk?
+ * C needs B's vote too, so B has to be back in time, with no memory of its first one. When does B send that vote, and
+ * when is it on disk?
  */
 import { crash, delay, type Fault, restart } from "lightcone/simulation";
 

@@ -1,11 +1,23 @@
 import { fails, judge } from "@lightcone/checkers/judge";
-import { clog, simulate } from "@lightcone/simulation";
+import { clog, executionOf, simulate } from "@lightcone/simulation";
 
 const _run = simulate(heartbeats, {
   nodes: 3,
   model,
   until,
   faults: cutWires.map(([from, to]) => clog(from, to, { atMs: 150 })),
+}).drawn({
+  narrate({ node, timer, before, state }) {
+    if (timer === null) return undefined;
+    const choice = state.leader === node ? "leads" : `follows ${state.leader}`;
+    return `${node} has heard from ${before!.heard.join(" and ") || "nobody"}, so it ${choice}.`;
+  },
+});
+
+/** The last event in which a node decides not to lead. */
+const _followsAt = executionOf(_run).events.findLastIndex(({ kind, node }, event) => {
+  const { id, state } = _run.worldAt(event).nodes[node] ?? {};
+  return kind === "timer" && state?.leader !== id;
 });
 const _leaders = _run.worldAt(_run.trace.length - 1).nodes.filter(({ id, state }) => state?.leader === id);
 
@@ -16,9 +28,10 @@ const _isBackwards = cutWires.length > 0 && cutWires.every(([from, to]) => from 
 judge({
   "all three nodes lead": () =>
     _leaders.length === 3 ||
-    fails(`Only these nodes lead: ${_names}.`, {
+    fails(`All three nodes should lead, but with your cuts, nobody does except ${_names}.`, {
       reason: _isBackwards ? "backwards" : _names,
       shows: _run,
+      event: _followsAt,
     }),
   "at most three wires are cut": () => cutWires.length <= 3 || `You have cut ${cutWires.length} wires.`,
 });

@@ -1,6 +1,6 @@
 /**
- * The wires that you cut carry beats to a node that comes earlier in the alphabet. Such a node leads whether
- * it hears later nodes or not. Which beats prevent C from leading?
+ * Your wires all lead to a node that comes earlier in the alphabet, and such a node doesn't care whether it hears a
+ * later one. Whose beats keep C from leading?
  */
 import type { NodeId } from "lightcone/simulation";
 

@@ -1,7 +1,4 @@
-/**
- * There are three leaders, but you have cut more wires than necessary. Which of these wires carried beats to
- * a node that would have led anyway?
- */
+/** You have your three leaders. Which of your cuts only keep beats from a node that would lead anyway? */
 import type { NodeId } from "lightcone/simulation";
 
 const cutWires: readonly (readonly [NodeId, NodeId])[] = [

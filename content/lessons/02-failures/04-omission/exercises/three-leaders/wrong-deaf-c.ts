@@ -1,7 +1,4 @@
-/**
- * A and C lead. B does not, because it still hears a node that comes before it. Which wire carries these
- * beats?
- */
+/** B still hears a node that comes before it in the alphabet. Which wire carries those beats? */
 import type { NodeId } from "lightcone/simulation";
 
 const cutWires: readonly (readonly [NodeId, NodeId])[] = [

@@ -1,6 +1,4 @@
-/**
- * A and B lead. C does not, because it still hears a node that comes before it. Which beats must not reach C?
- */
+/** C still hears a node that comes before it in the alphabet. Which beats must not reach C? */
 import type { NodeId } from "lightcone/simulation";
 
 const cutWires: readonly (readonly [NodeId, NodeId])[] = [

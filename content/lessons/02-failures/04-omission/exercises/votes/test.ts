@@ -3,7 +3,17 @@ import { clog, isolate, lossy, simulate, synchronous, systemModel, type NodeId }
 
 const _abc = ["A", "B", "C"];
 const _wires = _abc.flatMap((from) => _abc.filter((to) => to !== from).map((to) => [from, to] as const));
-const _election = voting(choose, leads);
+const _election: ReturnType<typeof voting> = {
+  ...voting(choose, leads),
+  picture: {
+    narrate({ node, timer, state }) {
+      if (timer === null) return undefined;
+      const { report, leads: isLeader } = state["inner"] as Voter;
+      const others = report.hears.filter((other) => other !== node).join(" and ") || "nobody else";
+      return `${node} has heard from ${others} in this round, and ${isLeader ? "leads" : `votes for ${report.follows}`}.`;
+    },
+  },
+};
 
 /** The execution for each of the 64 sets of wires that can be cut. */
 const _all = Array.from({ length: 64 }, (_, set) => {
@@ -14,7 +24,7 @@ const _all = Array.from({ length: 64 }, (_, set) => {
     faults: cut.map(([from, to]) => clog(from, to, { atMs: 0 })),
   });
   const isWhole = (a: NodeId, b: NodeId) => !cut.some((wire) => wire.includes(a) && wire.includes(b));
-  const wires = cut.map(([from, to]) => `${from} → ${to}`).join(", ") || "none";
+  const wires = cut.map(([from, to]) => `${from} → ${to}`).join(", ") || "no wire";
   return { run, wires, hasPair: isWhole("A", "B") || isWhole("A", "C") || isWhole("B", "C") };
 });
 
@@ -30,7 +40,7 @@ judge({
     const wrong = _all.filter(({ run }) => run.violations.length > 0);
     return (
       wrong.length === 0 ||
-      fails(`Two nodes lead in ${wrong.length} of 64 cases. Cut wires in this one: ${wrong[0]!.wires}.`, {
+      fails("“no two nodes lead in the same round” is violated.", {
         reason: "two",
         shows: wrong[0]!.run,
       })
@@ -45,10 +55,13 @@ judge({
     const wrong = _all.filter(({ run, hasPair }) => hasPair && !_hasLeader(run));
     return (
       wrong.length === 0 ||
-      fails(`No node leads in ${wrong.length} cases. Cut wires in this one: ${wrong[0]!.wires}.`, {
-        reason: "none",
-        shows: wrong[0]!.run,
-      })
+      fails(
+        `After we cut ${wrong[0]!.wires}, two nodes still hear each other, but the run ends without a leader.`,
+        {
+          reason: "none",
+          shows: wrong[0]!.run,
+        },
+      )
     );
   },
 

@@ -1,6 +1,6 @@
 /**
- * Two nodes lead while C is cut off. Each node follows one leader at a time, and this is its vote. How many
- * votes must a leader have, so that no other node can have as many?
+ * Each node follows one leader at a time, and that's its vote. How many votes does a leader need to rule out a second
+ * one?
  */
 import type { NodeId } from "lightcone/simulation";
 

@@ -1,7 +1,4 @@
-/**
- * In some cases, two nodes lead. Which reports has each of them counted? Hearing a node does not mean that it votes
- * for you. Which part of a report says which leader it supports?
- */
+/** Hearing a node doesn't mean that it votes for you. Which part of a report says whom it supports? */
 import type { NodeId } from "lightcone/simulation";
 
 const choose: Rule<NodeId> = (self, cluster, heard) => cluster.find((node) => heard[node])!;

@@ -1,6 +1,6 @@
 /**
- * No node leads, although no wire is cut. A system that does nothing is safe, but useless. Which leader does
- * each node follow, and which node gets more than half of the votes?
+ * A system that does nothing is safe, but useless. Whom does each node follow, and who gets more than half of the
+ * votes?
  */
 import type { NodeId } from "lightcone/simulation";
 

@@ -1,7 +1,4 @@
-/**
- * A node leads when no wire is cut, but no node leads when one is cut off. How many votes are enough, because
- * no other node can get as many?
- */
+/** A leader can't count on the vote of a node that's cut off. How few votes still rule out a second leader? */
 import type { NodeId } from "lightcone/simulation";
 
 const choose: Rule<NodeId> = (self, cluster, heard) =>

@@ -5,7 +5,13 @@ import { simulate } from "@lightcone/simulation";
 const _play = (phases: number) => {
   const options = { f: 2, value: 1, phases };
   const byzantine = { A: conspirator(options, plot, ["A", "B"]), B: conspirator(options, [], ["B"]) };
-  return simulate(dolevStrong(options), { nodes: 4, model: withSignatures(2), byzantine });
+  return simulate(dolevStrong(options), { nodes: 4, model: withSignatures(2), byzantine }).drawn({
+    narrate({ node, timer, state }) {
+      if (timer === null || node in byzantine) return undefined;
+      const { extracted, decision } = state.inner;
+      return `After phase ${state.round - 1}, ${node} has accepted ${_learned(extracted)}${decision === null ? "" : `, so it decides ${decision}`}.`;
+    },
+  });
 };
 
 const _loyal = (run: ReturnType<typeof _play>) =>
@@ -27,7 +33,7 @@ judge({
   "after two phases, C and D decide differently": () => {
     const run = _play(2);
     const [c, d] = _loyal(run);
-    const says = `Both decide ${c!.decision}. C has accepted ${_learned(c!.extracted)}, and D has accepted ${_learned(d!.extracted)}.`;
+    const says = `C and D both decide ${c!.decision}, but you were to make them disagree. C has accepted ${_learned(c!.extracted)}, and D has accepted ${_learned(d!.extracted)}.`;
     return (
       c!.decision !== d!.decision || fails(says, { reason: _reason(c!.extracted, d!.extracted), shows: run })
     );

@@ -1,5 +1,2 @@
-/**
- * C and D know the same value, and both decide it. Neither has a reason to suspect A. What would make only
- * one of them suspect A?
- */
+/** Neither has any reason to distrust A. What would make just one of them catch it lying? */
 const plot = [tell(1, "C", 1)];

@@ -1,5 +1,5 @@
 /**
- * C and D both know that A has signed two values, so both decide 0. A node that accepts a value in phase 1
- * signs it and passes it on in phase 2. When does a node have no time to pass a value on?
+ * A node that accepts a value in phase 1 passes it on in phase 2. When is it too late for that, and how many nodes
+ * should you tell then?
  */
 const plot = [tell(1, "C", 1), tell(1, "D", 2)];

@@ -1,5 +1,5 @@
 /**
- * A message in phase 3 has no effect, because this phase has been removed. In which phase does C still accept
- * a message from you, although it can no longer tell D about it?
+ * Part of your plot comes after phase 2, when it's all over. When does C still accept a value from you, but have no
+ * time to tell D?
  */
 const plot = [tell(1, "C", 1), tell(1, "D", 1), tell(3, "C", 2)];

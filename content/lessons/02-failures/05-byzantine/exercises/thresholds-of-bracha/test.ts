@@ -13,7 +13,7 @@ const _rules = { ...bracha.brachasRules, echoes: enough, readiesToJoin: some, re
 const _until = { timeMs: 24 * 3_600_000 };
 
 /** The broadcast, with a property for the purpose of each threshold. */
-const _broadcast = (f: number) => {
+const _broadcast = (f: number): ReturnType<typeof brachaBroadcast> => {
   const sound = brachaBroadcast({ f }, _rules);
   return {
     ...sound,
@@ -24,6 +24,19 @@ const _broadcast = (f: number) => {
         nodes.every(({ state }) => state.delivered === null) ||
         nodes.filter(({ state }) => state.ready !== null).length > f,
       ...sound.always,
+    },
+    explain: {
+      ...sound.explain,
+      "no two correct nodes are ready for different values"(nodes, { node, state }) {
+        const other = nodes.find((one) => one.id !== node && one.state.ready !== null)!;
+        const echoes = state.echoes[state.ready!]?.length ?? 0;
+        const readies = state.readies[state.ready!]!.length - 1;
+        return `${other.id} is ready for the value ${other.state.ready}, but ${node} becomes ready for ${state.ready}, after ${echoes} Echo and ${readies} Ready messages for it. Correct nodes must not split like this.`;
+      },
+      "no node delivers before f + 1 correct nodes are ready"(nodes, { node, state }) {
+        const ready = nodes.filter((one) => one.state.ready !== null).length;
+        return `${node} delivers ${state.delivered} with only ${ready} of the ${nodes.length} correct nodes ready, too few to be sure that the others will follow.`;
+      },
     },
   };
 };
@@ -47,7 +60,7 @@ judge({
     const run = simulate(_broadcast(1), { nodes: 4, model: noClocks(1), byzantine: { D: speaker(says) } });
     return (
       run.worldAt(run.trace.length - 1).nodes.every(({ state }) => state?.ready !== 2) ||
-      "A correct node believes the liar."
+      "The traitor D alone says that it is ready for a made-up value, and a correct node joins it."
     );
   },
 

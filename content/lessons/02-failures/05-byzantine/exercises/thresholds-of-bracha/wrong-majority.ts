@@ -1,6 +1,6 @@
 /**
- * With seven nodes and two traitors, correct nodes become ready for different values. Did echoes convince them, or
- * other ready nodes? How many of those can come from the traitors?
+ * With two traitors, two of the echoes and two of the `Ready` messages may be lies. Do your _enough_ and _some_ both
+ * allow for that?
  */
 const enough = (n: number, f: number) => Math.floor(n / 2) + 1;
 const some = (f: number) => f + 1;

@@ -1,6 +1,6 @@
 /**
- * One node delivers, but others never do. A node that has not received enough echoes can still become ready
- * because other nodes are. When the first node delivers, how many correct nodes are certainly ready?
+ * A node that's short of echoes can still join _some_ ready nodes. When the first node delivers, how many correct ones
+ * are sure to be ready?
  */
 const enough = (n: number, f: number) => Math.floor((n + f) / 2) + 1;
 const some = (f: number) => 2 * f + 1;

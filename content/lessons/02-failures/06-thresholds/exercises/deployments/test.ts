@@ -5,8 +5,8 @@ const _is = (system: _System, right: number) => () => {
   const ordered = machines[system];
   if (ordered === right) return true;
   return ordered > right
-    ? fails("Fewer servers are enough.", { reason: "too many" })
-    : fails("With this number of servers, the system can fail.", { reason: "too few" });
+    ? fails("You've ordered more servers than this system needs.", { reason: "too many" })
+    : fails("You've ordered too few servers for these faults.", { reason: "too few" });
 };
 
 judge({

@@ -1,6 +1,4 @@
-/**
- * The elevator: your number is too small. Two computers may crash, and one must remain. How many do you need?
- */
+/** Two of the elevator's computers may crash, and one must remain. How many does that make? */
 const machines = {
   "a configuration store": 5,
   "a ledger kept by companies": 4,

@@ -1,6 +1,6 @@
 /**
- * The elevator: fewer computers are enough. All messages arrive in time there. What does the silence of a
- * controller prove, and does any node have to wait for it?
+ * In the elevator, all messages arrive in time. What does a controller's silence prove, and does anybody have to wait
+ * for it?
  */
 const machines = {
   "a configuration store": 5,

@@ -1,7 +1,4 @@
-/**
- * The key server: fewer nodes are enough. Two nodes may fail, but only one of them may lie. Which formula did
- * you find for this case?
- */
+/** Two of the key server's nodes may fail, but only one may lie. Which formula did you find for that? */
 const machines = {
   "a configuration store": 5,
   "a ledger kept by companies": 4,

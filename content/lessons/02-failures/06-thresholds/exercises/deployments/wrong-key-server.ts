@@ -1,6 +1,6 @@
 /**
- * The key server: your number is too small. One node may be down _while_ another one lies, and two quorums
- * must still share a correct node. Which formula did you find for this case?
+ * One of the key server's nodes may be down _while_ another lies, and two quorums must still share a correct node.
+ * Which formula did you find for that?
  */
 const machines = {
   "a configuration store": 5,

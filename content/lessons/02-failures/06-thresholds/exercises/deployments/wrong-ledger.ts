@@ -1,6 +1,6 @@
 /**
- * The ledger: one company may cheat, and two quorums must have a correct node in common. Which number does
- * the table give for this?
+ * One company may cheat, so any two of the ledger's quorums must share an honest one. Which number does the table give
+ * for that?
  */
 const machines = {
   "a configuration store": 5,

@@ -1,7 +1,6 @@
 /**
- * The price service: fewer replicas are enough. All messages are signed and arrive in time, so the correct
- * replicas agree, however many others lie. Only the client needs more: how many equal answers must it
- * receive, and how many answers can be wrong?
+ * With signed and punctual messages, the price service's correct replicas agree however many others lie. Only the
+ * client needs more: how many matching answers, if two can be wrong?
  */
 const machines = {
   "a configuration store": 5,

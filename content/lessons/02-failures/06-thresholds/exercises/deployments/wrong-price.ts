@@ -1,7 +1,6 @@
 /**
- * The price service: your number is too small. The correct replicas agree with one another, but the client is
- * outside and gets an answer from each replica. How many equal answers does it need, so that at least one
- * comes from a correct replica?
+ * The price service's correct replicas agree, but a client outside hears from the liars too. How many matching answers
+ * does it need to be sure of a correct one?
  */
 const machines = {
   "a configuration store": 5,

@@ -1,6 +1,6 @@
 /**
- * The queue: your number is too small. One node may be silent, so the others must be able to continue without
- * it. They must be a quorum. How many nodes do you need, so that any two quorums have a node in common?
+ * One of the queue's nodes may be silent, so the others must form a quorum without it. How many nodes does it take for
+ * any two quorums to overlap?
  */
 const machines = {
   "a configuration store": 5,

@@ -1,7 +1,4 @@
-/**
- * The queue: fewer nodes are enough. A node that loses messages does not lie. How many nodes must two quorums
- * have in common then?
- */
+/** The queue's nodes may lose messages, but they don't lie. How many nodes must two quorums share? */
 const machines = {
   "a configuration store": 5,
   "a ledger kept by companies": 4,

@@ -1,6 +1,6 @@
 /**
- * The airplane: messages are not signed, so nobody can check what a sensor has said to others. How many
- * generals were necessary to tolerate one traitor?
+ * The airplane's messages aren't signed, so nobody can check what a sensor told the others. How many generals did it
+ * take to tolerate one traitor?
  */
 const machines = {
   "a configuration store": 5,

@@ -1,6 +1,6 @@
 /**
- * The ledger: a signature proves which company has sent a message. It does not prove that a silent company
- * has failed. In which columns of the table do signatures reduce the number of nodes?
+ * In the ledger, a signature proves who sent a message, but not that a silent company has failed. In which columns of
+ * the table do signatures save nodes?
  */
 const machines = {
   "a configuration store": 5,

@@ -1,7 +1,4 @@
-/**
- * The configuration store: fewer servers are enough. They may crash, but they never lie. How many nodes must
- * two quorums have in common then?
- */
+/** The configuration store's servers may crash, but they never lie. How many must two quorums share? */
 const machines = {
   "a configuration store": 7,
   "a ledger kept by companies": 4,

@@ -1,7 +1,6 @@
 /**
- * The configuration store: your number is too small. Two servers may crash, and a silent server may only be
- * slow. So the others must continue without two servers, and any two quorums must have a node in common. How
- * many servers do you need for this?
+ * The configuration store has to carry on without two servers, which may only be slow. How many servers does it take
+ * for any two quorums to overlap?
  */
 const machines = {
   "a configuration store": 3,

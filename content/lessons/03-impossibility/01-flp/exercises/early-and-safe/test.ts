@@ -11,10 +11,13 @@ const _allDecide = (inputs: readonly Bit[], faults: readonly Fault[] = []) => {
     const { nodes } = run.worldAt(run.metrics.events - 1);
     const waiting = nodes.find(({ up, state }) => up && state!.decision === null);
     if (waiting)
-      return fails(`With inputs ${inputs.join(", ")}, ${waiting.id} waits forever.`, {
-        reason: "waits",
-        shows: run,
-      });
+      return fails(
+        `The nodes propose ${inputs.join(", ")}. ${waiting.id} gets the vote of every running node, but never decides.`,
+        {
+          reason: "waits",
+          shows: run,
+        },
+      );
   }
   return true;
 };
@@ -26,7 +29,7 @@ judge({
     return (
       answer.kind !== "refuted" ||
       answer.breaks === termination ||
-      fails(`The adversary found an execution that violates “${answer.breaks}”.`, {
+      fails(`“${answer.breaks}” is violated.`, {
         reason: isRash && answer.breaks === agreement ? `${answer.breaks}, at once` : answer.breaks,
         shows: answer.run!,
       })

@@ -1,7 +1,4 @@
-/**
- * All three nodes propose the same value, and they decide the other one. Which votes must a node have before it
- * may decide 0, and which before it may decide 1?
- */
+/** Which votes must a node have seen before it may decide 0, and which before it may decide 1? */
 import type { Bit } from "lightcone/checkers/impossibility";
 
 const decide = (heard: readonly Bit[]): Bit | null => 0;

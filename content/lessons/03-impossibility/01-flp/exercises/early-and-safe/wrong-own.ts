@@ -1,7 +1,4 @@
-/**
- * A node that decides before it has received a message knows only its own vote. Look at the picture. What did each
- * node know when it decided?
- */
+/** Your rule can decide before any other vote has arrived. What does a node know about the others at that point? */
 import type { Bit } from "lightcone/checkers/impossibility";
 
 const decide = (heard: readonly Bit[]): Bit | null => heard[0]!;

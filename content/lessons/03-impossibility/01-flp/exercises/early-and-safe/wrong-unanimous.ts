@@ -1,7 +1,4 @@
-/**
- * The nodes never disagree, but they wait too long. Here no node crashes and every vote arrives, and still a node
- * does not decide. How many of three votes are always equal?
- */
+/** With all three votes in, there's nothing left to wait for. How many of them are always equal? */
 import type { Bit } from "lightcone/checkers/impossibility";
 
 const decide = (heard: readonly Bit[]): Bit | null =>

@@ -7,9 +7,12 @@ judge({
     const decided = _played.findIndex(({ leadsTo }) => leadsTo !== "bivalent");
     if (decided < 0) return true;
     const { event, leadsTo } = _played[decided]!;
-    return fails(`Step ${decided + 1} settles the decision: after "${event}", the race is ${leadsTo}.`, {
-      reason: "settled",
-    });
+    return fails(
+      `Step ${decided + 1} settles the decision: after ${event[0]} receives the message from ${event.at(-1)}, the race is ${leadsTo}.`,
+      {
+        reason: "settled",
+      },
+    );
   },
 
   "no message waits for more than 10 steps": () => {

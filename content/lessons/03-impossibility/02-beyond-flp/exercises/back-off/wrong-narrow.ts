@@ -1,6 +1,6 @@
 /**
- * Your pause is random, but two pauses differ by only a few milliseconds. So the nodes still take turns most of
- * the time. What has to happen for one node to claim twice in a row?
+ * Your pauses are random, but too much alike, so the nodes often keep taking turns. What has to happen for one of them
+ * to claim twice in a row?
  */
 import type { Delay } from "lightcone/simulation";
 

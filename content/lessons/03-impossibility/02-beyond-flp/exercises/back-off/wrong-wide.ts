@@ -1,7 +1,4 @@
-/**
- * Your pauses differ enough, but they are much longer than necessary, so the nodes spend most of the time waiting.
- * Which difference between two pauses is sufficient?
- */
+/** The nodes spend most of their time pausing. How short can the pauses be, and still differ enough? */
 import type { Delay } from "lightcone/simulation";
 
 const pause: Delay = { betweenMs: [0, 1000] };

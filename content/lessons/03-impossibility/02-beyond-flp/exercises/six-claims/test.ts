@@ -5,7 +5,7 @@ const _claim = (words: string, right: string) => () => {
     words,
     "no answer",
   ];
-  return answer === right || `"${claim}" Here, "${answer}" is not right.`;
+  return answer === right || `"${claim}" You say that this drops "${answer}", which isn't right.`;
 };
 
 judge({

@@ -1,7 +1,4 @@
-/**
- * Look at the claim about booting. _When_ can a node fail there, and when can it not? Which crashes does the
- * theorem need?
- */
+/** If a node can only fail to boot, _when_ can it crash? Which crashes does the theorem need? */
 type Hypothesis =
   | "deterministic nodes"
   | "an asynchronous system"

@@ -1,6 +1,6 @@
 /**
- * Look at the claim about the second. Nodes may still crash at any moment, but now every message takes less than a
- * second. Which kind of system has such a bound?
+ * Nodes may still crash at any moment, but no message takes longer than a second. Which kind of system has such a
+ * bound?
  */
 type Hypothesis =
   | "deterministic nodes"

@@ -1,7 +1,4 @@
-/**
- * Look at the claim about the coin. A node that tosses a coin can do two different things in the same situation.
- * Which assumption rules this out?
- */
+/** A node that tosses a coin can do two different things in the same situation. Which assumption rules that out? */
 type Hypothesis =
   | "deterministic nodes"
   | "an asynchronous system"

@@ -1,6 +1,6 @@
 /**
- * Look at the claim about the detector. Nodes may still crash at any moment, and the detector only reports it.
- * What must be true of a network for anybody to build such a detector?
+ * A detector doesn't prevent crashes, it only reports them. What must be true of a network before anybody can build
+ * this one?
  */
 type Hypothesis =
   | "deterministic nodes"

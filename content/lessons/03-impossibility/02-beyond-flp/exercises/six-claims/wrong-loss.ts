@@ -1,6 +1,6 @@
 /**
- * Look at the claim about sending again. It turns a network that loses messages into one that does not. Which of
- * the two does the theorem assume?
+ * Sending everything again turns a network that loses messages into one that doesn't. Which of the two does the theorem
+ * assume?
  */
 type Hypothesis =
   | "deterministic nodes"

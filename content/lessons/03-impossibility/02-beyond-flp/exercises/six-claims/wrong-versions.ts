@@ -1,6 +1,4 @@
-/**
- * Look at the claim about the two versions. How many different decisions does consensus allow?
- */
+/** These replicas may keep two versions. How many different decisions does consensus allow? */
 type Hypothesis =
   | "deterministic nodes"
   | "an asynchronous system"

@@ -7,8 +7,8 @@ const _tryAll = (inputs: readonly number[]) =>
   explore(settling(settle, inputs), { nodes: 3, model: _model, liveness: true });
 
 judge({
-  "with 1, 2 and 3, in every order of events": () => _tryAll([1, 2, 3]),
-  "with 9, 4 and 7, in every order of events": () => _tryAll([9, 4, 7]),
-  "with 10, 0 and 2, in every order of events": () => _tryAll([10, 0, 2]),
-  "with -1, -2.5 and 0, in every order of events": () => _tryAll([-1, -2.5, 0]),
+  "the rule works for 1, 2 and 3, in every order of events": () => _tryAll([1, 2, 3]),
+  "the rule works for 9, 4 and 7, in every order of events": () => _tryAll([9, 4, 7]),
+  "the rule works for 10, 0 and 2, in every order of events": () => _tryAll([10, 0, 2]),
+  "the rule works for -1, -2.5 and 0, in every order of events": () => _tryAll([-1, -2.5, 0]),
 });

@@ -1,5 +1,2 @@
-/**
- * With other inputs, your nodes decide a number that no node has proposed. Which numbers does a node know to be
- * proposed?
- */
+/** We try several sets of proposals. Which numbers can a node be sure were proposed? */
 const settle = (heard: readonly number[]): number | null => 1;

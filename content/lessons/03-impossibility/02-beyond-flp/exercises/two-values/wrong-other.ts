@@ -1,6 +1,2 @@
-/**
- * All three numbers are decided. If each node takes its own number, or the first one that it receives, every node
- * can end with a different one. Which rule makes nodes with different pairs of numbers choose the same one more
- * often?
- */
+/** Each node can wait until it knows two numbers. Which rule for picking one of a pair never picks all three? */
 const settle = (heard: readonly number[]): number | null => heard[1] ?? null;

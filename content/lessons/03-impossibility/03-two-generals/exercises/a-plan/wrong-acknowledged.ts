@@ -1,7 +1,6 @@
 /**
- * One general attacks alone too often. This happens when all messengers with the last letter are caught. Four of
- * them are caught once in 625 times. You have 8 messengers. How many letters leave enough of them for the last
- * letter?
+ * A general attacks alone if every messenger with the last letter is caught. Even with four, that happens once in 625
+ * times. How can you spare more of your 8 for that letter?
  */
 import type { Plan } from "lightcone/protocols/two-generals";
 

@@ -1,7 +1,4 @@
-/**
- * One letter is enough, but one messenger is not. He is caught once in five times, and then A attacks alone. What
- * else can you do with the other messengers?
- */
+/** One letter is enough, but a lone messenger is caught one time in five. What could the other seven do? */
 import type { Plan } from "lightcone/protocols/two-generals";
 
 const plan: Plan = { letters: 1, messengers: 1 };

@@ -1,6 +1,4 @@
-/**
- * Your plan uses more than 8 messengers. If there is only one letter, how many messengers does it need?
- */
+/** If there's only one letter, how many messengers does it need? */
 import type { Plan } from "lightcone/protocols/two-generals";
 
 const plan: Plan = { letters: 1, messengers: 9 };

@@ -1,5 +1,5 @@
 import { fails, judge, overInputs } from "@lightcone/checkers/judge";
-import { basket, payments } from "@lightcone/protocols/two-generals";
+import { basket, paidOnce, payments } from "@lightcone/protocols/two-generals";
 import {
   crash,
   crashRecovery,
@@ -26,6 +26,15 @@ const _runs = Array.from({ length: 1000 }, (_, i) => {
     seed: i + 1,
     faults: [crash("B", { atMs }), restart("B", { atMs: atMs + 50 })],
     until: { timeMs: 3000 },
+  }).drawn({
+    view: ({ account }, { self }) =>
+      self === "A" ? { role: "the shop" } : { role: "the bank", charged: `${account.charged} cents` },
+    label: ({ type, cents }) => (type === "Pay" ? `charge ${cents}` : "paid"),
+    narrate({ received, before, state }) {
+      if (received?.type !== "Pay") return undefined;
+      const cents = state.account.charged - before!.account.charged;
+      return `The bank gets a call for payment ${received.payment} with the key “${received.key}”, and charges ${cents} cents.`;
+    },
   });
   const [, bank] = run.worldAt(run.metrics.events - 1).nodes;
   return { run, charged: bank!.state!.account.charged };
@@ -58,13 +67,10 @@ judge({
     const wrong = _runs.find(({ charged }) => charged > _total);
     return (
       !wrong ||
-      fails(
-        `In one execution, the bank charges ${wrong.charged} cents instead of ${_total}. The picture shows a shorter one with the same mistake.`,
-        {
-          reason: "twice",
-          shows: wrong.run,
-        },
-      )
+      fails(`“${paidOnce}” is violated.`, {
+        reason: "twice",
+        shows: wrong.run,
+      })
     );
   },
   "the bank recognizes a repeated call that arrives very late": () =>
@@ -74,10 +80,13 @@ judge({
     const wrong = _runs.find(({ charged }) => charged < _total);
     return (
       !wrong ||
-      fails(`The bank charges ${wrong.charged} cents instead of ${_total}.`, {
-        reason: "too little",
-        shows: wrong.run,
-      })
+      fails(
+        `By the end of the run, the bank has charged ${wrong.charged} cents for three payments that add up to ${_total}.`,
+        {
+          reason: "too little",
+          shows: wrong.run,
+        },
+      )
     );
   },
   "each payment is charged once, however many payments and attempts there are": () =>

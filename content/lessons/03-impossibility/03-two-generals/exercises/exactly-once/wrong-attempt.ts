@@ -1,6 +1,6 @@
 /**
- * The shop gives every attempt a new key, but a retry must keep its key, so that equal keys mean the same payment.
- * When should the shop create a key: when it sends a call, or when the customer presses the button?
+ * With a new key, a retry looks like a new payment. Should the shop create a key whenever it sends a call, or when the
+ * customer presses the button?
  */
 import type { PaymentRules } from "lightcone/protocols/two-generals";
 

@@ -1,6 +1,6 @@
 /**
- * The bank charges too much. What must the account contain when a call arrives for the second time, and what must the
- * bank do with this call?
+ * What must the account remember when a call arrives for the second time, even after other payments? And what should
+ * the bank do then?
  */
 import type { PaymentRules } from "lightcone/protocols/two-generals";
 

@@ -1,7 +1,4 @@
-/**
- * The bank recognizes most repeated calls, but not those that arrive very late, because it has forgotten their
- * keys. How long can a call be in transit?
- */
+/** How long can a call be in transit, and so how long must the bank keep its key? */
 import type { PaymentRules } from "lightcone/protocols/two-generals";
 
 const rules: PaymentRules = {

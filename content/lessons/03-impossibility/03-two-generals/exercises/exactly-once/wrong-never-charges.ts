@@ -1,7 +1,4 @@
-/**
- * The bank charges nothing twice, but some payments are not charged at all. What must the bank do with a key that
- * it has not seen before?
- */
+/** What must the bank do with a key that it hasn't seen before? */
 import type { PaymentRules } from "lightcone/protocols/two-generals";
 
 const rules: PaymentRules = {

@@ -1,7 +1,4 @@
-/**
- * Two payments have the same key. How can the bank know whether the second call is a new payment or repeats the
- * first one?
- */
+/** If two payments share a key, how can the bank tell the second one from a retry of the first? */
 import type { PaymentRules } from "lightcone/protocols/two-generals";
 
 const rules: PaymentRules = {

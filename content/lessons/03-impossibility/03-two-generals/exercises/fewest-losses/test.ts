@@ -3,7 +3,12 @@ import { twoGenerals } from "@lightcone/protocols/two-generals";
 import { simulate } from "@lightcone/simulation";
 
 const _plan = twoGenerals({ letters: 4, messengers: 2, dawnMs: 100 });
-const _run = simulate(_plan, { nodes: 2, model: quiet, seed: 1, faults: caught });
+const _run = simulate(_plan, { nodes: 2, model: quiet, seed: 1, faults: caught }).drawn({
+  narrate({ node, received, timer, before, state }) {
+    if (timer !== null) return `At dawn, ${node} ${state.decision === "attack" ? "attacks" : "stays home"}.`;
+    return received !== null && state.heard > before!.heard && `${node} gets letter ${received.number}.`;
+  },
+});
 const _attackers = _run
   .worldAt(_run.metrics.events - 1)
   .nodes.filter(({ state }) => state?.decision === "attack").length;
@@ -11,8 +16,15 @@ const _attackers = _run
 judge({
   "one general attacks alone": () => {
     if (_attackers === 1) return true;
-    const what = _attackers === 2 ? "Both attack." : "Nobody attacks.";
-    return fails(what, { reason: what, shows: _run });
+    return _attackers === 2
+      ? fails("All four letters get through, and both generals attack. You were to make one attack alone.", {
+          reason: "Both attack.",
+          shows: _run,
+        })
+      : fails("Both generals miss a letter, and stay home. You were to make one attack alone.", {
+          reason: "Nobody attacks.",
+          shows: _run,
+        });
   },
   "you catch no more messengers than necessary": () =>
     caught.length <= 2 || `You have caught ${caught.length}. Fewer are enough.`,

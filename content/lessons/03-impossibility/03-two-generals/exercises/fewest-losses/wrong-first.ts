@@ -1,6 +1,6 @@
 /**
- * Each general misses a letter, so both stay at home. This is not a defeat. Which letter can be lost so that only
- * one of them misses a letter?
+ * A lost letter ends the correspondence, so the later ones are never written. Which letter can go missing without its
+ * writer noticing?
  */
 import { drop, type Fault } from "lightcone/simulation";
 

@@ -1,6 +1,6 @@
 /**
- * Every letter still arrives, because at least one of its two messengers comes through. The messengers of each
- * general are counted separately, from 1. Which of them carry the same letter?
+ * A letter arrives unless you catch both of its messengers. Each general's messengers are counted separately, from 1.
+ * Which two carry the same letter?
  */
 import { drop, type Fault } from "lightcone/simulation";
 

@@ -15,6 +15,7 @@ type _Receiver = { readonly delivered: readonly string[] };
 type _Network = { loss?: number; duplication?: number; faults?: Fault[] };
 
 const _fruit = ["plum", "kiwi", "kiwi", "mango", "lemon", "plum", "guava", "melon", "peach", "grape"];
+const _inOrder = "words are delivered as they were sent";
 const _view = ({ delivered }: _Receiver) => ({ delivered: { queue: delivered } });
 
 /** Short lists come first, so that a failure has a small picture. */
@@ -24,6 +25,11 @@ const _cases = [3, 3, 3, 1, 5, 10, 10, 10, 10, 10, 10, 10, 0].map((length, i) =>
   ofB: _fruit.toReversed().slice(0, i),
 }));
 
+function _conditionOf({ loss, faults }: _Network) {
+  if (faults) return "On a link that is down for the first two seconds";
+  return loss ? "On a link that loses messages" : "On a link that loses nothing";
+}
+
 function _problemIn({ seed, ofA, ofB }: (typeof _cases)[number], network: _Network, withinMs: number) {
   const { loss = 0, duplication = 0, faults = [] } = network;
   const model = systemModel({
@@ -31,26 +37,35 @@ function _problemIn({ seed, ofA, ofB }: (typeof _cases)[number], network: _Netwo
     links: links({ loss, duplication, latency: uniform({ betweenMs: [5, 20] }) }),
   });
   const expected = (id: string) => (id === "A" ? ofB : ofA);
-  const always = {
-    "words are delivered as they were sent": (nodes: readonly NodeView<_Receiver>[]) =>
-      nodes.every(({ id, state }) => state.delivered.every((word, i) => word === expected(id)[i])),
+  const isInOrder = ({ id, state }: NodeView<_Receiver>) =>
+    state.delivered.every((word, i) => word === expected(id)[i]);
+  const always = { [_inOrder]: (nodes: readonly NodeView<_Receiver>[]) => nodes.every(isInOrder) };
+  const explain = {
+    [_inOrder](nodes: readonly NodeView<_Receiver>[]) {
+      const { id, state } = nodes.find((node) => !isInOrder(node))!;
+      const sent = expected(id).length > 0 ? `“${expected(id).join(", ")}”` : "no words";
+      return `${id === "A" ? "B" : "A"} had ${sent} to send, but ${id} delivers “${state.delivered.join(", ")}”.`;
+    },
   };
   const runUntil = (timeMs: number) =>
     simulate(
-      { ...channel(ofA), always },
+      { ...channel(ofA), always, explain },
       { nodes: 2, model, seed: privateSeed(seed), faults, versions: { B: channel(ofB) }, until: { timeMs } },
     ).drawn({ view: _view });
 
   const early = runUntil(withinMs);
-  const disorder = `A sends [${ofA.join(", ")}] and B sends [${ofB.join(", ")}], but a node delivers something else.`;
+  const disorder = `“${_inOrder}” is violated.`;
   if (early.violations.length > 0) return fails(disorder, { reason: "order", shows: early });
   for (const { id, state } of early.worldAt(early.metrics.events - 1).nodes) {
     const [count, total] = [state!.delivered.length, expected(id).length];
     if (count < total)
-      return fails(`After ${withinMs} ms, ${id} has delivered ${count} of ${total} words.`, {
-        reason: "missing",
-        shows: early,
-      });
+      return fails(
+        `${_conditionOf(network)}, ${id} has delivered ${count} of the ${total} words for it when the ${withinMs} ms are up.`,
+        {
+          reason: "missing",
+          shows: early,
+        },
+      );
   }
 
   const whole = runUntil(15_000);
@@ -61,12 +76,18 @@ function _problemIn({ seed, ofA, ofB }: (typeof _cases)[number], network: _Netwo
       (message) => new Set(_fruit.filter((word) => JSON.stringify(message).includes(word))).size > 1,
     )
   )
-    return fails("A message carries more than one word.", { reason: "size", shows: early });
-  if (whole.endedBy === "events" || envelopes.some(({ sentAt }) => sentAt / 1000 > 10_000))
-    return fails("The nodes do not come to rest within ten seconds. The picture shows how the run begins.", {
-      reason: "endless",
-      shows: runUntil(500),
+    return fails("A node packs several words into one message, but a message has room for only one.", {
+      reason: "size",
+      shows: early,
     });
+  if (whole.endedBy === "events" || envelopes.some(({ sentAt }) => sentAt / 1000 > 10_000))
+    return fails(
+      "All words are delivered, but the nodes don't fall silent within ten seconds. The picture shows how the run begins.",
+      {
+        reason: "endless",
+        shows: runUntil(500),
+      },
+    );
   return null;
 }
 

@@ -1,6 +1,4 @@
-/**
- * All words have arrived, but a node keeps sending. What is it waiting for, and what happens if that message is lost?
- */
+/** What is the node that keeps sending waiting for, and what happens if that message is lost? */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type Packet = { type: "Word"; index: number; word: string } | { type: "Ack"; index: number };

@@ -1,4 +1,4 @@
-/** The link works again after two seconds. Is anybody still trying then, and often enough? */
+/** When the link comes back, is anybody still trying, and often enough? */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type Packet = { type: "Word"; index: number; word: string } | { type: "Ack"; index: number };

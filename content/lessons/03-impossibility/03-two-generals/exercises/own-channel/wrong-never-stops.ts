@@ -1,4 +1,4 @@
-/** All words have arrived. How does a node find out that it can stop? */
+/** How does a node find out that it can stop? */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type Packet = { type: "Word"; index: number; word: string } | { type: "Ack"; index: number };

@@ -1,4 +1,4 @@
-/** Nothing was lost here. Are all words sent without waiting, and does the receiver keep those that come early? */
+/** Are all words sent without waiting, and does the receiver keep those that come early? */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type Packet = { type: "Word"; index: number; word: string } | { type: "Ack"; index: number };

@@ -3,7 +3,10 @@ import { fails, judge, overInputs, overSeeds } from "@lightcone/checkers/judge";
 import { workQueue } from "@lightcone/protocols/transfer";
 import { links, synchronous, systemModel } from "@lightcone/simulation";
 
-const _queue = workQueue(work);
+const _queue: ReturnType<typeof workQueue> = {
+  ...workQueue(work),
+  label: ({ type, id }) => (type === "Job" ? `job ${id}` : `job ${id} is done`),
+};
 const _lossy = systemModel({ timing: synchronous({ deltaMs: 20 }), links: links({ loss: 0.3 }) });
 
 /** The count after this job, if job 7 was counted before. */

@@ -1,6 +1,4 @@
-/**
- * The worker counts a repeated job twice. How could it recognize the job, even after a crash?
- */
+/** How could the worker recognize a repeated job, even after a crash? */
 import { type Message, type Work } from "lightcone/protocols/transfer";
 import { effects } from "lightcone/simulation";
 

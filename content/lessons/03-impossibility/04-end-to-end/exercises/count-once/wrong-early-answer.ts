@@ -1,7 +1,4 @@
-/**
- * The queue learns that the job is finished, and then the worker crashes. Was the new count on disk when the
- * worker sent its answer?
- */
+/** Was the new count on disk when the worker sent its answer? */
 import { type Message, type Work } from "lightcone/protocols/transfer";
 import { effects } from "lightcone/simulation";
 

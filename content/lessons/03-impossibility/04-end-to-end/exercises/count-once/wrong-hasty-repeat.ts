@@ -1,6 +1,6 @@
 /**
- * A job is repeated, and the queue hears that it is finished although the count does not keep it. When the worker
- * answers the second copy, is the write of the first one complete?
+ * A job can arrive twice in quick succession. When the worker answers the second copy, is the write for the first one
+ * complete?
  */
 import { type Message, type Work } from "lightcone/protocols/transfer";
 import { effects } from "lightcone/simulation";

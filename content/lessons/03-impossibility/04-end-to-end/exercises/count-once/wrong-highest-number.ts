@@ -1,7 +1,4 @@
-/**
- * The worker ignores a job that it has never done. Jobs may arrive in any order. What does the id of one job say
- * about the others?
- */
+/** Jobs may arrive in any order. What does the id of one job say about the others? */
 import { type Message, type Work } from "lightcone/protocols/transfer";
 import { effects } from "lightcone/simulation";
 

@@ -1,7 +1,4 @@
-/**
- * Messages are lost, and the queue never finishes its jobs. If an answer is lost, the queue repeats the job. What does
- * your worker send then?
- */
+/** If an answer is lost, the queue repeats the job. What does your worker send then? */
 import { type Message, type Work } from "lightcone/protocols/transfer";
 import { effects } from "lightcone/simulation";
 

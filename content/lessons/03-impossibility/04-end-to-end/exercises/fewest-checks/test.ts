@@ -8,7 +8,7 @@ const _badLinks = { disk: 0.01, memory: 0.01, link: 0.2, router: 0.01 };
 const _transfers = 100;
 
 judge({
-  "no execution ends with a damaged file that is accepted": () => explore(fileTransfer({ checks }), anyOrder),
+  "a damaged file is never accepted": () => explore(fileTransfer({ checks }), anyOrder),
 
   "the links carry the file at most 10 times on average": () => {
     const protocol = fileTransfer({ checks, faults: _badLinks });

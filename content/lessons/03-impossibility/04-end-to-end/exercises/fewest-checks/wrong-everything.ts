@@ -1,7 +1,4 @@
-/**
- * The transfer is correct and cheap, but some of your checks are not needed. Remove one check at a time. Which
- * requirement fails then, if any?
- */
+/** Take out one check at a time. Which of them can go without breaking a requirement? */
 import { type Check } from "lightcone/protocols/transfer";
 
 const checks: readonly Check[] = ["disk", "link", "transport", "ends"];

@@ -1,7 +1,4 @@
-/**
- * A file still arrives damaged, and nobody notices. Look at the execution. Where was the file damaged, and which
- * of your checks covers this place?
- */
+/** Each of the lower checks covers only part of the path. Which check covers the place where this file was damaged? */
 import { type Check } from "lightcone/protocols/transfer";
 
 const checks: readonly Check[] = ["link", "transport"];

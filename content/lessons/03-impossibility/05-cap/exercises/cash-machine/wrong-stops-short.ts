@@ -1,6 +1,6 @@
 /**
- * This withdrawal is safe even if Bob has emptied the account. Count only the cash that has really moved, in both
- * directions. Reaching a limit exactly is allowed.
+ * The machine may pay out up to the limit or the old balance, whichever is less. Count only the cash that has really
+ * moved, in both directions. Reaching a limit exactly is allowed.
  */
 type Memory = { balance: number; paidOut: number };
 
