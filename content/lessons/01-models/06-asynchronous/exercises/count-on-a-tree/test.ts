@@ -38,6 +38,8 @@ function _count(cables: string[], seed: number) {
     }),
     workload: scripted([request], { patienceMs: 2 * _dayMs }),
     until: { timeMs: _dayMs, events: _maxEvents },
+  }).drawn({
+    view: ({ sum, missing }, { self }) => ({ role: `${cars[nodes.indexOf(self)]} cars`, sum, missing }),
   });
 
   const failure = (reason: string, text: string) =>

@@ -35,7 +35,7 @@ const _clusters = [
 ];
 const _eachNode = _clusters.flatMap((nodes) => nodes.map((node) => ({ nodes, node })));
 const _view = ({ suspected }: { suspected: readonly NodeId[] }) => ({
-  role: suspected.length > 0 ? `suspects ${suspected.join(", ")}` : null,
+  role: suspected.length > 0 ? `suspects ${suspected.join(", ")}` : "suspects nobody",
 });
 
 /** False suspicions are excused from `cutAtMs` on. From `settledMs` on, every list must be exactly right. */
