@@ -168,8 +168,12 @@ export const bank = (rules: Rules = writeAhead, options: Partial<BankOptions> = 
         const when = ["Without any crash", "After a crash"][crashes] ?? `After ${crashes} crashes`;
         return `${when}, Alice has ${alice} and Bob has ${bob}, so the bank holds ${alice + bob} instead of 30.`;
       },
-      [paidForGood]: ([a, b]) =>
-        `The client was told that Bob has been paid ${10 * b!.state.paid}, but he has ${a!.state.bank.bob}, and the log does not make up for it.`,
+      [paidForGood]([a, b], { past }) {
+        const when = past.some(({ kind, node }) => kind === "crash" && node === a!.id)
+          ? "after a crash, "
+          : "";
+        return `The bank has confirmed a payment, but ${when}neither Bob's balance nor the log shows the ${10 * b!.state.paid} that he should have.`;
+      },
     },
 
     sometimes: { "a payment is acknowledged": ([, b]) => b!.state.paid > 0 },

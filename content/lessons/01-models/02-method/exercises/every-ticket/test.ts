@@ -17,7 +17,7 @@ function _explain(nodes: _Nodes) {
   const book = _bookIn(nodes);
   const tickets = _ticketsIn(nodes);
   const holders = `${tickets.join(" and ") || "nobody"} ${tickets.length > 1 ? "hold" : "holds"} a ticket`;
-  const facts = `The book ${book === null ? "is empty" : `names ${book}`}, and ${holders}.`;
+  const facts = `The book ${book === null ? "is empty" : `names ${book}`} while ${holders}.`;
   return _isWell(book, tickets)
     ? `${facts} Nothing is wrong with that, but your property raises the alarm.`
     : `${facts} That calls for an alarm, but your property says that all is well.`;

@@ -42,11 +42,16 @@ const _detector: typeof _ping = {
   },
   picture: {
     opening: "A pings B and C, and starts its timeout.",
-    narrate({ timer, state, message, from }) {
+    narrate({ timer, state, states, message, from }) {
       if (message?.type === "Pong") return `${from}'s answer arrives.`;
-      const { suspected } = state as State;
+      const { suspected, round } = state as State;
       if (timer !== "timeout" || suspected.length === 0) return undefined;
-      return `A's timeout expires before it has heard from ${suspected.join(" or ")}.`;
+      const late = suspected[0]!;
+      const slow =
+        states[late]?.["round"] === round
+          ? `${late}'s Pong has made it back`
+          : `its Ping has even reached ${late}`;
+      return `A's timeout expires before ${slow}.`;
     },
   },
 };

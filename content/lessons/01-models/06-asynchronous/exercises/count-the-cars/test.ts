@@ -57,7 +57,13 @@ function _count(cables: string[], seed: number, faults: Fault[]) {
         shows: run,
       },
     );
-  if (!answer) return fails(`${question}, but never gets an answer.`, { reason: "no answer", shows: run });
+  if (!answer)
+    return fails(`${question}, but never gets an answer.`, {
+      reason: "no answer",
+      advice:
+        "The sensor that was asked has to call reply(id, total). What must it learn first, and from whom?",
+      shows: run,
+    });
   return (
     answer.result === total ||
     fails(

@@ -61,8 +61,15 @@ judge({
     }),
 
   "it behaves like a single variable, even if the messages with a new value are slow": () => {
-    const { history } = slowNews(_register);
-    return { history, verdict: checkLinearizability(register, history) };
+    // The history alone is judged, so the protocol's own monitors are left out.
+    const run = slowNews({ ..._register, monitors: {} });
+    const checked = { history: run.history, verdict: checkLinearizability(register, run.history) };
+    if (checked.verdict.kind !== "illegal") return checked;
+    return fails("A read returns a value that is out of date.", {
+      reason: "not linearizable",
+      shows: run,
+      checked,
+    });
   },
 
   "it behaves like a single variable, in 200 runs": () =>
@@ -78,7 +85,12 @@ judge({
       { ..._options, faults: [crash("C", { atMs: 1 })] },
       {
         count: 50,
-        wrong: ({ history }) => (_ended(history) >= 8 ? null : "clients wait forever"),
+        wrong: ({ history }) =>
+          _ended(history) >= 8
+            ? null
+            : fails("C has crashed, and clients wait forever although A and B are running.", {
+                reason: "clients wait forever",
+              }),
       },
     ),
 });

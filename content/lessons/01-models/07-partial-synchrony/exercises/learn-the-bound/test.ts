@@ -82,7 +82,7 @@ judge({
           ? "growing steps"
           : "too often";
     return fails(
-      `With δ = ${worst.deltaMs} ms, A wrongly suspects B ${worst.mistakes} times, but only three mistakes are allowed.`,
+      `With δ = ${worst.deltaMs} ms, A raises ${worst.mistakes} false alarms about B, but only three are allowed.`,
       {
         reason,
         shows: worst.run,

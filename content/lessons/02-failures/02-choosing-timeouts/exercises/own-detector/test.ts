@@ -42,26 +42,26 @@ const _view = ({ suspected }: { suspected: readonly NodeId[] }) => ({
 type _Case = {
   nodes: NodeId[];
   faults: Fault[];
+  story?: { fromMs: number; text: string };
   cutAtMs?: number;
   settledMs?: number;
   model?: typeof _model;
 };
 
 function _problemIn(
-  { nodes, faults, cutAtMs = Infinity, settledMs = 0, model = _model }: _Case,
+  { nodes, faults, story, cutAtMs = Infinity, settledMs = 0, model = _model }: _Case,
   seed: number,
 ) {
   const endMs = Math.max(3500, settledMs + 700);
   const events = Math.ceil(6 * endMs);
   const runUntil = (timeMs: number) =>
     simulate(watchdog, { nodes, model, faults, seed: privateSeed(seed), until: { timeMs, events } });
-  function failure(text: string, reason: string, atMs: number) {
+  function failure(text: string, reason: string, atMs: number, event?: number) {
     const shows = runUntil(atMs + 1).drawn({ view: _view });
-    const story = (executionOf(shows, { limit: events }).faults ?? []).map(
-      ({ at, words }) => `At ${Math.round(at / 1000)} ms, ${words}.`,
-    );
-    return fails([...story, text].join(" "), { reason, shows, event: shows.metrics.events - 1 });
+    const says = story && story.fromMs <= atMs ? `${story.text} ${text}` : text;
+    return fails(says, { reason, shows, event: event ?? shows.metrics.events - 1 });
   }
+
   const run = runUntil(endMs);
   if (run.metrics.sent > endMs || run.metrics.events >= events)
     return failure(
@@ -81,9 +81,10 @@ function _problemIn(
         const isSuspected = state.suspected.includes(other.id);
         if (isSuspected && other.up && (isSettled || world.timeMs < cutAtMs))
           return failure(
-            `At ${atMs} ms, ${id} suspects ${other.id}, although that node is running and isn't cut off.`,
+            `At ${atMs} ms, ${id} suspects ${other.id}, which is alive and well.`,
             "accuracy",
             atMs,
+            event - 1,
           );
         if (!isSuspected && !other.up && isSettled)
           return failure(
@@ -106,10 +107,18 @@ function _check(cases: _Case[]) {
   return true;
 }
 
+const _crash = (node: NodeId, atMs: number) => ({
+  faults: [crash(node, { atMs })],
+  story: { fromMs: atMs, text: `${node} crashes at ${Math.round(atMs)} ms.` },
+});
+
+const _brokenLink = (one: NodeId, other: NodeId, atMs: number) => ({
+  faults: [partition({ groups: [[one], [other]] }, { atMs })],
+  story: { fromMs: atMs, text: `Only the link between ${one} and ${other} is broken.` },
+});
+
 const _crashes = (atMs: number) =>
-  _check(
-    _eachNode.map(({ nodes, node }) => ({ nodes, faults: [crash(node, { atMs })], settledMs: atMs + 1000 })),
-  );
+  _check(_eachNode.map(({ nodes, node }) => ({ nodes, ..._crash(node, atMs), settledMs: atMs + 1000 })));
 
 const _trio = _clusters[0]!;
 
@@ -123,7 +132,7 @@ function _crashesAfterSending(): _Case[] {
     return {
       nodes: _trio,
       model: _erratic,
-      faults: [crash(_trio[sent?.from ?? 0]!, { atMs })],
+      ..._crash(_trio[sent?.from ?? 0]!, atMs),
       settledMs: atMs + 1000,
     };
   });
@@ -132,6 +141,7 @@ function _crashesAfterSending(): _Case[] {
 const _cutOff = (nodes: NodeId[], node: NodeId, atMs: number, forMs: number): _Case => ({
   nodes,
   faults: [isolate(node, { atMs, forMs })],
+  story: { fromMs: atMs, text: `${node} is cut off from ${atMs} to ${atMs + forMs} ms.` },
   cutAtMs: atMs,
   settledMs: atMs + forMs + 1000,
 });
@@ -149,7 +159,7 @@ judge(
             .filter((other) => other > node)
             .map((other, i) => ({
               nodes,
-              faults: [partition({ groups: [[node], [other]] }, { atMs: 450 * i })],
+              ..._brokenLink(node, other, 450 * i),
             })),
         ),
       ),
@@ -162,11 +172,11 @@ judge(
     "all this holds at the worst moments, with the worst delays, and in long runs": () =>
       _check([
         ..._crashesAfterSending(),
-        { nodes: _trio, model: _erratic, faults: [crash("C", { atMs: 12_001 })], settledMs: 13_001 },
+        { nodes: _trio, model: _erratic, ..._crash("C", 12_001), settledMs: 13_001 },
         {
           nodes: _trio,
           model: _erratic,
-          faults: [partition({ groups: [["A"], ["C"]] }, { atMs: 2100 })],
+          ..._brokenLink("A", "C", 2100),
           settledMs: 12_000,
         },
       ]),

@@ -1,2 +1,5 @@
-/** Each node can wait until it knows two numbers. Which rule for picking one of a pair never picks all three? */
+/**
+ * Each node can safely wait until it knows two numbers. How could it choose between them, so that one of the three
+ * numbers never wins?
+ */
 const settle = (heard: readonly number[]): number | null => heard[1] ?? null;

@@ -44,7 +44,7 @@ function _problemIn({ seed, ofA, ofB }: (typeof _cases)[number], network: _Netwo
     [_inOrder](nodes: readonly NodeView<_Receiver>[]) {
       const { id, state } = nodes.find((node) => !isInOrder(node))!;
       const sent = expected(id).length > 0 ? `“${expected(id).join(", ")}”` : "no words";
-      return `${id === "A" ? "B" : "A"} had ${sent} to send, but ${id} delivers “${state.delivered.join(", ")}”.`;
+      return `${id === "A" ? "B" : "A"} had ${sent} to send, but the words that ${id} delivers begin with “${state.delivered.join(", ")}”.`;
     },
   };
   const runUntil = (timeMs: number) =>
@@ -60,7 +60,7 @@ function _problemIn({ seed, ofA, ofB }: (typeof _cases)[number], network: _Netwo
     const [count, total] = [state!.delivered.length, expected(id).length];
     if (count < total)
       return fails(
-        `${_conditionOf(network)}, ${id} has delivered ${count} of the ${total} words for it when the ${withinMs} ms are up.`,
+        `${_conditionOf(network)}, ${id} must deliver every word within ${withinMs} ms, but it manages ${count} of ${total}.`,
         {
           reason: "missing",
           shows: early,

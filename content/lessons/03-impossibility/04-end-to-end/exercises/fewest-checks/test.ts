@@ -1,19 +1,21 @@
 import { explore } from "@lightcone/checkers";
 import { fails, judge } from "@lightcone/checkers/judge";
-import { type Copy, fileTransfer, timesCarried } from "@lightcone/protocols/transfer";
+import { fileTransfer, timesCarried } from "@lightcone/protocols/transfer";
 import { type PictureOptions, simulate } from "@lightcone/simulation";
 
 const _longPath = ["A", "r1", "r2", "r3", "r4", "B"];
 const _badLinks = { disk: 0.01, memory: 0.01, link: 0.2, router: 0.01 };
 const _transfers = 100;
 
+type _Copy = { damagedBy: readonly string[] };
+
 const _picture: PictureOptions = {
   label: ({ type }) => type,
   narrate({ node, message, state }) {
     if (message?.type !== "File" || state["copy"] === null) return undefined;
-    if ((message["copy"] as Copy).damagedBy.length > 0)
+    if ((message["copy"] as _Copy).damagedBy.length > 0)
       return `The file is already damaged when it is sent to ${node}.`;
-    const [place] = (state["copy"] as Copy).damagedBy;
+    const [place] = (state["copy"] as _Copy).damagedBy;
     return place
       ? `The file is sent to ${node} intact, and then the ${place} damages it.`
       : `The file reaches ${node} intact.`;

@@ -58,7 +58,7 @@ function _wrongDecision(run: _Run, day: BankDay): _Flaw | undefined {
       };
     if (!isAccepted && day.balance + change >= 0 && change >= -day.limit)
       return {
-        says: `The machine won't let Ann ${f} ${asMoney(dollars)}, although that breaks no rule, whatever Bob does.`,
+        says: `The machine won't let Ann ${f} ${asMoney(dollars)}, although that breaks no rule, whatever Bob does. The limit is ${asMoney(day.limit)}.`,
         reason: f,
         at,
       };

@@ -1,6 +1,6 @@
 /**
- * The machine may pay out up to the limit or the old balance, whichever is less. Count only the cash that has really
- * moved, in both directions. Reaching a limit exactly is allowed.
+ * How far could this withdrawal overdraw the account at worst? Count only the cash that has really moved, in both
+ * directions. Reaching a limit exactly is allowed.
  */
 type Memory = { balance: number; paidOut: number };
 
