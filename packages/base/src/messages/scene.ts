@@ -208,7 +208,7 @@ export const sceneMessages = {
     partition: "partition",
     noWay: "no way from {from} to {to}",
     oneWay: "one way only",
-    lateGst: "GST {time}, after the end",
+    lateGst: "no bound on delays until {time}",
 
     // For screen readers
     nowState: "Now: {changes}.",

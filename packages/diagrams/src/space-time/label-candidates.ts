@@ -18,6 +18,8 @@ export type LabelCandidate = {
   readonly texts: readonly string[];
   /** The preferred places, best first: a line to be beside, or a single point to be near. */
   readonly places: readonly (readonly Point[])[];
+  /** How many lines of text it may be away from a point or a ribbon. Default 1: a distant label seems to belong elsewhere. */
+  readonly rows?: number;
   /** Labels with a smaller rank are placed first. */
   readonly rank: number;
   /** One label of each group is placed before the less important labels, even if it must cross lines. */
@@ -38,8 +40,8 @@ export const RANK = {
   timer: 8,
 };
 
-/** The cost of crossing a line. Labels stay legible because of their halo, but they interrupt the line. */
-export const COST = { fold: 4, arrow: 1, lane: 0.5, stabilization: 0.5, cut: 0.5, rail: 0.2 };
+/** The cost of crossing a line. Labels stay legible, but they interrupt the line. */
+export const COST = { fold: 4, arrow: 1, lane: 0.5, stabilization: 0.5, cut: 0.5, rail: 0.25 };
 
 /** The maximum cost of a label. A more expensive one is left out. */
 export function maxCost(rank: number): number {
@@ -87,7 +89,7 @@ export function messageCandidates(
     const isRepeated = previous.sentBy === sentBy && previous.message === message; // the rest of a broadcast
     previous = { sentBy, message };
     const usual = isRepeated ? RANK.repeated : RANK.message;
-    const rank = fate === "delivered" ? usual : RANK.failed;
+    const rank = fate === "delivered" || fate === "pending" ? usual : RANK.failed;
     const { texts, messages } = labels[i]!;
     const places = messages.map((other) => lines[other]!);
     if (texts.length === 0) return [];
@@ -117,9 +119,9 @@ export function eventCandidates(
       named.add(property);
       const name = property.split(": ")[0]!; // a long property often begins with its name
       const shorter = PROPERTY_WIDTHS.map((width) => shortened(name, width, "label"));
-      const claims = [property, ...shorter].map((text) => `“${text}” is false`);
-      const texts = [`Violation: ${claims[0]}`, `Violation: “${name}” is false`, ...claims, "Violation"];
-      candidates.push({ ...common, kind: "violation", texts, rank: RANK.violation });
+      const texts = [...[property, name, ...shorter].map((text) => `breaks “${text}”`), "breaks a rule"];
+      // The red ring points to its label even from a distance.
+      candidates.push({ ...common, kind: "violation", texts, rows: 3, rank: RANK.violation });
     }
     if (kind === "crash")
       candidates.push({ ...common, kind: "crash", texts: [t("crashLabel")], rank: RANK.crash });
@@ -151,8 +153,11 @@ export function timerCandidates(
 /** A role up to this width, such as the value of a clock, is centered on its event. A longer one begins there. */
 const VALUE = 50;
 
+/** If lanes are at least this far apart, a role beyond the rails of its timers is still nearest to its own lane. */
+const WIDE_GAP = 60;
+
 /** A role is named at the event that begins it. Its label is never nearer to the next role's event. */
-export function roleCandidates(roles: readonly RoleMark[]): LabelCandidate[] {
+export function roleCandidates({ frame }: Layout, roles: readonly RoleMark[]): LabelCandidate[] {
   return roles.map(({ node, event, from, to, roleLabel: { text, short, isLeading } }) => {
     const way = direction(from, to);
     const width = textWidth(text, "label");
@@ -172,6 +177,7 @@ export function roleCandidates(roles: readonly RoleMark[]): LabelCandidate[] {
       envelope: null,
       texts,
       places,
+      rows: frame.orientation === "horizontal" && frame.gap >= WIDE_GAP ? 2 : 1,
       rank: isLeading ? RANK.leader : RANK.role,
     };
   });

@@ -46,6 +46,13 @@ describe("labels", () => {
     );
   });
 
+  it("stay below the names, which cover the top of a vertical drawing that scrolls", () => {
+    for (const execution of [election, everyFate, crowded(5, 60)]) {
+      const { labels } = spaceTime(execution, { orientation: "vertical", width: 330 });
+      expect(Math.min(...labels.flatMap(outline).map(({ y }) => y))).toBeGreaterThanOrEqual(28);
+    }
+  });
+
   it("are all drawn if there is room", () => {
     expect(texts(spaceTime(everyFate, { orientation: "horizontal", width: 760 })).sort()).toEqual([
       "Ack(1)",
@@ -65,7 +72,7 @@ describe("labels", () => {
     const { labels, arrows } = spaceTime(election, { orientation: "vertical", width: 320 });
     const shown = labels.map(({ text }) => text);
     expect(labels.filter(({ kind }) => kind === "message").length).toBeLessThan(arrows.length);
-    expect(shown).toContainEqual(expect.stringContaining("“no two leaders in one term at once” is false"));
+    expect(shown).toContainEqual(expect.stringContaining("breaks “no two leaders in one term at once”"));
     expect(shown).toContain("crash");
     expect(shown.some((text) => text.startsWith("RequestVote("))).toBe(true);
     expect(shown.some((text) => text.startsWith("RequestVoteReply"))).toBe(true);
@@ -76,12 +83,12 @@ describe("labels", () => {
       spaceTime(election, { orientation: "horizontal", width }).labels.find(
         ({ kind }) => kind === "violation",
       )?.text;
-    expect(violation(760)).toBe("Violation: “no two leaders in one term at once” is false");
+    expect(violation(760)).toBe("breaks “no two leaders in one term at once”");
     const long = { ...election, violations: [{ property: "x".repeat(500), event: 19 }] };
     const [label] = spaceTime(long, { orientation: "vertical", width: 320 }).labels.filter(
       ({ kind }) => kind === "violation",
     );
-    expect(label?.text).toMatch(/^“x+…” is false$/);
+    expect(label?.text).toMatch(/^breaks “x+…”$/);
   });
 
   it("are read from left to right, along their arrow or horizontally", () => {

@@ -96,7 +96,7 @@ function labelsOf(layout: Layout, section: Stretch): Label[] {
     ...cutCandidates(layout, walls),
     ...eventCandidates(layout, seen.events, spots),
     ...messageCandidates(layout, seen.envelopes, ways),
-    ...roleCandidates(rolesOf(layout, section)),
+    ...roleCandidates(layout, rolesOf(layout, section)),
     ...timerCandidates(layout, rails, railLines),
   ].filter(({ places }) => isOwn(places[0]!));
   return placeLabels(candidates, around, boundsOf(frame, section));
@@ -137,5 +137,5 @@ function belongsTo(section: Stretch, { orientation }: Frame) {
 function boundsOf({ orientation, axis, start, width, height }: Frame, { from, to }: Stretch): Bounds {
   return orientation === "horizontal"
     ? { left: Math.max(start - 12, from), top: 4, right: Math.min(width - 2, to), bottom: axis - 2 }
-    : { left: axis + 2, top: Math.max(22, from), right: width - 2, bottom: Math.min(height - 2, to) };
+    : { left: axis + 2, top: Math.max(28, from), right: width - 2, bottom: Math.min(height - 2, to) };
 }

@@ -1,6 +1,6 @@
 import type { Label, Point } from "./drawing.ts";
 import { tenth } from "./frame.ts";
-import { type LabelCandidate, maxCost, RANK } from "./label-candidates.ts";
+import { COST, type LabelCandidate, maxCost, RANK } from "./label-candidates.ts";
 import { between, type Obstacles, pairs } from "./obstacles.ts";
 import { direction, distance, moved } from "./path.ts";
 import { box, type Shape } from "./shapes.ts";
@@ -26,6 +26,9 @@ const SHARES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78];
  * A label is turned with its line up to this slope (sine, about 50 degrees). Beside a steeper line it stays horizontal.
  */
 const STEEP = 0.77;
+
+/** From this slope on (sine, about 33 degrees), a label that is too long for its arrow does not follow it. */
+const SLOPED = 0.55;
 
 /** A line counts as flat if it rises less than this over half the width of a label. */
 const FLAT = 12;
@@ -53,16 +56,25 @@ export function placeLabels(
     if (candidate.rank < RANK.required) tryTo(candidate, maxCost(candidate.rank));
   for (const group of groupsOf(candidates)) {
     const first = group[0]!;
+    const whole = { texts: first.texts.slice(0, 1) };
+    if (tryTo(first, COST.lane, whole) || tryTo(first, COST.lane, nearSender(first))) continue;
     // A message that the author names keeps its whole label if at all possible.
-    const versions = first.rank === RANK.required ? [{ texts: first.texts.slice(0, 1) }, {}] : [{}];
+    const versions = first.rank === RANK.required ? [whole, {}] : [{}];
     versions.some(
       (changes) =>
         [maxCost(RANK.required), CROWDED].some((most) => group.some((one) => tryTo(one, most, changes))) ||
-        group.some((one) => tryTo(one, 4 * CROWDED, { ...changes, places: pointsAlong(one) })),
+        group.some((one) => tryTo(one, 4 * CROWDED, { ...changes, places: pointsAlong(one), rows: 3 })),
     );
   }
   for (const candidate of inOrder)
     if (candidate.rank > RANK.required) tryTo(candidate, maxCost(candidate.rank));
+  // Messages whose text appears nowhere yet may use the room that is left.
+  const shown = new Set([...placed.keys()].map(({ texts }) => texts[0]));
+  for (const candidate of inOrder) {
+    const [text] = candidate.texts;
+    if (candidate.kind !== "message" || shown.has(text)) continue;
+    if (tryTo(candidate, COST.lane, nearSender(candidate))) shown.add(text);
+  }
   return candidates.flatMap((candidate) => placed.get(candidate) ?? []);
 }
 
@@ -79,6 +91,16 @@ function groupsOf(candidates: readonly LabelCandidate[]): LabelCandidate[][] {
   }
   const choices = (group: readonly LabelCandidate[]) => (group[0]!.rank === RANK.required ? 0 : group.length);
   return [...groups.values()].sort((a, b) => choices(a) - choices(b));
+}
+
+/**
+ * The label of a steep arrow may go beside the event that sends it. Among flat arrows, it would seem to belong to the
+ * one that arrives there.
+ */
+function nearSender({ texts, places }: LabelCandidate): Partial<LabelCandidate> {
+  const way = places[0]!;
+  const isFlat = way.length < 2 || Math.abs(direction(...longest(way)).y) < SLOPED;
+  return { texts: texts.slice(0, 1), places: isFlat ? [] : [way.slice(0, 1)] };
 }
 
 /** Points on a line that has no room beside it. */
@@ -121,15 +143,19 @@ function labelAt(
   };
 }
 
-function positionsFor({ places, kind }: LabelCandidate, width: number, bounds: Bounds): LabelPosition[] {
+function positionsFor(
+  { places, kind, rows = 1 }: LabelCandidate,
+  width: number,
+  bounds: Bounds,
+): LabelPosition[] {
   return places.flatMap((points) => {
     const [first] = points;
     if (first === undefined) return [];
-    if (points.length > 1 && kind === "role") return positionsBesideRibbon(longest(points), width);
+    if (points.length > 1 && kind === "role") return positionsBesideRibbon(longest(points), width, rows);
+    if (points.length > 1 && kind === "message")
+      return [...positionsBeside(longest(points), width), ...positionsOverhanging(longest(points), width)];
     if (points.length > 1) return positionsBeside(longest(points), width);
-    // A violation's ring points to its label even from a distance, and a message's label is near a point only as a last
-    // resort. A distant label of another kind would seem to belong elsewhere.
-    return positionsAround(first, width, bounds, kind === "violation" || kind === "message" ? 3 : 1);
+    return positionsAround(first, width, bounds, rows);
   });
 }
 
@@ -145,7 +171,7 @@ function positionsAround(
 ): LabelPosition[] {
   const inside = (middle: number) => Math.min(Math.max(middle, left + width / 2 + 2), right - width / 2 - 2);
   const aside = width / 2 + 11;
-  const heights = Array.from({ length: rows }, (_, row) => (row + 0.5) * LINE_HEIGHT + 10);
+  const heights = Array.from({ length: rows }, (_, row) => (row + 0.5) * LINE_HEIGHT + 12);
   const offRow = heights
     .flatMap((height) => [-height, height])
     .flatMap((dy) => [0, aside, -aside].map((dx) => ({ x: inside(x + dx), y: y + dy })));
@@ -153,13 +179,18 @@ function positionsAround(
   return [...offRow, ...inRow].map((middle) => ({ middle, direction: LEVEL }));
 }
 
-/** Positions on both sides of a node's line, clear of its marks. */
-function positionsBesideRibbon([from, to]: readonly [Point, Point], width: number): LabelPosition[] {
+/** Positions on both sides of a node's line, clear of its marks. The second row is above the rails of its timers. */
+function positionsBesideRibbon(
+  [from, to]: readonly [Point, Point],
+  width: number,
+  rows: number,
+): LabelPosition[] {
   const { x, y } = between(from, to, 0.5);
-  return [1, -1].map((side) => ({
-    middle: from.x === to.x ? { x: x + side * (width / 2 + 8), y } : { x, y: y + side * 14 },
-    direction: LEVEL,
-  }));
+  const middles =
+    from.x === to.x
+      ? [1, -1].map((side) => ({ x: x + side * (width / 2 + 8), y }))
+      : [16, -16, -24].slice(0, rows + 1).map((dy) => ({ x, y: y + dy }));
+  return middles.map((middle) => ({ middle, direction: LEVEL }));
 }
 
 const LEVEL: Point = { x: 1, y: 0 };
@@ -181,6 +212,15 @@ function positionsBeside([from, to]: readonly [Point, Point], width: number): La
       direction: isTurned ? read : LEVEL,
     }));
   });
+}
+
+/** Positions along an arrow that is shorter than its label, far enough away to clear the marks at its ends. */
+function positionsOverhanging([from, to]: readonly [Point, Point], width: number): LabelPosition[] {
+  const read = from.x < to.x ? direction(from, to) : direction(to, from);
+  if (Math.abs(read.y) >= SLOPED || width > 2 * distance(from, to)) return [];
+  return SHARES.flatMap((share) =>
+    [15, -15].map((away) => ({ middle: moved(between(from, to, share), read, 0, away), direction: read })),
+  );
 }
 
 /**

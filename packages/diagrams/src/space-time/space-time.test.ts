@@ -173,7 +173,7 @@ describe("a space-time diagram", () => {
       shade: { width: 332.6 },
     });
     expect(draw(9_000_000)).toMatchObject({
-      text: "GST 9000 ms, after the end",
+      text: "no bound on delays until 9000 ms",
       line: null,
       shade: { width: 686 },
     });

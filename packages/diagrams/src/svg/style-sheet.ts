@@ -33,7 +33,8 @@ ${nodeRules.join("\n")}
 .lc-diagram path, .lc-diagram line { fill: none; stroke-linecap: round; stroke-linejoin: round; }
 .lc-diagram text { fill: currentColor; text-anchor: middle; }
 .lc-paper { fill: var(--lc-paper); }
-.lc-chaos { fill: var(--lc-chaos); }
+.lc-chaos { fill: var(--lc-chaos); pointer-events: none; }
+.lc-diagram .lc-plates { fill: var(--lc-paper); pointer-events: none; }
 .lc-tick { stroke: var(--lc-hair); stroke-width: 1; }
 .lc-diagram .lc-number { font-size: ${typeSize.tick}px; fill: var(--lc-quiet); font-variant-numeric: tabular-nums; }
 .lc-vertical .lc-number, .lc-diagram .lc-unit { text-anchor: end; }

@@ -13,6 +13,7 @@ import type {
 } from "../space-time/drawing.ts";
 import { arrowClass, eventClass } from "./cone.ts";
 import { type Attributes, element, type SvgElement } from "./element.ts";
+import { labelPlates } from "./label-plates.ts";
 import { laneElement } from "./lanes.ts";
 import { arrowColor, arrowElement, eventElement, timerElement } from "./marks.ts";
 import { sketchedArrows, sketchedEvents } from "./sketch.ts";
@@ -33,7 +34,7 @@ export function svg(
   const arrows = drawing.arrows.map((arrow) => arrowElement(arrow, cone, differences));
   // A list box must have options.
   const events = drawing.events.length === 0 ? [] : [eventList(drawing, cone, differences)];
-  return picture(drawing, cone, arrows, events);
+  return picture(drawing, cone, arrows, events, [labelPlates(drawing.labels)]);
 }
 
 /**
@@ -50,6 +51,7 @@ function picture(
   cone: Cone | null,
   arrows: readonly SvgElement[],
   events: readonly SvgElement[],
+  plates: readonly SvgElement[] = [],
 ): SvgElement {
   const { orientation, axis, stabilization } = drawing;
   const { x, y, width, height } = viewOf(drawing);
@@ -66,7 +68,6 @@ function picture(
     },
     [
       element("g", { class: "lc-time", ...decoration }, [
-        ...(stabilization?.shade == null ? [] : [shadeElement(stabilization.shade)]),
         ...axisElements(axis),
         ...drawing.roles.map(roleElement),
       ]),
@@ -91,11 +92,12 @@ function picture(
         ),
       ),
       element("g", { class: "lc-folds", ...decoration }, axis.folds.map(foldElement)),
-      element(
-        "g",
-        { class: "lc-labels", ...decoration },
-        drawing.labels.map((label) => labelElement(label, drawing, cone)),
-      ),
+      element("g", { class: "lc-labels", ...decoration }, [
+        ...plates,
+        // The shade is translucent, and tints the plates like the paper around them.
+        ...(stabilization?.shade == null ? [] : [shadeElement(stabilization.shade)]),
+        ...drawing.labels.map((label) => labelElement(label, drawing, cone)),
+      ]),
       ...events,
     ],
   );

@@ -7,7 +7,7 @@ import {
   sharedViewSentence,
 } from "@lightcone/diagrams/executions";
 import { type KeyboardEvent, type ReactNode, useMemo, useState } from "react";
-import { type Format, most } from "../inspect/measures.ts";
+import { type Format, most, plainView } from "../inspect/measures.ts";
 import { nodeOf } from "../nodes.tsx";
 import { Stage } from "../inspect/stage.tsx";
 import { IconButton } from "../inspect/icon-button.tsx";
@@ -35,7 +35,11 @@ export function OverlaidRuns({ first, second, format, children }: OverlaidRunsPr
   const views = useMemo(() => viewsOf(a, b), [a, b]);
   const [chosen, choose] = useState<string | null>(null);
   const { node } = views.find((view) => view.node === chosen) ?? longest(views);
-  const { layout, drawn, scroller, zoomBy, fit, canZoom } = useViewport(both.execution, format);
+  const { layout, drawn, scroller, zoomBy, fit, canZoom } = useViewport(
+    both.execution,
+    format,
+    () => plainView.hidden,
+  );
   const drawing = useMemo(() => draw(layout, { window: drawn, most }), [layout, drawn]);
   const picture = useMemo(
     () => nodeOf(overlaySvg(both, layout, drawing, node)),

@@ -56,3 +56,14 @@ export const layoutFor = (
     hidden,
     ...(isOnSlide && { slideHeight }),
   });
+
+/** If time runs down, a typical message needs this many pixels of it, so that a label fits between two arrows. */
+const roomForLabel = 36;
+
+/** The zoom with which a run opens. With two lanes, arrows are long enough anyway, and a long run needs its overview. */
+export function firstZoom({ execution, frame, timetable: { typicalDelay } }: Layout): number {
+  const isShort = execution.nodes.length > 2 && execution.events.length <= 30;
+  if (frame.orientation === "horizontal" || !isShort || !typicalDelay) return 1;
+  const wanted = roomForLabel / (typicalDelay * frame.scale.perMicro);
+  return wanted < 1.5 ? 1 : Math.min(wanted, 3);
+}

@@ -3,7 +3,7 @@ import type { Instant } from "@lightcone/diagrams/scene";
 import { memo, type ReactNode } from "react";
 import { positionOfMoment } from "./moment.ts";
 
-/** The time cursor over a drawing: a line, dots for messages in transit, and a ring around the latest event. */
+/** The time cursor: a line behind the drawing, and over it dots for messages in transit and a ring around the latest event. */
 export const Overlay = memo(function Overlay({
   layout,
   cursor,
@@ -17,17 +17,21 @@ export const Overlay = memo(function Overlay({
   const isHorizontal = orientation === "horizontal";
   const along = positionOfMoment(layout, cursor);
   return (
-    <Around layout={layout} along={along} className="lc-cursor">
-      {isHorizontal ? (
-        <line className="lc-now" x1={along} x2={along} y1={22} y2={axis} />
-      ) : (
-        <line className="lc-now" x1={axis} x2={width - 4} y1={along} y2={along} />
-      )}
-      {travelersAt(layout, along).map(({ envelope, from: sender, at }) => (
-        <circle key={envelope} className={`lc-traveler ${nodeClass(sender)}`} cx={at.x} cy={at.y} r={4} />
-      ))}
-      {hasRing && layout.shows.event(cursor.event) && <Ring layout={layout} event={cursor.event} />}
-    </Around>
+    <>
+      <Around layout={layout} along={along} className="lc-cursor-line">
+        {isHorizontal ? (
+          <line className="lc-now" x1={along} x2={along} y1={22} y2={axis} />
+        ) : (
+          <line className="lc-now" x1={axis} x2={width - 4} y1={along} y2={along} />
+        )}
+      </Around>
+      <Around layout={layout} along={along} className="lc-cursor">
+        {travelersAt(layout, along).map(({ envelope, from: sender, at }) => (
+          <circle key={envelope} className={`lc-traveler ${nodeClass(sender)}`} cx={at.x} cy={at.y} r={4} />
+        ))}
+        {hasRing && layout.shows.event(cursor.event) && <Ring layout={layout} event={cursor.event} />}
+      </Around>
+    </>
   );
 });
 

@@ -10,7 +10,8 @@ import {
 } from "@lightcone/diagrams/executions";
 import { useEffect, useLayoutEffect, useRef, useState, type RefObject } from "react";
 import { useIsPresenting } from "../../ui/presenting.ts";
-import { type Format, layoutFor, longest, plainView, seenAtFirst, type View } from "./measures.ts";
+import { bystandersOf } from "./bystanders.ts";
+import { firstZoom, type Format, layoutFor, longest, plainView, seenAtFirst, type View } from "./measures.ts";
 
 /** The visible part of an execution: zoom, hidden nodes and messages, and the drawn part. */
 export type Viewport = {
@@ -47,7 +48,7 @@ type State = {
  */
 const restMs = 500;
 
-/** `hiddenAtFirst` can choose what a new run leaves out. */
+/** `hiddenAtFirst` can choose what a new run leaves out. By default, it leaves out the bystanders. */
 export function useViewport(
   execution: Execution,
   format: Format,
@@ -160,9 +161,12 @@ export function useViewport(
 }
 
 function firstState(execution: Execution, format: Format, isOnSlide: boolean, hidden?: Hidden | null): State {
-  const view = { ...plainView, ...(hidden && { hidden }), isOnSlide, format };
+  const withoutBystanders = { ...plainView.hidden, nodes: new Set(bystandersOf(execution)) };
+  const unzoomed = { ...plainView, hidden: hidden ?? withoutBystanders, isOnSlide, format };
   const { orientation } = format;
-  const layout = layoutFor(execution, format, view);
+  const plain = layoutFor(execution, format, unzoomed);
+  const view = { ...unzoomed, zoom: firstZoom(plain) };
+  const layout = view.zoom === 1 ? plain : layoutFor(execution, format, view);
   const whole = wholeOf(layout);
   const seen = { from: 0, to: Math.min(whole.to, seenAtFirst[orientation]) };
   const drawn = whole.to > longest[orientation] ? seen : whole;
@@ -189,7 +193,8 @@ function followingState(
     view.isOnSlide === isOnSlide &&
     view.format === format &&
     before.protocol === execution.protocol &&
-    before.nodes.join("\n") === execution.nodes.join("\n");
+    before.nodes.join("\n") === execution.nodes.join("\n") &&
+    bystandersOf(before).join() === bystandersOf(execution).join();
   if (!isAlike || hidden) return firstState(execution, format, isOnSlide, hidden);
   // The story of a failure consists of the events of one run.
   const kept = view.hidden.allButEvents ? { ...view, hidden: plainView.hidden } : view;

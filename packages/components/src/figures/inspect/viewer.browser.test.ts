@@ -55,6 +55,26 @@ const press = async (...keys: readonly string[]) => {
 const focusedEvent = () =>
   page.waitForFunction(() => (document.activeElement as HTMLElement | null)?.dataset["event"] ?? null);
 
+test.each([1_000, 360])(
+  "no line shows through a label, not even the cursor's, at a width of %i",
+  async (width) => {
+    await open("short", { width, reducedMotion: "reduce" });
+    await page.locator(width < 500 ? ".lc-view-vertical" : ".lc-view-horizontal").waitFor();
+    const topmost = await page.locator(".lc-canvas").evaluate((canvas) => {
+      // With these styles, the cursor's line covers the whole drawing, and hit testing follows the order of painting.
+      canvas.querySelector<SVGElement>(".lc-now")!.style.cssText = "stroke-width: 5000; pointer-events: all";
+      canvas.querySelector<SVGElement>(".lc-plates")!.style.pointerEvents = "all";
+      return [...canvas.querySelectorAll(".lc-labels text")].map((label) => {
+        label.scrollIntoView({ block: "center" });
+        const box = label.getBoundingClientRect();
+        const layers = document.elementsFromPoint(box.x + box.width / 2, box.y + box.height / 2);
+        return layers.find((layer) => layer.matches("line, path"))?.getAttribute("class");
+      });
+    });
+    expect(new Set(topmost)).toEqual(new Set(["lc-plates"]));
+  },
+);
+
 describe("a long picture", () => {
   test("can be explored by keyboard, far beyond the part that is drawn first", { tags: "deep" }, async () => {
     await open("long");
