@@ -103,6 +103,8 @@ test("in our own course, the number of events counts too", () => {
 
 const failed = (...lines: string[]) => ["✗ it recovers (seed 2)", ...lines].join("\n  ");
 const story = (ms: number) => `Events that led to it:\n    At ${ms} ms api starts.`;
+const storyOfRead = (ms: number) =>
+  `${story(ms)}\n    At 8 ms api receives 200 (call 1) from db.\n    At 9 ms c1 receives Reply {} from api.`;
 const repeat =
   "Request c3-1, write(13), was handled twice: by api at 5 ms, and by api at 9 ms. A repeated request has the same id: check that it takes effect only once.";
 const redirect =
@@ -119,6 +121,10 @@ test.each([
   ["result", failed("It read 112.", repeat, story(1)), failed("It read 113.", story(2))],
   ["presentation", failed(waiting, redirect), failed("No progress. db is down.", aborted)],
   ["result", failed(waiting, redirect), "✓ it recovers"],
+  ["result", failed("It read 112.", story(1)), failed("It read 112.", story(2))],
+  ["result", failed("It read 112.", repeat, story(1)), failed("It read 112.", repeat, story(2))],
+  ["presentation", failed(storyOfRead(1)), failed(storyOfRead(2))],
+  ["result", { headline: "No.", advice: "Try 1." }, { headline: "No.", advice: "Try 2." }],
   ["presentation", { says: waiting }, { says: "No progress. db is down." }],
   ["presentation", { headline: "No.", advice: repeat }, { headline: "No." }],
   ["result", { state: { headline: "No.", advice: "a" } }, { state: { headline: "No." } }],

@@ -1,7 +1,7 @@
 /** Compares a recorded result with the current one. Every field is a result unless this file says otherwise. */
 import type { CellResult } from "@lightcone/runtime";
 import { isRecord } from "@lightcone/simulation/parts";
-import { isShortenedPrint, withoutChangedAdvice } from "./earlier-advice.ts";
+import { isAdviceCorrected, isShortenedPrint, withoutChangedAdvice } from "./earlier-advice.ts";
 import { withoutChangedPrints } from "./earlier-prints.ts";
 import { readPrinted } from "./printed-value.ts";
 import { isReworded, isRewritten, type Vocabulary } from "./wording.ts";
@@ -78,6 +78,9 @@ const hasLibraryShape = (fields: Fields): boolean =>
 const isAuthored = (key: string, parent: Fields): boolean =>
   data.has(key) || (key === "data" && ["chart", "figure", "editors"].some((type) => type === parent["type"]));
 
+/** Short clues serve as the advice of an account, so a text can move between the two fields. */
+const adviceIn = ({ advice, clues }: Fields): string => [advice, clues].join("\n");
+
 const worst = (all: readonly Difference[]): Difference =>
   all.includes("result") ? "result" : all.includes("presentation") ? "presentation" : "none";
 
@@ -111,7 +114,8 @@ export function compareResults(
     );
   }
 
-  function compareField(key: string, { [key]: before }: Fields, parent: Fields): Difference {
+  function compareField(key: string, recordedParent: Fields, parent: Fields): Difference {
+    const before = recordedParent[key];
     const now = parent[key];
     if (before === now || costs.has(key) || (key === "events" && "outputs" in parent)) return "none";
     if (before === undefined) return "presentation";
@@ -121,7 +125,8 @@ export function compareResults(
     // The wrong answer is the result, and a release may explain it with other operations and values.
     if (key === "why" && "blocking" in parent) return "presentation";
     if (key === "headline" && "checked" in parent) return "presentation";
-    if (["advice", "clues"].includes(key) && "headline" in parent) return "presentation";
+    const isAdvice = ["advice", "clues"].includes(key) && "headline" in parent;
+    if (isAdvice && isAdviceCorrected(adviceIn(recordedParent), adviceIn(parent))) return "presentation";
     // The fingerprint of a judgment is a hash of its sentences, and its signature repeats its findings.
     if (remarks.has(key) || ("findings" in parent && ["fingerprint", "signature"].includes(key)))
       return "presentation";

@@ -12,11 +12,25 @@ const prints = /\n {2}Prints:(?:\n {4}.*)+/g;
 /** The length of a print that has lost its end, with the ellipsis. */
 const cutLength = 1_001;
 
+const oftenWrong =
+  /Request \S+, .* the same id: check|`redirect` instead of `refuse`|changed its [^.]*“waits for”/g;
+const aborted = "was aborted before it was sent";
+
+/** Whether a text has lost a sentence that those releases gave without evidence, or has gained the one that they lacked. */
+export function isAdviceCorrected(before: string, now: string): boolean {
+  const hasLostOne = [...before.matchAll(oftenWrong)].some(([sentence]) => !now.includes(sentence));
+  return hasLostOne || (now.includes(aborted) && !before.includes(aborted));
+}
+
+/** The end of a story in which an async service gives a wrong answer. Such a story now follows the value. */
+const answerOfService = /(?:continues at|\(call) .*(?:\n {4}At .*)* receives Reply .*$(?!\n {4})/m;
+
 /** Both texts without the parts of a judgment that differ for these reasons. */
 export function withoutChangedAdvice(before: string, now: string): readonly [string, string] {
   const hasCutPrint = before.match(prints)?.some((lines) => lines.length > cutLength && /…$/m.test(lines));
   const parts = [
-    ...(/^✗ /m.test(before) ? [advice, story] : []),
+    ...(isAdviceCorrected(before, now) ? [advice, story] : []),
+    ...(answerOfService.test(before) ? [story] : []),
     ...(before.includes("“waits for”") ? [lastUsefulEvent] : []),
     ...(hasCutPrint ? [prints] : []),
   ];
