@@ -24,10 +24,14 @@ export function viewAt(answer: Answer, run: Run, timeMs: number): View {
 export const inWords = ({ number, primary, backup }: View) =>
   `view ${number} (primary ${primary ?? "none"}, backup ${backup ?? "none"})`;
 
+const lastEventAt = ({ trace: { events }, names }: Run, node: string) =>
+  events.state.findLastIndex((_, event) => names[events.node.at(event)] === node);
+
 export const wrongView = (run: Run, view: View, expected: string) =>
   stalled(run, `After ${run.options.untilMs} ms, the view service has ${inWords(view)}, but ${expected}.`, {
     reason: "wrong view",
     node: "V",
+    event: lastEventAt(run, "V"),
   });
 
 export const viewAdvice = {
