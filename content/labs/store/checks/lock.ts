@@ -30,7 +30,7 @@ export function competing(seed: number): Scripts {
 export const mutualExclusion: Rule = (history) => {
   const holders = new Map<string, string>();
   const rightful = new Set<string>();
-  for (const { kind, client, id, operation, result, at } of history) {
+  for (const { kind, client, id, operation, result } of history) {
     const { f, name } = operation as { f: string; name: string };
     const holder = holders.get(name);
     if (f === "acquire" && kind === "ok") {
