@@ -36,7 +36,7 @@ test("moves count at any speed, also before the page has its scripts, and only t
   await expect(game.locator).toContainText("Bob reads: No moves are left.");
   await skipToEnd(game);
   await expect(game.caption).toContainText("A changed state. No moves left. Still open:");
-  await expect(game.changes).toContainText("A: value 2.");
+  await expect(game.newValues).toContainText("A: value 2.");
 
   await pressAtOnce(game, "Undo", "Bob reads", "Start again");
   await expect(game.player).toHaveAttribute("aria-busy", "false");

@@ -56,7 +56,7 @@ test("a scene speaks only after the reader has used it", async ({ course }) => {
   await expect(scene.caption).toHaveAttribute("aria-live", "off");
   await scene.button("Next").click();
   await expect(scene.caption).toHaveAttribute("aria-live", "polite");
-  await expect(scene.changes).toHaveAttribute("aria-live", "polite");
+  await expect(scene.newValues).toHaveAttribute("aria-live", "polite");
 });
 
 test("on a slide, the space-time view of a scene shows only the past", async ({ course }) => {

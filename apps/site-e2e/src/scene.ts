@@ -21,7 +21,7 @@ export class Scene {
   }
 
   /** The new values that screen readers hear after the caption. */
-  get changes() {
+  get newValues(): Locator {
     return this.locator.locator(".lc-scene-changes");
   }
   /** One for each run. Its name describes the moment. */

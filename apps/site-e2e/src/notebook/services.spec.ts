@@ -24,11 +24,11 @@ test("a service is a scene that takes a fault, and an event leads to its await",
   await button(course.page, "Run").last().click();
   const scene = new Scene(course.page.locator(".lc-scene"));
   await expect(scene.caption).toHaveText("front got “200 OK” from users.");
-  await expect(scene.changes).toContainText("Now: name Ann");
+  await expect(scene.newValues).toContainText("Now: name Ann");
   await scene.button("Back").click();
   await scene.touch(/^Message 200 OK/, "Lose it");
   await scene.ended();
-  await expect(scene.changes).toContainText("front: name Guest");
+  await expect(scene.newValues).toContainText("front: name Guest");
 
   await scene.button("Start again").click();
   await scene.button("Next").click();
