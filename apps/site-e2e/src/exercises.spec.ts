@@ -133,7 +133,7 @@ test("a wrong election shows the order of events that breaks it, and does not af
   await expect(exercise.verdict).toContainText("checks fail");
   await expect(exercise.locator.locator(".lc-feedback")).toContainText("counted by two candidates");
   await expect(exercise.locator.locator(".lc-evidence")).toContainText(
-    "“at most one node leads” no longer holds",
+    "This run breaks the rule “at most one node leads”",
   );
   await exercise.button("1 of 3 checks passes").click();
   await expect(exercise.locator.getByText("An order of events violates")).toBeVisible();

@@ -24,7 +24,7 @@ export function explorationParts(exploration: ShownExploration, isLive: boolean)
   // The caption of the scene names the violated property.
   const isTold = hasScene && found.loopsTo === null && found.execution.violations.length > 0;
   const reason = isTold
-    ? `The search found this run of ${counted(found.steps.length - 1, "step")}.`
+    ? `This run breaks a rule after ${counted(found.steps.length - 1, "step")}.`
     : headline;
   return {
     verdict: <Verdict tone={tones[kind]} verdict={mark} reason={loop ? `${reason} ${loop}` : reason} />,

@@ -62,6 +62,15 @@ describe("an exploration", () => {
     expect(html).toMatch(/Violation:.*class="lc-scene".*Steps to the violation/);
   });
 
+  test("leaves the name of the property to a scene that shows the violation", () => {
+    const data = structuredClone(refuted);
+    const { property, execution } = data.verdict.counterexample;
+    execution.violations = [{ property, event: execution.events.length - 1 }];
+    const [heading, rest] = served("exploration", data).split("</figcaption>");
+    expect(textOf(heading)).toContain("Violation: This run breaks a rule after 1 step.");
+    expect(textOf(rest)).toContain(`Violated: “${property}”`);
+  });
+
   test("shows only the steps if the system has no nodes", () => {
     const { verdict } = refuted;
     const counterexample = verdict.kind === "illegal" ? { ...verdict.counterexample, execution: null } : null;

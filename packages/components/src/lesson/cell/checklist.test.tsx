@@ -2,7 +2,7 @@ import { renderToString } from "react-dom/server";
 import { expect, test } from "vitest";
 import { readJudgment } from "../../session/judgment.ts";
 import { IsInPaneContext } from "../../ui/page/context.ts";
-import { Checklist } from "./checklist.tsx";
+import { Checklist, opensWithScene } from "./checklist.tsx";
 
 test("checks keep their order in a page, and failures come first in a workbench", () => {
   const findings = [
@@ -19,4 +19,11 @@ test("checks keep their order in a page, and failures come first in a workbench"
       .join(" "),
   );
   expect(orders).toEqual(["elects commits reads", "commits elects reads"]);
+});
+
+test("an exception is told once if a later check has a run with it", () => {
+  const direct = { says: "It throws Error: oops.", thrown: {} };
+  const inRun = { ...direct, shows: { type: "execution", data: {} } };
+  expect(opensWithScene(readJudgment({ findings: [direct, inRun] })!)).toBe(true);
+  expect(opensWithScene(readJudgment({ findings: [{ says: "It votes again." }, inRun] })!)).toBe(false);
 });

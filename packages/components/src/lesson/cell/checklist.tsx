@@ -44,8 +44,13 @@ export function ShownJudgment({ judgment, result }: Pick<ChecklistProps, "judgme
 }
 
 /** An untested check has found nothing, so any real failure matters more. */
-export const firstFailureOf = ({ findings }: Judgment): Finding | undefined =>
-  findings.find(({ passes, untested, skipped }) => !passes && !untested && !skipped);
+export function firstFailureOf({ findings }: Judgment): Finding | undefined {
+  const failures = findings.filter(({ passes, untested, skipped }) => !passes && !untested && !skipped);
+  const [first] = failures;
+  const drawn = failures.find(({ shows }) => shows !== null);
+  // If the scene has the same exception, it tells it alone.
+  return drawn?.thrown !== undefined && drawn.says === first!.says ? drawn : first;
+}
 
 /** Whether the result begins with a scene, whose sentence then is the verdict. */
 export function opensWithScene(judgment: Judgment): boolean {
@@ -117,8 +122,9 @@ export function Checklist({ judgment, result, cell, verdict, advice, hasAdvice =
   const passing = findings.filter(({ passes }) => passes).length;
   return (
     <div ref={root}>
-      {(isFirstAbove || !hasScene) && advice}
+      {!hasScene && advice}
       {listOf(above)}
+      {hasScene && isFirstAbove && advice}
       {hasScene ? (
         <FailureScene
           key={shown.id}
