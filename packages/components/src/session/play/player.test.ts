@@ -156,6 +156,21 @@ describe("the opponent", () => {
     expect(page.play().hasTriedRepair).toBe(false);
   });
 
+  test("shows an exception at once, with its message", async () => {
+    const page = await openPlay("loss");
+    const source = courier(1)
+      .replace("[{ knows: false }]", '[{ knows: false }, setTimer("wait", { afterMs: 50 })]')
+      .replace(
+        "onTimer: {",
+        'onTimer: { wait(state) { if (state.knows) return [state]; throw new Error("oops"); },',
+      );
+    page.session.edit("courier", source);
+    await page.settle();
+    void page.player.search("attack");
+    while (await page.answer()) page.draw();
+    expect(page.verdict()).toBe("Error: oops");
+  });
+
   test("searches for the shortest solution of edited code", async () => {
     const page = await openPlay("loss");
     for (const source of [courier(1), courier(2)]) {

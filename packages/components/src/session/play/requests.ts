@@ -136,7 +136,8 @@ function faultsOf(play: Play): Play["kept"] {
 function cursorAfter({ kind, panel, now }: MoveRequest, play: Play): Cursor {
   const scene = sceneOf(play);
   const { story } = scene;
-  if (kind === "show") return playingFrom(story, 0);
+  // The message of an exception should not wait for the end of the playback.
+  if (kind === "show" && play.changes?.fork.thrown === undefined) return playingFrom(story, 0);
   if (kind === "move") return playingFrom(story, Math.floor(now.micros) + 1, "aftermath");
   if (kind === "fault") return cursorNear(scene, panel, now);
   if (kind !== "undo") return atStep(story, story.decisive);
