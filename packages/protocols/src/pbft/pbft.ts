@@ -19,6 +19,7 @@ import { isExecuted, patience, resume } from "./execution.ts";
 import { latest } from "./new-view.ts";
 import { order, propose, receiveRequest, timeOf } from "./normal-case.ts";
 import { pbftOptions } from "./option-rules.ts";
+import { explain } from "./explain.ts";
 import { properties } from "./properties.ts";
 import { isWaiting, repeatMessages, sendStatus, startStatusTimer } from "./resending.ts";
 import {
@@ -194,5 +195,6 @@ export function pbft(given: Partial<Options> = {}, rules: Rules = standardRules)
     },
 
     ...properties,
+    explain,
   });
 }

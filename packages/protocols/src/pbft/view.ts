@@ -28,7 +28,7 @@ function proposalsIn({ log, stable }: State) {
   };
 }
 
-const textOf = ({ request }: Proposal) => (request ? wordsIn(request.value.operation) : "no-op");
+export const textOf = ({ request }: Proposal) => (request ? wordsIn(request.value.operation) : "no-op");
 const numbered = (proposal: Proposal) => `#${proposal.vote.value.seq} ${textOf(proposal)}`;
 
 export function label(message: Message): string | undefined {

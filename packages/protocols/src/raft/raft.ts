@@ -24,6 +24,7 @@ import { merge } from "./log.ts";
 import { administer, isAdministration, mayReconfigure } from "./membership.ts";
 import { type Message, reply, send, sync, type Timer } from "./messages.ts";
 import { raftOptions } from "./option-rules.ts";
+import { explain } from "./explain.ts";
 import { properties } from "./properties.ts";
 import { confirm, read } from "./reads.ts";
 import { advanceCommit, ownLogWritten, replication } from "./replication.ts";
@@ -153,5 +154,6 @@ export function raft(chosen: Partial<Options> = {}, rules: Rules = standardRules
       andThen([stateFromDisk(durable), electionTimer(self)], (state) => keepLease(self, state)),
 
     ...properties,
+    explain,
   });
 }

@@ -17,6 +17,8 @@ type Party = Receiver & { readonly acknowledged: number };
 const { send, setTimer } = effects<Message, "silence">();
 const silence = setTimer("silence", { afterMs: 100 });
 
+const hasPrefix = "B has a beginning of the text";
+
 const lettersAtFirst = 6;
 const lettersAgain = 10;
 
@@ -61,7 +63,8 @@ export function textStream(receive: Receive, text = "We attack at dawn. Bring th
       silence: (party) =>
         party.acknowledged < text.length ? [party, part(party.acknowledged, lettersAgain), silence] : [party],
     },
-    always: { "B has a beginning of the text": ([, b]) => text.startsWith(b!.state.text) },
+    always: { [hasPrefix]: ([, b]) => text.startsWith(b!.state.text) },
+    explain: { [hasPrefix]: ([, b]) => `B reads “${b!.state.text}”, which is not how A's text begins.` },
     sometimes: { "B has all of the text": ([, b]) => b!.state.text === text },
   });
 }

@@ -65,6 +65,12 @@ function _run(
   });
 }
 
+const _inWords = (list: unknown) =>
+  Array.isArray(list)
+    ? list.map((value) => `“${typeof value === "string" ? value : JSON.stringify(value)}”`).join(", ") ||
+      "an empty list"
+    : "no list";
+
 const _answers = ({ history }: ReturnType<typeof _run>, to: string) =>
   history.filter(({ kind, client }) => kind === "ok" && client === to);
 
@@ -73,10 +79,13 @@ function _failure(given: _Case) {
   const told: typeof fails = (says, details) => fails(`${says} ${story}`.trim(), details);
   const run = _run(given, [], settledMs + 500);
   if (run.metrics.events >= _mostEvents(values))
-    return told(`The servers are still busy after ${run.metrics.events} events. Do messages multiply?`, {
-      reason: "flood",
-      shows: run,
-    });
+    return told(
+      `The servers are still busy after ${run.metrics.events} events, far more than Ann's appends need.`,
+      {
+        reason: "flood",
+        shows: run,
+      },
+    );
   const confirmed = _answers(run, "Ann").map(({ id, at }) => ({
     count: Number(id.split("-")[1]),
     sentMs: at / 1_000 - 10,
@@ -89,7 +98,7 @@ function _failure(given: _Case) {
   for (const { operation, result, at } of lists) {
     const readMs = at / 1_000 - 10;
     const server = (operation as { at: string }).at;
-    const has = `At ${readMs} ms, ${server} has ${JSON.stringify(result)}`;
+    const has = `Bob finds ${_inWords(result)} at ${server}`;
     // The scene has only this read, and ends when Bob gets its answer.
     const failure = (reason: string, but: string) => {
       const shows = _run({ ...given, read: [server] }, [readMs], readMs + 11);
@@ -98,22 +107,32 @@ function _failure(given: _Case) {
       return told(`${has}, but ${but}.`, { reason, shows, event });
     };
     if (!Array.isArray(result) || result.some((value, n) => value !== values[n]))
-      return failure("wrong list", `Ann appends ${JSON.stringify(values)}`);
+      return failure("wrong list", `Ann's appends are ${_inWords(values)}, in this order`);
     const missing = confirmed.find(({ count, sentMs }) => sentMs < readMs && count > result.length);
-    if (missing) return failure("too early", `append number ${missing.count} is already confirmed`);
+    if (missing)
+      return failure(
+        "too early",
+        `Ann's append number ${missing.count} was already confirmed, so every server should have it`,
+      );
   }
 
   const inTime = confirmed.filter(({ sentMs }) => sentMs < settledMs).map(({ count }) => count);
   const open = values.findIndex((_, n) => !inTime.includes(n + 1));
   if (open >= 0)
-    return told(`After ${settledMs} ms, append number ${open + 1} has no confirmation.`, {
-      reason: "unconfirmed",
-      shows: run,
-    });
+    return told(
+      `After ${settledMs} ms, Ann is still waiting for the confirmation of her append number ${open + 1}.`,
+      {
+        reason: "unconfirmed",
+        shows: run,
+      },
+    );
   const isPrompt = ({ id, at }: (typeof lists)[number]) =>
     at - inspected.history.find((event) => event.id === id)!.at <= 21_000;
   if (lists.filter(isPrompt).length < readsMs.length * given.nodes.length)
-    return told("A server doesn't answer a read at once.", { reason: "no read", shows: inspected });
+    return told("Bob asks each server for its list, but at least one doesn't answer at once.", {
+      reason: "no read",
+      shows: inspected,
+    });
   if (executionOf(run, { limit: Infinity }).envelopes.some(({ sentAt }) => sentAt > 1_000 * settledMs))
     return told("Everything is confirmed, but the servers keep sending.", {
       reason: "never quiet",
@@ -147,10 +166,13 @@ function _repeatsInTime() {
   // The appends arrive within 10 ms, and each may restart the timer.
   return (
     pauseMs <= 110 ||
-    fails(`A has no acknowledgment, but sends nothing to B for ${pauseMs} ms.`, {
-      reason: "rarely",
-      shows: run,
-    })
+    fails(
+      `A has no acknowledgment, but sends nothing to B for ${pauseMs} ms. It must try again within 100 ms.`,
+      {
+        reason: "rarely",
+        shows: run,
+      },
+    )
   );
 }
 
@@ -176,7 +198,7 @@ function _survivesEverything() {
       clog(from, to, { atMs: 150, forMs: 4_000 }),
       ...[4_200, 4_400, 4_600].map((atMs) => clog(to, from, { atMs, forMs: 100 })),
     ];
-    const story = `The link from ${from} to ${to} delays one message, repeats another, and is down from 150 to 4150 ms. Then the way back fails three times.`;
+    const story = `The link from ${from} to ${to} is unreliable in this run, and down for four seconds.`;
     const failure = _failure({ nodes, gapMs: 20, values, faults, settledMs: 6_700, story });
     if (failure) return failure;
   }
@@ -206,7 +228,10 @@ judge(
       const count = new Set(_sentToB(run)).size;
       return (
         count <= 31 ||
-        fails(`For one append, A sends to B ${count} times in 600 ms.`, { reason: "often", shows: run })
+        fails(
+          `For one append, A sends to B ${count} times in 600 ms, but it may repeat a message only every 20 ms.`,
+          { reason: "often", shows: run },
+        )
       );
     },
     "four servers copy twelve appends through long, repeated and combined faults": _survivesEverything,

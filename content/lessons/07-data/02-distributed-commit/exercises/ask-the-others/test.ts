@@ -1,11 +1,18 @@
 import { fails, judge, overInputs } from "@lightcone/checkers/judge";
-import { crash, type Fault, isolate, simulate } from "@lightcone/simulation";
+import { crash, executionOf, type Fault, isolate, simulate } from "@lightcone/simulation";
 
-/** Runs the rule after a crash of the coordinator, and compares the participants' last phases with the safe ones. */
+const _deeds: Record<string, string> = { prepared: "keeps waiting", committed: "commits", aborted: "aborts" };
+const _deedIn = (phase?: string) => _deeds[String(phase)] ?? "gets no valid outcome from your rule";
+
+/**
+ * Runs the rule after a crash of the coordinator, and compares the participants' last phases with the safe ones.
+ * `although` says why any other phase is wrong.
+ */
 const _after =
   (
     moment: { inStep: number; keeping: number },
     expected: string,
+    although: string,
     more: readonly Fault[] = [],
     refuses = "",
   ) =>
@@ -13,11 +20,24 @@ const _after =
     const run = simulate(askingPeers(terminationRule, { refuses }), {
       ...trip,
       faults: [crash("tm", moment), ...more],
+    }).drawn({
+      narrate({ node, timer, before, state }) {
+        if (timer === "ask" && state.phase === "prepared")
+          return `${node} has heard no decision, so it asks the others.`;
+        if (timer === "decide")
+          return `${node} has heard ${state.heard.map((phase) => `“${phase}”`).join(" and ") || "nothing"}, and ${_deedIn(state.phase)}.`;
+        return before !== null && before.phase !== state.phase && `${node} is now ${state.phase}.`;
+      },
     });
     const end = phasesAtEnd(run);
-    const told = participants.map((name, place) => `${name} is ${end[place]}`).join(", ");
-    const reason = end.find((phase, place) => phase !== expected.split(" ")[place]);
-    return reason === undefined || fails(`At the end, ${told}.`, { reason, shows: run });
+    const wrong = end.findIndex((phase, place) => phase !== expected.split(" ")[place]);
+    const reason = end[wrong];
+    if (reason === undefined) return true;
+    const event = executionOf(run).events.findLastIndex(({ node }) => node === wrong);
+    return fails(
+      `After the coordinator's crash, ${participants[wrong]} ${_deedIn(reason)}, although ${although}.`,
+      { reason, shows: run, event },
+    );
   };
 
 /** The phases that participants pass through on the way to each outcome, once the coordinator has chosen it. */
@@ -30,19 +50,32 @@ judge({
   "if flight was told to commit, all commit": _after(
     { inStep: 4, keeping: 1 },
     "committed committed committed",
+    "flight has committed",
   ),
-  "if car voted no, all abort": _after({ inStep: 4, keeping: 0 }, "aborted aborted aborted", [], "car"),
-  "if car was never asked to vote, all abort": _after({ inStep: 2, keeping: 1 }, "aborted aborted aborted"),
+  "if car voted no, all abort": _after(
+    { inStep: 4, keeping: 0 },
+    "aborted aborted aborted",
+    "car has voted no",
+    [],
+    "car",
+  ),
+  "if car was never asked to vote, all abort": _after(
+    { inStep: 2, keeping: 1 },
+    "aborted aborted aborted",
+    "car has not voted and never will",
+  ),
   "if flight has committed and is cut off, the others do not guess": _after(
     { inStep: 4, keeping: 1 },
     "committed prepared prepared",
+    "only flight has heard the decision, which was to commit",
     [isolate("flight", { atMs: 45 })],
   ),
   "if only the coordinator's disk knows the outcome, no participant guesses": _after(
     { inStep: 4, keeping: 0 },
     "prepared prepared prepared",
+    "no participant knows what the coordinator has decided",
   ),
-  "with any answers, the rule decides exactly if the outcome is certain": () =>
+  "with any answers, the rule decides exactly when the outcome is certain": () =>
     overInputs(
       terminationRule,
       (pick) => {
@@ -57,7 +90,7 @@ judge({
             result === "wait"
               ? possible.length > 1 || fails("Only one outcome is still possible.", { reason: "waits" })
               : possible.every((outcome) => outcome === result) ||
-                fails("The coordinator may have another outcome.", { reason: "guesses" }),
+                fails("The coordinator may have decided otherwise.", { reason: "guesses" }),
         };
       },
       { count: 1_000 },

@@ -1,6 +1,6 @@
 /**
- * No participant has heard a decision. Does that prove that there is none? The coordinator writes to its disk
- * before it sends.
+ * The coordinator writes to its disk before it sends. If nobody has heard a decision, does that prove that there is
+ * none?
  */
 const terminationRule: Rule = (phases) => {
   if (phases.includes("committed")) return "committed";

@@ -1,6 +1,4 @@
-/**
- * One participant has already committed, and it cannot take that back. What does its answer tell the others?
- */
+/** A commit can't be taken back. What does the answer "committed" tell the others? */
 const terminationRule: Rule = (phases) => {
   return "aborted";
 };

@@ -1,5 +1,5 @@
 /**
- * Waiting is safe, but here it is not necessary. What must the coordinator have decided if one participant has
+ * Waiting is safe, but there's no need for it here. What must the coordinator have decided if one participant has
  * committed?
  */
 const terminationRule: Rule = (phases) => {

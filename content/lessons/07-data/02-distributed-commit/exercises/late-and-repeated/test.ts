@@ -19,7 +19,7 @@ const _deliver = (rooms: number, messages: readonly string[], story = messages.j
   const booked = [...seen].filter((saga) => notes[saga] === "booked").sort();
   if (free === rooms - owners.size && booked.join() === [...owners].sort().join()) return true;
   return fails(
-    `Rooms: ${rooms}. Messages: ${story}. Afterward, free is ${free}, and the service has a booking for ${booked.join(" and ") || "nobody"}.`,
+    `The service starts with ${rooms} free, and receives ${story}. Afterward, free is ${free}, and it has a booking for ${booked.join(" and ") || "nobody"}.`,
     { reason: free > rooms - owners.size ? "too many free" : "too few free" },
   );
 };

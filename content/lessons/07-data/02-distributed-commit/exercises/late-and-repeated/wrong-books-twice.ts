@@ -1,7 +1,4 @@
-/**
- * The saga did not get the first answer and asked again. How can `book` recognize a saga that already has its
- * room?
- */
+/** The saga missed the first answer and asked again. How can `book` recognize a saga that already has its room? */
 const book = ({ free, sagas }: Service, saga: string): Service => {
   if (sagas[saga] === "canceled") return { free, sagas };
   if (free === 0) return { free, sagas: { ...sagas, [saga]: "refused" } };

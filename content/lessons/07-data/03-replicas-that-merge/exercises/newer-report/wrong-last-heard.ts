@@ -1,7 +1,6 @@
 /**
- * Your result depends on which report a node had first, so two nodes with the same reports can disagree
- * forever. For each pair of reports, the same one must win in both orders, also if their numbers are
- * equal.
+ * If the result depends on which report came first, two nodes with the same reports can disagree forever. The same one
+ * must win in both orders, even if their numbers are equal.
  */
 function newer(mine: MemberReport, received: MemberReport): MemberReport {
   return received;

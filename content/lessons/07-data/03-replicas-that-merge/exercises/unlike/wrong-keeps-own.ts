@@ -1,6 +1,6 @@
 /**
- * A replica has received a copy, but it does not show the updates in this copy together with its own. Does
- * your merge take every part of both copies into account?
+ * After a merge, a replica should count both its own updates and those that it received. Does your merge use every part
+ * of both copies?
  */
 type Likes = Counts;
 

@@ -55,10 +55,13 @@ function _endsWith(allowed: string[], script: _Script, faults: Fault[] = [], rea
   const [texts, late] = [_replies(run, "read"), _unanswered(run)];
   if (late !== null) return fails(late, { reason: "late", shows: run });
   if (new Set(texts).size > 1)
-    return fails(`A, B and C end with ${_quoted(texts)}.`, { reason: "differ", shows: run });
+    return fails(`A, B and C should end with the same text, but they show ${_quoted(texts)}.`, {
+      reason: "differ",
+      shows: run,
+    });
   return (
     allowed.includes(texts[0]!) ||
-    fails(`All replicas end with “${texts[0]}” instead of ${_quoted(allowed, " or ")}.`, {
+    fails(`All replicas end with “${texts[0]}”, but the edits should give ${_quoted(allowed, " or ")}.`, {
       reason: "text",
       shows: run,
     })
@@ -114,10 +117,13 @@ judge(
       ];
       return (
         got === wanted ||
-        fails(`The replies should be ${wanted}, but they are ${got || "missing"}.`, {
-          reason: "replies",
-          shows: run,
-        })
+        fails(
+          `The user types “tot” and edits it into “sort”. A should reply ${wanted}, but its replies are ${got || "missing"}.`,
+          {
+            reason: "replies",
+            shows: run,
+          },
+        )
       );
     },
     "a user can insert into a text that somebody else typed": () =>

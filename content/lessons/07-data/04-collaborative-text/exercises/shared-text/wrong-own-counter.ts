@@ -1,4 +1,7 @@
-/** The replicas agree, but not on what the users typed. Does a new character always sort before the one that was to its right, even if another node made that one, or its number has fewer digits? */
+/**
+ * Does a new character always sort before the one that was to its right, even if another node made that one, or its
+ * number has fewer digits?
+ */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type TextRequest =

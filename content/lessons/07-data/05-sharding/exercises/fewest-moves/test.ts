@@ -16,14 +16,17 @@ const _verdictOn = (map: string[], owners: string[], nodes: string[]) => {
     .reduce((sum, count, i) => sum + Math.min(count, quotas[i]!), 0);
   const needed = owners.length - staying;
   const moved = map.filter((owner, shard) => owner !== owners[shard]).length;
-  return moved === needed || fails(`Shards moved: ${moved}. Moves needed: ${needed}.`, { reason: "moves" });
+  return (
+    moved === needed ||
+    fails(`That moves ${moved} of the shards, but moving ${needed} is enough.`, { reason: "moves" })
+  );
 };
 
 /** Each letter of `before` is the owner of one shard, and each letter of `names` is a node. */
 function _check(before: string, names: string) {
   const map = rebalance([...before], [...names]);
   const verdict = _verdictOn(map, [...before], [...names]);
-  const said = `For ${before} and the nodes ${[...names].join(", ")}, you return ${map.join("")}.`;
+  const said = `For the owners ${before} and the nodes ${[...names].join(", ")}, you return ${map.join("")}.`;
   return verdict === true || fails(`${said} ${verdict.says}`, { reason: verdict.reason! });
 }
 

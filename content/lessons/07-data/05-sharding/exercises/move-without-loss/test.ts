@@ -31,12 +31,18 @@ judge({
     return true;
   },
   "Old sells no seat that New will not hear of": () =>
-    onBooking("gone") !== "book" || fails("Old books a seat in the phase gone.", { shows: _until(400).run }),
+    onBooking("gone") !== "book" ||
+    fails("Your rule lets Old book a seat after it has sent Handover, so New never hears of that booking.", {
+      shows: _until(400).run,
+    }),
   "every client gets a seat": () => {
     const { run, waiting } = _until(400);
     return (
       waiting.length === 0 ||
-      fails(`Still without a seat: ${waiting.join(" and ")}.`, { reason: "stuck", shows: run })
+      fails(`The shard has moved to New, but there is still no seat for ${waiting.join(" or ")}.`, {
+        reason: "stuck",
+        shows: run,
+      })
     );
   },
   "no booking is lost and no seat is sold twice, in every order of events": () =>
@@ -44,7 +50,10 @@ judge({
   "a booking does not wait for the copy": () => {
     const { run, waiting } = _until(55);
     return (
-      !waiting.includes("Ann") || fails("Ann gets no seat while the copy is on its way.", { shows: run })
+      !waiting.includes("Ann") ||
+      fails("Ann gets no seat while the copy is on its way, but bookings must not wait for it.", {
+        shows: run,
+      })
     );
   },
 

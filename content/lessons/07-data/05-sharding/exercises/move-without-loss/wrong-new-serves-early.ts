@@ -1,7 +1,4 @@
-/**
- * New books a seat before it has the complete list. A redirected client can be faster than `Handover`. What
- * should New do with this client?
- */
+/** A redirected client can reach New before `Handover` does. What should New do with it until the list is complete? */
 const onBooking = (phase: Phase): Action => {
   switch (phase) {
     case "copying":

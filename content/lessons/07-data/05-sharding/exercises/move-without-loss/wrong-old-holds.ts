@@ -1,6 +1,6 @@
 /**
- * A client never gets a seat. A held request waits for the next phase, and `gone` and `serving` are the last
- * ones. What must each node do in its last phase?
+ * A held request waits for the next phase, and `gone` and `serving` are the last ones. What must each node do in its
+ * last phase?
  */
 const onBooking = (phase: Phase): Action => {
   switch (phase) {

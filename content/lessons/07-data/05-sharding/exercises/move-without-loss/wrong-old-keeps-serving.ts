@@ -1,6 +1,4 @@
-/**
- * Old books a seat after it has sent `Handover`. How would New ever learn of this booking?
- */
+/** `Handover` is the last thing that Old tells New. Where should Old send a client after that? */
 const onBooking = (phase: Phase): Action => {
   switch (phase) {
     case "copying":

@@ -1,7 +1,4 @@
-/**
- * Nothing is lost, but Ann waits for the whole copy, which could take an hour. Which node has the complete list
- * during the copy?
- */
+/** A real copy can take an hour. Which node has the complete list in the meantime? */
 const onBooking = (phase: Phase): Action => {
   switch (phase) {
     case "copying":

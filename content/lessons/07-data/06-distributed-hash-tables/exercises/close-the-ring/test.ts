@@ -61,15 +61,18 @@ function _closes(
       seed: privateSeed(seed),
     });
     if (run.metrics.sent > 200 * ids.length)
-      return fails(`The nodes send ${run.metrics.sent} messages, but may send only ${200 * ids.length}.`, {
-        reason: "cost",
-        shows: run,
-      });
+      return fails(
+        `The nodes send ${run.metrics.sent} messages in two seconds, but may send only ${200 * ids.length}.`,
+        {
+          reason: "cost",
+          shows: run,
+        },
+      );
     for (const [i, { id, state }] of run.worldAt(run.metrics.events - 1).nodes.entries()) {
       const next = _after(ids, ids[i]!);
       if (state?.successor !== next)
         return fails(
-          `The successor of ${id} is ${state?.successor}, but the next node clockwise is ${next}.`,
+          `After two seconds, the successor of ${id} is ${state?.successor}, but the next node clockwise is ${next}.`,
           { reason: "successor", shows: run },
         );
     }

@@ -77,10 +77,13 @@ function _finishes(scenes: _Scene[], withinMs: number, mostRuns = Infinity) {
     if (runs > mostRuns)
       return failure("cost", `The master sends Run ${runs} times, but may send it only ${mostRuns} times.`);
     if (!total || total.atMs > withinMs)
-      return failure("late", `The user has no total after ${withinMs} ms.`);
+      return failure(
+        "late",
+        `The user should have the total within ${withinMs} ms, but is still waiting then.`,
+      );
     if (total.sum !== sum)
-      return failure("sum", `The total is ${total.sum}, but the files have ${sum} lines.`);
-    if (second) return failure("twice", "The user receives more than one total.");
+      return failure("sum", `The master reports a total of ${total.sum}, but the files have ${sum} lines.`);
+    if (second) return failure("twice", "The master sends the user a second total, but may send only one.");
   }
   return true;
 }

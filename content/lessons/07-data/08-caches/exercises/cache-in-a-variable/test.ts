@@ -18,14 +18,31 @@ const _run = (script: _Script, ...faults: Fault[]) =>
     workload: scripted(script),
     faults,
     until: { timeMs: 10_000 },
+  }).drawn({
+    narrate({ node, from, call, message, before, state }) {
+      if (call?.outcome === "ok")
+        return call.operation.method === "PUT"
+          ? `${node}'s write is answered.`
+          : `${node} is told that the price is ${JSON.stringify(call.result)}.`;
+      if (node === "api") return from === "db" && "An answer from the database reaches the web server.";
+      if (node !== "db" || message === null) return undefined;
+      return state.price === before?.price
+        ? `The database answers with ${state.price}.`
+        : `The database changes the price to ${state.price}.`;
+    },
   });
 
 /** Reads that overlap a write may return any of the prices. Later ones must return the database's last price. */
 function _isFresh(script: _Script, ...faults: Fault[]) {
   const run = _run(script, ...faults);
-  const wrong = (reason: string, sentence: string) => fails(sentence, { reason, shows: run });
+  const wrong = (reason: string, sentence: string, event?: number) =>
+    fails(sentence, { reason, shows: run, event });
   const answers = run.history.filter(({ kind }) => kind === "ok");
-  if (answers.length < script.length) return wrong("unanswered", "A request is refused or never answered.");
+  if (answers.length < script.length)
+    return wrong(
+      "unanswered",
+      "The web server refuses a request or never answers it, although no message is lost.",
+    );
 
   const written = script.flatMap(({ operation }) => ("body" in operation ? [operation.body] : []));
   const stored = run.worldAt(run.metrics.events - 1).nodes.find(({ id }) => id === "db")!.state!.price;
@@ -34,14 +51,23 @@ function _isFresh(script: _Script, ...faults: Fault[]) {
 
   const isWrite = run.history.map(({ operation }) => Object(operation).method === "PUT");
   const lastWrite = isWrite.lastIndexOf(true);
-  for (const { id, client, operation, result } of answers) {
+  const eventOf = (client: string, at: number) => {
+    const { events, nodes } = executionOf(run, { limit: Infinity });
+    return events.findLastIndex((event) => event.at === at && nodes[event.node] === client);
+  };
+  for (const { id, client, operation, result, at } of answers) {
     if (Object(operation).method === "PUT") continue;
     if (![10, ...written].some((price) => price === result))
-      return wrong("no price", `${client} is told ${JSON.stringify(result)}, which was never the price.`);
+      return wrong(
+        "no price",
+        `${client} asks for the price and is told ${JSON.stringify(result)}, which was never the price.`,
+        eventOf(client, at),
+      );
     if (run.history.findIndex((event) => event.id === id) > lastWrite && result !== stored)
       return wrong(
         "stale",
-        `After the last write, ${client} reads ${result}, but the database says ${stored}.`,
+        `After the last write is answered, ${client} still gets the old price of ${result}, although the database says ${stored}.`,
+        eventOf(client, at),
       );
   }
   return true;
@@ -64,7 +90,12 @@ judge({
     const reads = [0, 100, 1_000, 4_000, 4_200, 4_300, 8_000].map((atMs) => _read("Ann", atMs));
     const run = _run([...reads.slice(0, 4), _write("Bob", 4_100, 12), ...reads.slice(4)]);
     const queries = _queriesIn(run);
-    return queries <= 2 || fails(`Seven reads and one write cause ${queries} queries.`, { shows: run });
+    return (
+      queries <= 2 ||
+      fails(`Seven reads and one write cause ${queries} database queries, but two are enough.`, {
+        shows: run,
+      })
+    );
   },
 
   "a slow query does not bring the old price back": () =>
@@ -120,7 +151,7 @@ judge({
         return (
           _queriesIn(run) === before ||
           fails(
-            `Bob sets the price to ${price}. Later, Cleo reads twice, and her second read reaches the database.`,
+            `Bob sets the price to ${price}. Later, Cleo reads twice, and her second read still reaches the database instead of the cache.`,
             { shows: run },
           )
         );

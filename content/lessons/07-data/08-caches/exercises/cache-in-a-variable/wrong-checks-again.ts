@@ -1,6 +1,6 @@
 /**
- * The answer to an old query still ends up in the cache. An empty cache looks the same before and after a
- * write. What could tell the reader that a write has finished during its `await`?
+ * A slow query can return after a write has cleared the cache, and an empty cache looks the same before and after. What
+ * could tell the reader that a write has finished during its `await`?
  */
 import { type Service } from "lightcone/services";
 

@@ -1,7 +1,4 @@
-/**
- * The database gets queries that the cache should have answered. If no write interferes with a miss, does
- * its result stay in the cache?
- */
+/** If no write interferes with a miss, does its result stay in the cache? */
 import { type Service } from "lightcone/services";
 
 const priceApi: Service = () => {

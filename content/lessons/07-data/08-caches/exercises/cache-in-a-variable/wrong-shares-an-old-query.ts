@@ -1,6 +1,6 @@
 /**
- * This read started after the write was answered, and still got the result of a query from before it.
- * What should a write do about a query that is under way?
+ * A query from before the write was still under way. What should a write do about such a query, so that later reads
+ * don't get its result?
  */
 import { type Service } from "lightcone/services";
 

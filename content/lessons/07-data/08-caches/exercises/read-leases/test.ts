@@ -71,9 +71,16 @@ function _mistakeIn(run: Run) {
       shows: run,
       checked: { history, verdict },
     });
-  if (isLate("writer")) return failure("A write is not answered within 300 ms.", "write");
+  if (isLate("writer"))
+    return failure(
+      "The database must answer a write within 300 ms, but the writer is still waiting then.",
+      "write",
+    );
   if (run.options.faults.length === 0 && isLate("reader"))
-    return failure("A read is not answered within 300 ms.", "read");
+    return failure(
+      "The network is healthy, but a cache keeps the reader waiting for more than 300 ms.",
+      "read",
+    );
   return verdict.kind === "ok"
     ? null
     : failure("Too many requests overlap to check the history.", "undecided");
@@ -104,10 +111,13 @@ function _mostlyHits(cache: string, value: number) {
   return (
     _mistakeIn(run) ??
     (hits >= 30 ||
-      fails(`With the value ${value}, ${cache} answers ${hits} of 60 reads immediately.`, {
-        reason: "misses",
-        shows: run,
-      }))
+      fails(
+        `The value stays ${value}, but ${cache} answers only ${hits} of 60 reads immediately. It must manage at least half.`,
+        {
+          reason: "misses",
+          shows: run,
+        },
+      ))
   );
 }
 
@@ -122,7 +132,10 @@ function _hasNoHerd(before: _Script, atMs: number) {
   return (
     _mistakeIn(runs[1]!) ??
     (herd! <= one! ||
-      fails(`The database gets ${herd} messages instead of ${one}.`, { reason: "herd", shows: runs[1]! }))
+      fails(
+        `With twenty simultaneous reads at B, the database gets ${herd} messages. It should get only ${one}, as with a single read.`,
+        { reason: "herd", shows: runs[1]! },
+      ))
   );
 }
 
@@ -155,7 +168,11 @@ judge(
       const isStuck = _waitsMs(run, "reader").includes(Infinity);
       return (
         _mistakeIn(run) ??
-        (!isStuck || fails("A read still waits 300 ms later.", { reason: "stuck", shows: run }))
+        (!isStuck ||
+          fails(
+            "A message from the database to B is slow. The network has since been healthy for 300 ms, but a read is still waiting.",
+            { reason: "stuck", shows: run },
+          ))
       );
     },
     "no read is stale if messages are slow": () =>

@@ -1,4 +1,4 @@
-/** The network is healthy again, but a read still waits. What does the cache do after an answer that came too late to be used? */
+/** What does the cache do after an answer that came too late to be used? */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type CacheRequest = { f: "read" } | { f: "write"; value: number };

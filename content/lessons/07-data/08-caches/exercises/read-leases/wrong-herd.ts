@@ -1,4 +1,4 @@
-/** More readers cause more messages. Can a read tell that its cache has already asked the database? */
+/** Can a read tell that its cache has already asked the database? */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type CacheRequest = { f: "read" } | { f: "write"; value: number };

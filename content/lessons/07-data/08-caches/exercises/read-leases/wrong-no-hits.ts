@@ -1,4 +1,4 @@
-/** Too many reads have to wait. What would a cache need to know to answer on its own, and for how long? */
+/** What would a cache need to know to answer on its own, and for how long? */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type CacheRequest = { f: "read" } | { f: "write"; value: number };

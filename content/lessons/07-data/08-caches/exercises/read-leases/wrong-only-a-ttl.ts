@@ -1,4 +1,4 @@
-/** A read returned a value that was not the current one. When the database applies a write, could any cache still believe that its copy is valid? */
+/** When the database applies a write, could any cache still believe that its copy is valid? */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type CacheRequest = { f: "read" } | { f: "write"; value: number };

@@ -1,7 +1,4 @@
-/**
- * The balance is too low after the bank has paid interest. What does your code do if the account changes between its
- * read and its write?
- */
+/** What does your code do if the account changes between its read and its write? */
 async function credit(offset: number, amount: number) {
   const response = await fetch("http://database/account");
   const account = await response.json();

@@ -1,6 +1,6 @@
 /**
- * A froze and woke up, and the balance is too low. Compare the last write with the read before it. Did the account
- * change in between, and could the database notice that?
+ * Compare the last write with the read before it. Did the account change in between, and could the database notice
+ * that?
  */
 async function credit(offset: number, amount: number) {
   const response = await fetch("http://database/account");

@@ -1,6 +1,6 @@
 /**
- * A crashed, B took over, and the balance is too high. B can get a payment that A has already credited. What does your
- * code then read from the account, and what does it decide? Follow it for the offset in this run.
+ * B can get a payment that A has already credited. How could it tell from the account? Follow your code for the offset
+ * in this run.
  */
 async function credit(offset: number, amount: number) {
   while (true) {

@@ -1,6 +1,6 @@
 /**
- * A froze and woke up, and the balance is too high. By then, B can be several payments ahead. What does your code
- * decide about A's old payment, also after a refused write?
+ * By the time A wakes up, B can be several payments ahead. What does your code decide about A's old payment, even after
+ * a refused write?
  */
 async function credit(offset: number, amount: number) {
   while (true) {

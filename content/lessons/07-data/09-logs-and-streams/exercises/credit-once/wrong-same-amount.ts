@@ -1,6 +1,6 @@
 /**
- * The balance is too low although nothing has failed. The first offset is 0, and two payments can have the same
- * amount. What does your code write for each of the three payments?
+ * The first offset is 0, and two payments can have the same amount. What does your code write for each of the three
+ * payments?
  */
 async function credit(offset: number, amount: number) {
   while (true) {

@@ -1,6 +1,5 @@
 /**
- * The balance is too low after many changes by the bank. The worker commits a payment as soon as `credit` returns. On
- * which paths can your function return?
+ * The worker commits a payment as soon as `credit` returns. Can your function return before its write has succeeded?
  */
 async function credit(offset: number, amount: number) {
   for (let tries = 0; tries < 3; tries++) {

@@ -1,20 +1,46 @@
 import { casRegister, checkLinearizability, explore } from "@lightcone/checkers";
 import { fails, judge, overInputs } from "@lightcone/checkers/judge";
-import { mutants, type Place, raft, raftsRules, type Rules, stage } from "@lightcone/protocols/raft";
+import {
+  mutants,
+  type Place,
+  raft,
+  raftsRules,
+  type Rules,
+  stage,
+  type State,
+} from "@lightcone/protocols/raft";
 import {
   closedLoop,
   lossy,
   partiallySynchronous,
   randomFaults,
+  type SceneEvent,
   simulate,
   systemModel,
 } from "@lightcone/simulation";
+
+/** The lesson's captions give Raft's reasons, which need not be those of the reader's rules. These give only facts. */
+function _narrate({ node, from, before, state, states }: SceneEvent<State>) {
+  if (!before || !(node in states)) return undefined;
+  const { term, role, votedFor, log, commitIndex } = state;
+  if (role === "candidate" && term > before.term) return `${node} asks for votes in term ${term}.`;
+  if (role === "leader" && before.role !== "leader")
+    return `${node} gets ${from}'s vote, and leads term ${term}.`;
+  if (votedFor && (votedFor !== before.votedFor || term > before.term))
+    return `${node} votes for ${votedFor}.`;
+  const lost = before.log.entries.find((entry, i) => log.entries[i]?.term !== entry.term);
+  if (lost) return `After a message from ${from}, ${node} deletes an entry from term ${lost.term}.`;
+  if (commitIndex > before.commitIndex) return `${node} commits its log up to index ${commitIndex}.`;
+  return (
+    log.entries.length > before.log.entries.length && `${node}'s log grows to index ${log.entries.length}.`
+  );
+}
 
 /** Combines the reader's rule with Raft's other rules, in the scene that finds this mistake. */
 const _inSceneOf = (mistake: string, rule: keyof typeof logRules) => () => {
   const rules: Rules = { ...raftsRules, [rule]: logRules[rule] };
   const { protocol, options } = stage(mutants[mistake]!.scene, rules);
-  const found = explore(protocol, options);
+  const found = explore(pictured(protocol, { narrate: _narrate }), options);
   return found.verdict.kind === "ok" || found;
 };
 
@@ -152,7 +178,7 @@ judge({
     const wrong = _mergedWrongly();
     return (
       wrong === null ||
-      fails(`${wrong.says} What should the log be after this message?`, { reason: wrong.reason })
+      fails(`${wrong.says} Your rule returns the wrong log for this message.`, { reason: wrong.reason })
     );
   },
   "all rules together: clients get correct answers, in 15 executions with faults": () => {

@@ -1,6 +1,6 @@
 /**
- * An old message deletes entries that the follower has already received from its leader. Messages can overtake each
- * other. How can a follower see that it does not have to delete anything?
+ * Messages can overtake each other, so `merge` may get an old one after a newer one. How can a follower see that
+ * there's nothing to delete?
  */
 import { append, type Rules, truncate } from "lightcone/protocols/raft";
 

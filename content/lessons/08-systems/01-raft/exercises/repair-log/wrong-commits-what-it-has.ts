@@ -1,6 +1,6 @@
 /**
- * Your follower commits an entry that its leader has not committed. Only the leader and this follower have the entry:
- * two of five servers. Which server knows when a third one has it?
+ * Having an entry doesn't make it committed: here only two of five servers have it. Which argument of `toCommit` says
+ * what a majority has?
  */
 import { append, type Rules, termAt, truncate } from "lightcone/protocols/raft";
 

@@ -1,6 +1,6 @@
 /**
- * A majority has an entry of an earlier term. Your leader commits it, and later it is lost. Which server could still
- * win an election without this entry?
+ * A majority of copies doesn't protect an entry from an earlier term: a server without it can still win an election.
+ * Which entries should `mayCommit` accept?
  */
 import { append, type Rules, termAt, truncate } from "lightcone/protocols/raft";
 

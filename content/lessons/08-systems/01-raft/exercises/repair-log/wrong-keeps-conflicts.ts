@@ -1,7 +1,4 @@
-/**
- * A follower keeps an entry that its leader does not have, and commits it. What should happen to an entry that
- * conflicts with the leader's log, and to the entries after it?
- */
+/** What should `merge` do with an entry that conflicts with the leader's log, and with the entries after it? */
 import { append, lastOf, type Rules } from "lightcone/protocols/raft";
 
 type LogRules = Pick<Rules, "mayVote" | "isUpToDate" | "stepsDown" | "merge" | "toCommit" | "mayCommit">;

@@ -1,6 +1,6 @@
 /**
- * A candidate gets a vote, although its last entry is from the same term and its log is shorter. It may not have
- * entries that are committed. Which part of your condition compares the lengths?
+ * If two logs end in the same term, the shorter one may lack committed entries. Which part of your condition compares
+ * the lengths?
  */
 import { append, type Rules, termAt, truncate } from "lightcone/protocols/raft";
 

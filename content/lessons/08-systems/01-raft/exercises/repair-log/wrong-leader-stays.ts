@@ -1,7 +1,4 @@
-/**
- * A leader receives a message from a later term, and continues to lead in its own term. What does the later term tell
- * it?
- */
+/** Look at `stepsDown`. What does a message from a later term tell a leader? */
 import { append, type Rules, termAt, truncate } from "lightcone/protocols/raft";
 
 type LogRules = Pick<Rules, "mayVote" | "isUpToDate" | "stepsDown" | "merge" | "toCommit" | "mayCommit">;

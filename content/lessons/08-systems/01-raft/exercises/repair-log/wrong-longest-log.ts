@@ -1,7 +1,4 @@
-/**
- * A server was elected although it does not have an entry that is committed. Compare its last entry with those of its
- * voters. Which number shows how recent a log is?
- */
+/** Compare the new leader's last entry with its voter's. Which number tells `isUpToDate` how recent a log is? */
 import { append, type Rules, termAt, truncate } from "lightcone/protocols/raft";
 
 type LogRules = Pick<Rules, "mayVote" | "isUpToDate" | "stepsDown" | "merge" | "toCommit" | "mayCommit">;

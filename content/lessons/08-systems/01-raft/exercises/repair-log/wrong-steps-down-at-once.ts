@@ -1,6 +1,6 @@
 /**
- * Your leader steps down when it receives a message from its own term, and every answer of a follower is one. In
- * which terms can another server be the leader?
+ * Your leader steps down for any message from its own term, including its followers' answers. In which terms can
+ * another server be the leader?
  */
 import { append, type Rules, termAt, truncate } from "lightcone/protocols/raft";
 

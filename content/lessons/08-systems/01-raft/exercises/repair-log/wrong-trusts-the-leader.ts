@@ -1,6 +1,6 @@
 /**
- * A follower commits one of its own entries that its leader does not have. The leader says how far it has committed.
- * Up to which entry does the follower know that both logs are equal?
+ * The leader's commit index is about the leader's log. Up to which entry does `toCommit` know that the follower's log
+ * is the same?
  */
 import { append, type Rules, termAt, truncate } from "lightcone/protocols/raft";
 

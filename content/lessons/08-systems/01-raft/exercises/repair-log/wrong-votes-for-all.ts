@@ -1,6 +1,4 @@
-/**
- * Two candidates of the same term get a vote from the same server. What must a server check before it votes?
- */
+/** What must `mayVote` check before a server gives its vote? */
 import { append, type Rules, termAt, truncate } from "lightcone/protocols/raft";
 
 type LogRules = Pick<Rules, "mayVote" | "isUpToDate" | "stepsDown" | "merge" | "toCommit" | "mayCommit">;

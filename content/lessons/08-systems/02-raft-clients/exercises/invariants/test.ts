@@ -7,16 +7,42 @@ import {
   crashRecovery,
   type HistoryEvent,
   links,
+  type NodeView,
   partiallySynchronous,
   partition,
+  type PictureOptions,
   randomFaults,
   type Run,
+  type SceneEvent,
   simulate,
   systemModel,
 } from "@lightcone/simulation";
 
+const _falseAlarm = (name: string) => `Your invariant “${name}” is false in this run of the correct Raft`;
+
+/** Adds the two situations that most often surprise readers. */
+const _explain =
+  (name: string) =>
+  (nodes: readonly NodeView<State>[], { node, before, state }: SceneEvent<State>) => {
+    const leaders = nodes.filter((each) => each.up && each.state.leading);
+    if (name in invariants && leaders.length > 1)
+      return `${_falseAlarm(name)}, when ${leaders.map((each) => `${each.id} leads term ${each.state.term}`).join(" and ")}.`;
+    const deletes =
+      name in onEachStep && before?.log.entries.some(({ term }, i) => state.log.entries[i]?.term !== term);
+    return deletes ? `${_falseAlarm(name)}, when ${node} deletes an entry.` : `${_falseAlarm(name)}.`;
+  };
+
+const _names = Object.keys({ ...invariants, ...onEachStep, ...clientsSaw });
+const _label: PictureOptions["label"] = (message, about) =>
+  about.operation ? undefined : plainWords(message, about);
+const _words = {
+  explain: Object.fromEntries(_names.map((name) => [name, _explain(name)])),
+  picture: { label: _label },
+};
+
 /** Checks only the reader's invariants. A crash may delete entries that were not on the disk yet, so restarts are not checked. */
 const _asked = {
+  ..._words,
   always: invariants,
   onStep: Object.fromEntries(
     Object.entries(onEachStep).map(([name, holds]) => [
@@ -29,7 +55,7 @@ const _asked = {
   sometimes: {},
 };
 /** A log no longer has the entries that are in a snapshot. So in scenes with snapshots, only the history is checked. */
-const _onlyClients = { always: {}, onStep: {}, monitors: {}, sometimes: {} };
+const _onlyClients = { ..._words, always: {}, onStep: {}, monitors: {}, sometimes: {} };
 
 /** Partial-order reduction costs more than it saves, except in these two large scenes. */
 const _isLarge = (mistake: string) => mistake === _members[0] || mistake === _clients[0];
@@ -69,7 +95,7 @@ const _clients = [
 
 const _finds = (mistakes: readonly string[]) => () => {
   const missed = mistakes.filter((name) => _in(name, mutants[name]!.rules).verdict.kind === "ok");
-  return missed.length === 0 || `Your invariants are all true if ${missed.join("; or if ")}.`;
+  return missed.length === 0 || `None of your invariants notices if ${missed.join("; or if ")}.`;
 };
 
 const _falseOf = (history: readonly HistoryEvent[]) =>
@@ -131,7 +157,7 @@ const _allowedIn = (run: Run<State>, { property, event }: Run["violations"][numb
 
 judge({
   deposed: {
-    sentence: "they are true in the correct Raft if a leader is cut off and replaced",
+    sentence: "your invariants are true in the correct Raft if a leader is cut off and replaced",
     check() {
       const run = _deposed();
       const [violation] = run.violations;
@@ -142,14 +168,14 @@ judge({
       });
     },
   },
-  "they are true in the correct Raft, in every order of events in fifteen situations"() {
+  "your invariants are true in the correct Raft, in every order of events in fifteen situations"() {
     for (const mistake of [..._votes, ..._copies, ..._leaders, ..._members, ..._steps, ..._clients]) {
       const found = _in(mistake);
       if (found.verdict.kind !== "ok") return found;
     }
     return true;
   },
-  "they are true in the correct Raft, in 15 executions with faults": () =>
+  "your invariants are true in the correct Raft, in 15 executions with faults": () =>
     overSeeds(
       { ...raft(), ..._asked },
       { nodes: _nodes, model: _model, workload: _workload, until: { timeMs: 2_500 } },
@@ -157,7 +183,7 @@ judge({
         count: 15,
         wrong({ violations, history }) {
           const name = violations[0]?.property ?? _falseOf(history);
-          return name === undefined ? null : `“${name}” is violated`;
+          return name === undefined ? null : fails(_falseAlarm(name), { reason: `“${name}” is violated` });
         },
         vary: (seed) => ({
           faults: randomFaults({ nodes: _nodes, model: _model, seed, count: 8, withinMs: 1_500 }),

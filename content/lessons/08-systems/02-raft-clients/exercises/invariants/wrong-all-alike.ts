@@ -1,7 +1,4 @@
-/**
- * Your invariant is false in the correct Raft. Look at the servers in the step that violates it. Does it allow for one
- * server learning something later than another?
- */
+/** News takes time. Does your invariant allow one server to learn something later than another? */
 import { casRegister, checkLinearizability } from "lightcone/checkers";
 import type { State } from "lightcone/protocols/raft";
 import { areDistinct, type HistoryEvent, type NodeView } from "lightcone/simulation";

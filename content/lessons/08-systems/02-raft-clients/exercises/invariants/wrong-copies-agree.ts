@@ -1,7 +1,6 @@
 /**
- * An entry can be committed on one server and missing in the log of the next leader, which will soon write a
- * different entry in its place. This happens in one of the broken versions, and your invariants do not notice it. Can
- * you detect the problem before two servers differ?
+ * An entry can be committed on one server and missing from the next leader's log, which will soon hold a different one
+ * in its place. Can you catch that before two servers commit different entries?
  */
 import { casRegister, checkLinearizability } from "lightcone/checkers";
 import type { State } from "lightcone/protocols/raft";

@@ -1,6 +1,6 @@
 /**
- * Your invariant is false in the correct Raft: a leader that has been replaced does not have the entries that were
- * committed later. With which servers must you compare a leader?
+ * A leader that has been replaced can't have the entries that were committed after its time. Which servers should you
+ * compare a leader with?
  */
 import { casRegister, checkLinearizability } from "lightcone/checkers";
 import type { State } from "lightcone/protocols/raft";

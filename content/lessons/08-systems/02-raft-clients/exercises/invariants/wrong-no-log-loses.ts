@@ -1,7 +1,4 @@
-/**
- * Your invariant is false in the correct Raft: a server may delete entries that were never committed. Which server
- * must keep all its entries?
- */
+/** A server may delete entries that were never committed. Which server must keep all of its entries? */
 import { casRegister, checkLinearizability } from "lightcone/checkers";
 import type { State } from "lightcone/protocols/raft";
 import { areDistinct, type HistoryEvent, type NodeView } from "lightcone/simulation";

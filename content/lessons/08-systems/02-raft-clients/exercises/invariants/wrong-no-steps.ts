@@ -1,7 +1,4 @@
-/**
- * A leader deletes entries from its own log, and your invariants do not notice it. You cannot see this in a single
- * state. Which two states do you have to compare?
- */
+/** No single state shows that a leader has deleted entries. Which two states do you have to compare? */
 import { casRegister, checkLinearizability } from "lightcone/checkers";
 import type { State } from "lightcone/protocols/raft";
 import { areDistinct, type HistoryEvent, type NodeView } from "lightcone/simulation";

@@ -1,7 +1,4 @@
-/**
- * Your invariant is false in the correct Raft: two servers can be leaders, because one of them does not know yet that
- * it has been replaced. What must be different about the two?
- */
+/** A leader may not know yet that it has been replaced, so two servers can lead at once. How must they differ? */
 import { casRegister, checkLinearizability } from "lightcone/checkers";
 import type { State } from "lightcone/protocols/raft";
 import { type HistoryEvent, type NodeView } from "lightcone/simulation";

@@ -8,11 +8,35 @@ import {
   raftsRules,
   type Rules,
   stage,
+  type State,
 } from "@lightcone/protocols/raft";
-import type { HistoryEvent } from "@lightcone/simulation";
+import type { HistoryEvent, PictureOptions, SceneEvent } from "@lightcone/simulation";
 
 const _history = {
   [linearizable]: (seen: readonly HistoryEvent[]) => checkLinearizability(casRegister, seen).kind === "ok",
+};
+
+/** In these scenes, either one client books the free seat, or one writes x and another reads. */
+function _wrongAnswerIn({ past }: SceneEvent<State>) {
+  const answers = past.filter(({ message }) => message?.type === "Reply");
+  const { node, from, message } = answers.at(-1)!;
+  const { node: first } = answers[0]!;
+  if (message!.result === false) {
+    const when = past.some(({ kind }) => kind === "restart") ? `After a restart, ${from}` : from;
+    return `Client ${node} repeats its booking. ${when} answers that the seat is taken, although nobody else has asked for it.`;
+  }
+  return first === node
+    ? `Client ${node} books a free seat, but ${from}'s answer is neither yes nor no.`
+    : `Client ${first} is told that x is saved, but when ${node} then reads from ${from}, it doesn't get x.`;
+}
+
+const _picture: PictureOptions = {
+  label(message, about) {
+    const isRequest = message.type === "Request";
+    if (about.operation?.f === "configure") return isRequest ? "Change the members" : undefined;
+    if (about.operation?.f === "read") return isRequest ? "Read" : String(message.result ?? "Nothing there");
+    return plainWords(message, about);
+  },
 };
 
 /** Combines the reader's rule with Raft's other rules, in the scene that finds this mistake. */
@@ -20,10 +44,17 @@ const _inSceneOf = (mistake: string, rule: keyof typeof promiseRules) => () => {
   const rules: Rules = { ...raftsRules, [rule]: promiseRules[rule] };
   const { scene, killedBy } = mutants[mistake]!;
   const { protocol, options } = stage(scene, rules);
-  const found = explore(protocol, {
-    ...options,
-    ...(killedBy === linearizable ? { history: _history } : {}),
-  });
+  const explain: typeof protocol.explain = {
+    ...protocol.explain,
+    [linearizable]: (_, event) => _wrongAnswerIn(event),
+  };
+  const found = explore(
+    { ...protocol, explain, picture: _picture },
+    {
+      ...options,
+      ...(killedBy === linearizable ? { history: _history } : {}),
+    },
+  );
   return found.verdict.kind === "ok" || found;
 };
 
@@ -60,10 +91,8 @@ judge({
     "a vote is not kept on disk",
     "keeps",
   ),
-  "waitsForDisk: this is also true if the server crashes while it writes to its disk": _inSceneOf(
-    "answers do not wait for the disk",
-    "waitsForDisk",
-  ),
+  "waitsForDisk: each term has at most one leader, even if a server crashes while it writes to its disk":
+    _inSceneOf("answers do not wait for the disk", "waitsForDisk"),
   "isDone: a repeated request is executed only once": _inSceneOf(
     "a request that is repeated is performed again",
     "isDone",
@@ -98,7 +127,8 @@ judge({
     !promiseRules.mayReconfigure(_newLeader as never) ||
     "Only an entry of an earlier term is committed, and the leader changes the members.",
   "mayReconfigure: the leader can change the members": () =>
-    _mayChange(_noop) || "It cannot, even if no other change is in progress.",
+    _mayChange(_noop) ||
+    "Your rule refuses, although the leader has committed an entry of its term, and no other change is in progress.",
   "mayReconfigure: there is only one change at a time": () =>
     !_mayChange(_noop, { type: "Configuration", configuration: configurationOf(["A", "B"]), id: null }) ||
     "Another change starts before the last one is committed.",

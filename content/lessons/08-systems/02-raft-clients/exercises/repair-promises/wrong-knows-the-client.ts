@@ -1,7 +1,4 @@
-/**
- * Your rule says that a client's new request has already been executed. What else does a session contain, apart from
- * the name of the client?
- */
+/** Knowing the client isn't enough to recognize a repeat. What else does a session contain? */
 import { hasSettled, type Rules } from "lightcone/protocols/raft";
 
 type PromiseRules = Pick<

@@ -1,6 +1,6 @@
 /**
- * A new leader answers a read, and the answer does not include a write that the last leader has confirmed. The new
- * leader has this entry, but it does not know yet that it is committed. When does it know?
+ * A new leader has every committed entry, but it doesn't know yet that they're committed. Which entry must `readIndex`
+ * wait for?
  */
 import { hasSettled, type Rules } from "lightcone/protocols/raft";
 

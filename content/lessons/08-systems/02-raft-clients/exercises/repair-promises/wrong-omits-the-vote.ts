@@ -1,6 +1,4 @@
-/**
- * A server votes, restarts, and is asked again in the same term. How does it know whether it has voted, and for whom?
- */
+/** After a restart, how does a server know whether it has voted in this term, and for whom? Look at `keeps`. */
 import { hasSettled, type Rules } from "lightcone/protocols/raft";
 
 type PromiseRules = Pick<

@@ -1,6 +1,6 @@
 /**
- * Your leader starts a change of the members before the last change is committed. Then two different groups can both
- * be majorities. Which function says whether another change is in progress?
+ * With two changes under way, two separate groups can both be majorities. Which function says whether a change is still
+ * in progress?
  */
 import { type Rules } from "lightcone/protocols/raft";
 

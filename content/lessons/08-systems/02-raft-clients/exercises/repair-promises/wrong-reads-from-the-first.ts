@@ -1,6 +1,6 @@
 /**
- * The log is committed beyond the first entry of the leader's term, and a read does not wait for all of these
- * entries. So it can miss a write that another client already knows. Which of the two indexes do you need?
+ * Once the log is committed beyond the leader's first entry, a read that waits only for that entry can miss a confirmed
+ * write. Which of the two indexes do you need?
  */
 import { hasSettled, type Rules } from "lightcone/protocols/raft";
 

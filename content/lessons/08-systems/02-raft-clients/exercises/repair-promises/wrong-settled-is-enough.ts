@@ -1,7 +1,6 @@
 /**
- * Two leaders, one after the other, each change the members by one server, and their majorities have no server in
- * common. The second leader does not know about the first change, because it was never committed. What could the
- * second leader wait for, so that earlier changes are either committed or gone?
+ * Two leaders in a row each change the members by one server, and their majorities don't overlap. What could
+ * `mayReconfigure` wait for, so that an earlier leader's change is either committed or gone?
  */
 import { hasSettled, type Rules } from "lightcone/protocols/raft";
 

@@ -40,13 +40,16 @@ judge({
     if (!(heartbeatMs > 0))
       return fails(`The interval is ${heartbeatMs} ms, but must be positive.`, { reason: "no interval" });
     const aSecond = (4 * 1_000) / heartbeatMs;
-    return aSecond <= 50 || fails(`It sends ${Math.round(aSecond)}.`, { reason: "many" });
+    return aSecond <= 50 || fails(`It sends ${Math.round(aSecond)} per second.`, { reason: "many" });
   },
   "a single lost heartbeat does not start an election": () =>
     _shortest >= 2 * heartbeatMs + 10 ||
-    fails(`The next heartbeat can arrive ${2 * heartbeatMs + 10} ms after the last one.`, {
-      reason: "hasty",
-    }),
+    fails(
+      `If one is lost, a follower can hear nothing for ${2 * heartbeatMs + 10} ms, and your shortest timeout doesn't cover that.`,
+      {
+        reason: "hasty",
+      },
+    ),
   "the timeouts differ": () =>
     _longest > _shortest || "All servers would become candidates at the same time.",
   "with one server down, 99 of 100 elections end within 1,000 ms": _within(1, 1_000),

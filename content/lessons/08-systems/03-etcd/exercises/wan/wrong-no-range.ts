@@ -1,6 +1,6 @@
 /**
- * All servers wait equally long, so all of them become candidates at the same time, and each votes for itself. What
- * must be different between them?
+ * If all servers wait equally long, they all become candidates at once, and each votes for itself. What could break the
+ * tie?
  */
 const heartbeatMs = 80;
 const timeoutsMs: readonly [number, number] = [170, 170];

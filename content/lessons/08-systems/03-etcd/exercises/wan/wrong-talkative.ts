@@ -1,5 +1,3 @@
-/**
- * Your leader sends too many heartbeats. It has four followers. How many messages does it send per second?
- */
+/** Each heartbeat goes to four followers. How often can the leader afford to send one? */
 const heartbeatMs = 50;
 const timeoutsMs: readonly [number, number] = [170, 600];

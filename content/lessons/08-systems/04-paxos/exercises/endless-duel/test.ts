@@ -29,7 +29,7 @@ judge({
     const { nodes } = _run.worldAt(_run.metrics.events - 1);
     const winner = nodes.find(({ state }) => state!.chosen !== null)?.state!.chosen;
     if (winner === undefined) return true;
-    return fails(`${String(winner)} is chosen.${_missing}`, {
+    return fails(`The duel ends: ${String(winner)} is chosen.${_missing}`, {
       reason: _isUndisturbed ? "at once" : "in the end",
     });
   },

@@ -1,7 +1,4 @@
-/**
- * A node has accepted a value, and your function returns something else. Perhaps a majority has already accepted that
- * value. What must the next proposer do in that case?
- */
+/** If one node has accepted a value, it may already be chosen. What must the next proposer do then? */
 import type { Promised, Value } from "lightcone/protocols/paxos";
 
 const choose = (promises: readonly Promised[], own: Value): Value => {

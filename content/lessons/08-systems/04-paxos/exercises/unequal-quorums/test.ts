@@ -21,12 +21,14 @@ judge({
     });
     return (
       verdict.kind !== "illegal" ||
-      fails("Nodes learn two different values.", { reason: verdict.counterexample.property })
+      fails("With these sizes, two different values can be chosen.", {
+        reason: verdict.counterexample.property,
+      })
     );
   },
 
   "a new leader can be elected while one node is down": () =>
-    sizes.toPrepare <= 3 || "Only three nodes are available to promise.",
+    sizes.toPrepare <= 3 || "Only three nodes are left to promise, and your leader needs more.",
 
   "a command waits for two nodes, including the leader": () =>
     sizes.toAccept <= 2 ||

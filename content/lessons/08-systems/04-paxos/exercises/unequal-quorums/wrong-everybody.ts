@@ -1,5 +1,2 @@
-/**
- * All four nodes have to promise. If one node is down, which may be the leader, nobody can become the next leader.
- * How many nodes are left then?
- */
+/** You need a new leader precisely when the old one is down. How many nodes are left to promise then? */
 const sizes = { toPrepare: 4, toAccept: 1 };

@@ -1,5 +1,5 @@
 /**
- * The nodes that promise may be different from the nodes that have accepted, because there are enough nodes for two
- * separate groups. What must the sum of the two sizes be, so that the groups always have a node in common?
+ * There are enough nodes for one group to accept and a separate group to promise. What must the two sizes add up to, so
+ * that the groups always overlap?
  */
 const sizes = { toPrepare: 2, toAccept: 2 };

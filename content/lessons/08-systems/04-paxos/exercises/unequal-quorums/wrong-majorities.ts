@@ -1,5 +1,2 @@
-/**
- * Each command waits for three nodes. If three nodes have to promise, how many must accept, so that the two groups
- * always have a node in common?
- */
+/** If three nodes have to promise, how few can accept, so that the two groups still always overlap? */
 const sizes = { toPrepare: 3, toAccept: 3 };

@@ -6,6 +6,7 @@ import {
   crashStop,
   delay,
   draw,
+  executionOf,
   type Fault,
   links,
   partition,
@@ -68,14 +69,18 @@ function _failure(given: _Case) {
   const run = _run(given, timeMs);
   const answers = run.history.filter(({ kind }) => kind === "ok");
   const said = ({ client, result }: (typeof answers)[number]) =>
-    `${client} is told ${JSON.stringify(result)}`;
+    `${client} is told that ${result === "" ? "the empty string" : JSON.stringify(result)} was chosen`;
   for (const answer of answers) {
-    const failure = (reason: string, says: string) =>
-      fails(story + says, { reason, shows: _run(given, answer.at / 1_000 + 1) });
+    const failure = (reason: string, says: string) => {
+      const shows = _run(given, answer.at / 1_000 + 1);
+      const { events, nodes } = executionOf(shows, { limit: Infinity });
+      const event = events.findLastIndex(({ node, at }) => nodes[node] === answer.client && at === answer.at);
+      return fails(`${story}Client ${says}`, { reason, shows, event });
+    };
     const isProposed = run.history.some(
       ({ at, operation }) => at <= answer.at && (operation as { value: string }).value === answer.result,
     );
-    if (!isProposed) return failure("invented", `${said(answer)}, which no client has proposed.`);
+    if (!isProposed) return failure("invented", `${said(answer)}, but no client has proposed that.`);
     if (answer.result !== answers[0]!.result)
       return failure("two values", `${said(answers[0]!)}, but ${said(answer)}.`);
   }
@@ -84,10 +89,13 @@ function _failure(given: _Case) {
     run.metrics.events >= _mostEvents(calmAtMs)
       ? `${run.metrics.events} events`
       : `${timeMs / 1_000} seconds`;
-  return fails(`${story}After ${limit}, ${answers.length} of ${given.asks.length} clients have an answer.`, {
-    reason: "no answer",
-    shows: run,
-  });
+  return fails(
+    `${story}Every client should learn the chosen value, but after ${limit}, ${answers.length || "none"} of the ${given.asks.length} got an answer.`,
+    {
+      reason: "no answer",
+      shows: run,
+    },
+  );
 }
 
 function _check(count: number, caseOf: (seed: number) => _Case) {
@@ -115,7 +123,6 @@ function _inBallots(nodes: number, ballots: _Ballot[], duplication = 0) {
       .map((node) =>
         partition({ from: from.filter((other) => other !== node), to: [node] }, { atMs, forMs }),
       );
-  const told = ballots.map(([first, later]) => `${first[0]} (${first}, then ${later})`);
   return {
     nodes,
     asks: _inTurn(ballots.map(([first]) => first[0]).join(""), 50),
@@ -125,7 +132,7 @@ function _inBallots(nodes: number, ballots: _Ballot[], duplication = 0) {
       ...only(first, 50 * i, 14),
       ...only(later, 50 * i + 14, 36),
     ]),
-    story: `Clients ask these nodes in turn, which reach only the nodes in parentheses: ${told.join(", ")}. `,
+    story: "Each ballot reaches only some of the nodes. ",
   };
 }
 

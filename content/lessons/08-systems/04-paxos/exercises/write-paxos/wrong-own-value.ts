@@ -1,4 +1,4 @@
-/** A value was already chosen. How does a later proposer find out, and what must it propose? */
+/** How does a later proposer find out that a value may already be chosen, and what must it propose then? */
 import { defineProtocol, effects, isMajority } from "lightcone/simulation";
 
 type Proposal = { ballot: number; value: string };

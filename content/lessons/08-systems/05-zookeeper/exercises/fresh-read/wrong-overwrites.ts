@@ -1,6 +1,6 @@
 /**
- * A read after your own write is up to date, but your client changes `/x` although it only wants to read. Which
- * operation takes the same path as a write and changes nothing?
+ * Writing first does make a read fresh, but a reader shouldn't change the tree. Which operation takes the same path as
+ * a write and changes nothing?
  */
 import type { Operation } from "lightcone/protocols/zookeeper";
 

@@ -1,7 +1,4 @@
-/**
- * The server answers a read from its own copy, even if this copy is old. Which operation waits until the server has
- * caught up?
- */
+/** A server answers a read from its own copy, however old that is. Which operation waits until it has caught up? */
 import type { Operation } from "lightcone/protocols/zookeeper";
 
 const fresh: readonly Operation[] = [{ f: "get", path: "/x" }];

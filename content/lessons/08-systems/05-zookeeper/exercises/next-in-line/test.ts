@@ -33,7 +33,8 @@ judge({
   },
 
   "each release notifies at most one client": () =>
-    _shared.woken < _clients || `The clients were notified ${_shared.woken} times.`,
+    _shared.woken < _clients ||
+    `Six clients were notified ${_shared.woken} times, but five handovers need only five notifications.`,
 
   "the lock works for long lines with gaps": () =>
     overInputs(_watchedIn, (pick) => {

@@ -1,6 +1,6 @@
 /**
- * A client waits for a znode that does not exist. The numbers can have gaps, because a waiting client's znode is
- * deleted when its session ends. Where can you see which znodes exist?
+ * The numbers can have gaps, because a waiting client's znode is deleted when its session ends. Where can you see which
+ * znodes exist?
  */
 const waitFor = (children: readonly string[], own: string): string | null => {
   if (children[0] === own) return null;

@@ -16,10 +16,13 @@ judge({
       const { acknowledged, lost } = addsIn(run.history);
       const { f } = way.write("an element", null);
       if (lost.length > 0)
-        return fails(`${lost.length} of ${acknowledged.length} acknowledged elements are missing.`, {
-          reason: _reasonFor(lost.length, acknowledged.length, f),
-          shows: run,
-        });
+        return fails(
+          `Three clients add to the set at once. In the end, it lacks ${lost.length} of the ${acknowledged.length} elements that were acknowledged.`,
+          {
+            reason: _reasonFor(lost.length, acknowledged.length, f),
+            shows: run,
+          },
+        );
     }
     return true;
   },

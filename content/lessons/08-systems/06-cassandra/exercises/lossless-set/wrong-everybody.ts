@@ -1,7 +1,6 @@
 /**
- * Two clients read the same set, and each of them writes it back with its own element. The later write replaces the
- * other one, no matter how many replicas take part. How can a client add its element without replacing the elements of
- * others?
+ * If two clients write back the same set, each with its own element, the later write replaces the other at any
+ * consistency level. How can a client add its element without replacing anything?
  */
 import type { Way } from "lightcone/protocols/cassandra";
 

@@ -1,7 +1,4 @@
-/**
- * None of the elements is in the set that you read at the end. Where does your write store them, and where does `all`
- * look?
- */
+/** Where does your write store the elements, and where does `all` look for them? */
 import type { Way } from "lightcone/protocols/cassandra";
 
 const way: Way = {

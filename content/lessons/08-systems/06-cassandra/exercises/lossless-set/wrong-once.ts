@@ -1,6 +1,6 @@
 /**
- * If another client has changed the set in between, the transaction writes nothing. What does it return in this case,
- * and what does your client conclude from that?
+ * If another client has changed the set in between, the transaction writes nothing. What does it return then, and what
+ * does your `isIn` make of that?
  */
 import type { Way } from "lightcone/protocols/cassandra";
 

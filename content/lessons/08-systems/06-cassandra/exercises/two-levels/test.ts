@@ -46,6 +46,6 @@ judge({
     const unserved = history
       .filter(({ kind }) => kind === "info" || kind === "fail")
       .map(({ client }) => client);
-    return unserved.length === 0 || `${unserved.join(" and ")} got no answer.`;
+    return unserved.length === 0 || `${unserved.join(" and ")} could not be served while C was down.`;
   },
 });

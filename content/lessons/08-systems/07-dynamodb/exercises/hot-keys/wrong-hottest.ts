@@ -1,6 +1,6 @@
 /**
- * The sum of the requests on each side matters. Neither the number of keys nor the busiest key alone determines it. How
- * many requests does the second half get if it begins at a certain key?
+ * Add up the requests on each side: neither the number of keys nor the busiest key tells you the sum. How many does the
+ * second half get if it begins at a given key?
  */
 type Load = Readonly<Record<string, number>>;
 

@@ -24,7 +24,9 @@ judge({
     const odd = _bookings.find(
       ({ client, f, key, value }) => f !== "put" || key !== "seat 12" || value !== client,
     );
-    return !odd || `The write of ${odd.client} does something else.`;
+    return (
+      !odd || `For the client ${odd.client}, your write is not a put of its name under the key "seat 12".`
+    );
   },
   "at least one client gets the seat": () =>
     _winners.length > 0 ||

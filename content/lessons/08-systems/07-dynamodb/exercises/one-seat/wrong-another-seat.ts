@@ -1,2 +1,2 @@
-/** Your write does not store that seat 12 belongs to the client. What must the item's key be, and what its value? */
+/** The item should say who has seat 12. What's its key, and what's its value? */
 const book = (client: string) => ({ f: "put", key: `seat of ${client}`, value: client, if: null });

@@ -1,5 +1,2 @@
-/**
- * Neither client gets the seat. Your condition requires that the item already has a certain value. Does the item exist
- * before the first booking?
- */
+/** Your condition expects the item to have a certain value already. Does it even exist before the first booking? */
 const book = (client: string) => ({ f: "put", key: "seat 12", value: client, if: "free" });

@@ -26,7 +26,7 @@ judge({
       const isLate = hunt.pauseMs >= 8;
       return (
         failed[externalConsistency]!.hits > 0 ||
-        fails("All timestamps follow the order of real time.", {
+        fails("With your values, all timestamps still follow the order of real time.", {
           reason: isSlow && isLate ? "slow and late" : isSlow ? "slow" : isLate ? "late" : "together",
         })
       );

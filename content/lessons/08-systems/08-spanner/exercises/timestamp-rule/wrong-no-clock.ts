@@ -1,6 +1,6 @@
 /**
- * A transaction can get a timestamp from before its request. Another leader may have assigned later ones, and the two
- * leaders do not know each other's timestamps. What else can they compare?
+ * Another leader may already have assigned later timestamps, and the two don't talk to each other. What's the one thing
+ * that both can consult?
  */
 const assign = (latestMs: number, lastMs: number, preparedMs: readonly number[]) =>
   Math.max(lastMs + 0.001, ...preparedMs);

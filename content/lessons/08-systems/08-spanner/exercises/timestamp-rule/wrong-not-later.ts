@@ -1,6 +1,3 @@
-/**
- * Two transactions of the same leader get the same timestamp, so their order is not defined. What is the smallest step
- * to a later one?
- */
+/** Two transactions with the same timestamp have no order. What's the smallest step beyond `lastMs`? */
 const assign = (latestMs: number, lastMs: number, preparedMs: readonly number[]) =>
   Math.max(latestMs, lastMs, ...preparedMs);

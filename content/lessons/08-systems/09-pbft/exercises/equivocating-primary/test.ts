@@ -51,7 +51,7 @@ judge({
 
   "if one of four replicas lies, no order of events gives two requests the same number": () => {
     const { protocol, options } = equivocation({ replicas: 4, traitors: ["A"] }, _rules);
-    return explore(protocol, options);
+    return explore({ ...protocol, view: logView, picture: { label: plainWords } }, options);
   },
 
   "a backup that has accepted a proposal rejects another one for the same number": () =>

@@ -1,6 +1,6 @@
 /**
- * A vote for one request also counts for another one. Which field identifies the request of a vote? If you already
- * compare two fields, check whether the editor underlines one of them: two fields that do not exist are always equal.
+ * Which field says what request a vote is for? If `matches` already compares two fields, see whether the editor
+ * underlines one: two fields that don't exist are always equal.
  */
 import type { Proposal, Vote } from "lightcone/protocols/pbft";
 

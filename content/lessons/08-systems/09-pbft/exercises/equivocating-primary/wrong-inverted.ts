@@ -1,4 +1,4 @@
-/** Your backups reject the first proposal for a number, so no request is ever executed. When is `known` null? */
+/** If backups reject even the first proposal, nothing is ever executed. When is `known` null? */
 import type { Proposal, Vote } from "lightcone/protocols/pbft";
 
 const careful = {

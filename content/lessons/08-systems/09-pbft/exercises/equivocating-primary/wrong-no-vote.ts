@@ -1,4 +1,4 @@
-/** A vote does not count for its own request, so no request is ever prepared. Which two fields must be equal? */
+/** Without matching votes, no request is ever prepared. Which two fields must be equal? */
 import type { Proposal, Vote } from "lightcone/protocols/pbft";
 
 const careful = {

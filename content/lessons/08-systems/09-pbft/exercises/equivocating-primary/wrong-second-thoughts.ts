@@ -1,6 +1,6 @@
 /**
- * Your backups accept a second proposal for the same number. Such a backup has already told the others that x is number
- * 1, and now it says the same about y. What should it do with the second proposal?
+ * A backup that has told the others that x is number 1 can't say the same about y. What should `accepts` do with a
+ * second proposal?
  */
 import type { Proposal, Vote } from "lightcone/protocols/pbft";
 

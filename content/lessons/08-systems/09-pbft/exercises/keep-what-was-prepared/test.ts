@@ -31,6 +31,18 @@ function _stateOfD() {
 const _scene = () =>
   tells(_stateOfD()).some((certificate) => viewOf(certificate) === 1) ? _small() : takeover(_rules);
 
+const _drawing: Pick<ReturnType<typeof takeover>["protocol"], "view" | "picture"> = {
+  view: ({ view, prepared, service }) => ({
+    term: `view ${view}`,
+    prepared: prepared[1] ? nameOf(prepared[1].proposal.request) : null,
+    executed: service.seq > 0 ? String(service.machine) : null,
+  }),
+  picture: {
+    label: (message, about) =>
+      message.type === "ViewChange" ? "change the view" : plainWords(message, about),
+  },
+};
+
 judge({
   "the order of the certificates does not matter": () => {
     const [x, y] = [_prepared(0, "x"), _prepared(1, "y")];
@@ -52,7 +64,7 @@ judge({
   "no order of events loses a committed request when view 2 begins, after x was prepared in view 0 and y in view 1":
     () => {
       const { protocol, options } = _scene();
-      return explore(protocol, options);
+      return explore({ ...protocol, ..._drawing }, options);
     },
 
   "clients get correct answers during each of the fifteen attacks": () => {

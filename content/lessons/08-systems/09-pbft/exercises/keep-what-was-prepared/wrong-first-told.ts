@@ -1,7 +1,4 @@
-/**
- * The order in which the certificates arrive decides which request you take over. But only one of the two requests can
- * have been committed. Which one?
- */
+/** Certificates can arrive in any order, but only one of the two requests can have been committed. Which one? */
 import { type Certificate, type Request, type State, viewOf } from "lightcone/protocols/pbft";
 
 const tells = ({ prepared }: State): Certificate[] => Object.values(prepared);

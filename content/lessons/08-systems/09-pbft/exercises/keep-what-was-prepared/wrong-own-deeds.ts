@@ -1,6 +1,6 @@
 /**
- * A request was committed, and the new view does not keep it. Follow its certificate through both rules. Which
- * replicas have it and report it? Does `takesOver` choose it among all the reports?
+ * Follow the committed request's certificate through both rules. Which replicas have it, and does `tells` report it?
+ * Does `takesOver` choose it among all the reports?
  */
 import { type Certificate, type Request, type State, viewOf } from "lightcone/protocols/pbft";
 

@@ -28,6 +28,6 @@ judge({
   },
   "Bob waits for no more blocks than necessary": () => {
     const [first] = _tooMany;
-    return !first || fails(`${_told(first)}, but one less would be enough.`, { reason: "too many" });
+    return !first || fails(`${_told(first)}, but one fewer would be enough.`, { reason: "too many" });
   },
 });

@@ -1,6 +1,14 @@
 import { explore } from "@lightcone/checkers";
 import { fails, judge, overInputs } from "@lightcone/checkers/judge";
-import { nakamotosRules, type Placed, stage } from "@lightcone/protocols/bitcoin";
+import {
+  firstSeen,
+  mostWork,
+  nakamotosRules,
+  type Placed,
+  stage,
+  type State,
+} from "@lightcone/protocols/bitcoin";
+import type { SceneEvent } from "@lightcone/simulation";
 
 const _rules = { ...nakamotosRules, isBetter };
 const _hourMs = 3_600_000;
@@ -17,35 +25,55 @@ const _chains = [1, 2, 3].flatMap((height) => [10, 20, 30].map((work) => ({ heig
 const _told = ({ height, work }: Placed) =>
   `${height === 1 ? "one block" : `${height} blocks`} with a total work of ${work}`;
 
+const _principles = {
+  moreWork: "a chain with more work always wins",
+  lessWork: "a chain with less work never wins",
+  moreBlocks: "a chain does not win only because it has more blocks",
+  sameWork: "a node does not switch to a chain with the same amount of work",
+};
+
 /** The rule that the node violates, or null. */
 const _mistake = () => {
   const does = (of: (candidate: Placed, tip: Placed) => boolean, changes: boolean) =>
     _chains.some((tip) =>
       _chains.some((candidate) => of(candidate, tip) && isBetter(candidate, tip) === changes),
     );
-  if (does((candidate, tip) => candidate.work > tip.work, false)) return "a chain with more work always wins";
+  if (does((candidate, tip) => candidate.work > tip.work, false)) return _principles.moreWork;
   if (does((candidate, tip) => candidate.work < tip.work && candidate.height <= tip.height, true))
-    return "a chain with less work never wins";
-  if (does((candidate, tip) => candidate.work < tip.work, true))
-    return "a chain does not win only because it has more blocks";
-  return does((candidate, tip) => candidate.work === tip.work, true)
-    ? "a node does not switch to a chain with the same amount of work"
-    : null;
+    return _principles.lessWork;
+  if (does((candidate, tip) => candidate.work < tip.work, true)) return _principles.moreBlocks;
+  return does((candidate, tip) => candidate.work === tip.work, true) ? _principles.sameWork : null;
 };
 
-/** The same counterexample, but with the rule that the node violates as its property. */
-const _explained = (found: ReturnType<typeof explore>) => {
+/** Tells the choice in this run, which may show another flaw than the one that `_mistake` finds first. */
+function _wrongChoice(_: unknown, { node, before, state: { blocks, tip } }: SceneEvent<State>) {
+  const { work } = blocks[tip]!;
+  const left = blocks[before!.tip]!;
+  if (tip !== before!.tip && work <= left.work)
+    return `${node} switches to the chain that ends with ${tip}, although it has ${work < left.work ? "less" : "no more"} work than the old one.`;
+  const better = Object.keys(blocks).find((hash) => blocks[hash]!.work > work);
+  return better && `${node} knows the chain that ends with ${better}, but follows one with less work.`;
+}
+
+const _explain = Object.fromEntries(
+  [firstSeen, mostWork, ...Object.values(_principles)].map((name) => [name, _wrongChoice]),
+);
+
+/** Explores a scene. A counterexample gets the rule that the node violates as its property. */
+const _explored = ({ protocol, options }: typeof _equal) => {
+  const found = explore({ ...protocol, explain: _explain }, options);
   const property = _mistake();
   if (found.verdict.kind !== "illegal" || property === null) return found;
   const counterexample = { ...found.verdict.counterexample, property };
-  return { ...found, verdict: { ...found.verdict, counterexample } };
+  // A copy of the exploration would lose its protocol, and with it the sentences.
+  return Object.assign(found, { verdict: { ...found.verdict, counterexample } });
 };
 
 judge({
   "with equal chains, nodes stay with the one that they saw first, in every order of events": () =>
-    _explained(explore(_equal.protocol, _equal.options)),
+    _explored(_equal),
   "if some blocks need more work than others, nodes follow the most work, in every order of events": () =>
-    _explained(explore(_dear.protocol, _dear.options)),
+    _explored(_dear),
   "only the amount of work counts": () => {
     const pairs = _chains.flatMap((tip) => _chains.map((candidate) => ({ tip, candidate })));
     const wrong = pairs.filter(

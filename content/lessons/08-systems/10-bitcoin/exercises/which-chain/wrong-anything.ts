@@ -1,6 +1,6 @@
 /**
- * Your node also switches to a chain that has neither more work nor more blocks, so it never settles. Which of the two
- * values shows how much hash power was used for a chain?
+ * Your rule even accepts a chain with less work and no more blocks. Which of the two values shows how much hash power
+ * went into a chain?
  */
 import type { Placed } from "lightcone/protocols/bitcoin";
 

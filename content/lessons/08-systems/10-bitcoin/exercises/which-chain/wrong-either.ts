@@ -1,7 +1,4 @@
-/**
- * Your node also switches to a chain with more blocks but less work. How could an attacker with little hash power use
- * this?
- */
+/** Your rule lets more blocks beat more work. How could an attacker with little hash power use that? */
 import type { Placed } from "lightcone/protocols/bitcoin";
 
 const isBetter = (candidate: Placed, tip: Placed): boolean =>

@@ -1,7 +1,4 @@
-/**
- * Both chains have the same amount of work, but your node still leaves the one that it saw first. What does the rule
- * say in this case?
- */
+/** If two chains have the same work, should anything make a node leave the one that it saw first? */
 import type { Placed } from "lightcone/protocols/bitcoin";
 
 const isBetter = (candidate: Placed, tip: Placed): boolean =>

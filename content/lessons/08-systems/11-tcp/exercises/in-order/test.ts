@@ -17,11 +17,13 @@ judge({
       count: 200,
       wrong({ violations: [violation], unreached: [unreached] }) {
         if (violation) return fails(`“${violation.property}” is violated`, { reason: _whyGarbled() });
-        return unreached ? fails(`“${unreached}” never becomes true`, { reason: unreached }) : null;
+        return unreached
+          ? fails("The run ends, and B still doesn't have the whole text", { reason: unreached })
+          : null;
       },
     }),
 
-  "the same is true for a short text in every order of events, with one lost and one repeated message": () =>
+  "B reads a short text correctly in every order of events, with one lost and one repeated message": () =>
     explore(textStream(receive, "Attack at dawn."), {
       nodes: 2,
       model: systemModel({ timing: asynchronous(), links: links({ loss: 0, duplication: 0 }) }),

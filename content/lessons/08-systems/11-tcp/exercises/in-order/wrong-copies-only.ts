@@ -1,7 +1,4 @@
-/**
- * A part arrived too early, but B appended its letters immediately. `text.length` is the position that B expects next.
- * Where does the part begin?
- */
+/** Parts can arrive too early. B expects the position `text.length` next. Where does this part begin? */
 import type { Receive } from "lightcone/protocols/tcp";
 
 const receive: Receive = ({ text, early }, part) =>

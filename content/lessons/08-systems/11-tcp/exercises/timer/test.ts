@@ -76,7 +76,12 @@ judge({
         count: 20,
         // Three segments open the connection and four close it; between them are 40 with their acknowledgments.
         wrong: ({ metrics }) =>
-          metrics.sent - 87 > 10 ? "more than five segments are sent unnecessarily" : null,
+          metrics.sent - 87 > 10
+            ? fails(
+                "Nothing is lost on the way to the Moon, but your timer makes TCP repeat more than five segments",
+                { reason: "more than five segments are sent unnecessarily" },
+              )
+            : null,
       },
     ),
 

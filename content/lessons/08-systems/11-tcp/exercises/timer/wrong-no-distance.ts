@@ -1,7 +1,4 @@
-/**
- * If a round trip is longer than the average, your variation becomes smaller. What is missing in the difference of the
- * two?
- */
+/** A round trip above the average makes your variation smaller. Should the sign of the difference matter? */
 import type { Estimate } from "lightcone/protocols/tcp";
 
 const timer = {

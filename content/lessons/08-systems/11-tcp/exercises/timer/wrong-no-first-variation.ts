@@ -1,6 +1,6 @@
 /**
- * Your estimate differs from the RFC after the very first round trip. Which average and variation does the RFC start
- * with, and how does the timeout follow from them?
+ * Which average and variation does the RFC start with after the first round trip, and how does the timeout follow from
+ * them?
  */
 import type { Estimate } from "lightcone/protocols/tcp";
 

@@ -1,6 +1,5 @@
 /**
- * A new measurement changes the average by one weight, and the variation by another one. Which of them is an eighth,
- * and which is a quarter?
+ * The average and the variation give a new measurement different weights. Which uses an eighth, and which a quarter?
  */
 import type { Estimate } from "lightcone/protocols/tcp";
 

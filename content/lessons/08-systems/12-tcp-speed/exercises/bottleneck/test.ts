@@ -6,7 +6,7 @@ const _check = (path: Path) => {
   return (
     Math.abs(told - real) <= 0.2 * real ||
     fails(
-      `For ${JSON.stringify(path)}, you predict ${inTenths(told)} Mbit/s, but the connection reaches ${inTenths(real)}.`,
+      `The line carries ${path.line} Mbit/s and loses ${100 * path.loss} % of the segments, the window is ${path.window} bytes, and a round trip takes ${path.roundTripMs} ms. You predict ${inTenths(told)} Mbit/s, but the connection reaches ${inTenths(real)}.`,
       {
         reason: Number.isNaN(Number(told)) ? "no number" : told < real ? "too little" : "too much",
       },

@@ -24,7 +24,7 @@ const _holds = (system: keyof typeof chosen) => () => {
     verdict === "not broken"
       ? "and there is no proof that it works here"
       : `under this attack: ${attackOn(entry).name}`;
-  return fails(`${protocol}: ${verdict}, ${how}.`, { reason: protocol });
+  return fails(`For ${protocol} in this system, the matrix says “${verdict}”, ${how}.`, { reason: protocol });
 };
 
 judge({

@@ -1,6 +1,6 @@
 /**
- * One port may cheat, and your protocol believes what it says. If one of four ports lies, how many must say the same,
- * so that you can believe it?
+ * One port may cheat, and your protocol takes its word. If one of four ports lies, how many must agree before you can
+ * believe them?
  */
 const chosen = {
   "a lock service": "Raft",

@@ -1,6 +1,6 @@
 /**
- * For the lock service, you have chosen a protocol that tolerates liars if there are enough nodes. There are three,
- * and one may have crashed. For how many answers does your protocol wait?
+ * Tolerating liars takes extra nodes. The lock service has only three, and one may have crashed. How many answers does
+ * your protocol wait for?
  */
 const chosen = {
   "a lock service": "DLS 3",

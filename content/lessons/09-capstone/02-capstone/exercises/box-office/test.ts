@@ -4,6 +4,7 @@ import {
   clog,
   crash,
   crashStop,
+  executionOf,
   type Fault,
   links,
   partition,
@@ -58,14 +59,34 @@ function _verdictOn(run: Run, customers: _Customer[], faultIn: _FaultIn) {
   );
   const reason = faultIn(answers);
   if (reason === null) return true;
-  const story = customers.map(
-    ({ at, seat = 7 }, i) =>
-      `${_nameOf(i)} asks ${at} for seat ${seat} and gets ${JSON.stringify(answers[i]) ?? "no answer"}.`,
+  const visits = customers.map(({ at, seat = 7 }, i) => ({ name: _nameOf(i), at, seat, answer: answers[i] }));
+  const rivals = visits.filter((one) => visits.some((other) => other !== one && other.seat === one.seat));
+  const got = (answer: unknown) => JSON.stringify(answer) ?? "no answer in time";
+  if (reason === "unsold") {
+    const { name, at, seat, answer } = visits.find((visit) => visit.answer !== true)!;
+    return fails(`${name} asks ${at} for seat ${seat}, which is free, but gets ${got(answer)}.`, {
+      reason,
+      shows: run,
+    });
+  }
+  const { seat } = rivals[0]!;
+  if (reason === "undecided") {
+    const told = rivals.map(({ name, answer }) => `${name} gets ${got(answer)}`).join(" and ");
+    return fails(`Two customers want seat ${seat}. One should get true and the other false, but ${told}.`, {
+      reason,
+      shows: run,
+    });
+  }
+  const [first, second] = run.history.filter(
+    ({ kind, client, result }) =>
+      kind === "ok" && result === true && rivals.some(({ name }) => name === client),
   );
-  // A long story leaves out the customers who simply got a seat of their own.
-  const isAlone = (i: number) => customers.filter(({ seat }) => seat === customers[i]!.seat).length === 1;
-  const told = story.filter((_, i) => story.length <= 3 || answers[i] !== true || !isAlone(i));
-  return fails(told.join(" "), { reason, shows: run });
+  const { events, nodes } = executionOf(run, { limit: Infinity });
+  const event = events.findLastIndex(({ node, at }) => nodes[node] === second!.client && at === second!.at);
+  return fails(
+    `The box office sells seat ${seat} to ${first!.client}, and then again to ${second!.client}.`,
+    { reason, shows: run, event },
+  );
 }
 
 function _check(scenes: _Scene[], faultIn: _FaultIn) {

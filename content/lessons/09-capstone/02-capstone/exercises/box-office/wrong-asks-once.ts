@@ -1,6 +1,6 @@
 /**
- * The links work again, but the seat stays unsold. Does your server repeat a question that got no answer, and
- * does a repeated question get the same answer?
+ * The links were cut for a while. Does your server repeat a question that got no answer, and does a repeated question
+ * get the same answer?
  */
 import { defineProtocol, effects } from "lightcone/simulation";
 

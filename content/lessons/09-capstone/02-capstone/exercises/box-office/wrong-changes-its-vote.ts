@@ -1,7 +1,4 @@
-/**
- * Two customers got the same seat although nothing failed. Which server agreed to both sales, or was never
- * asked?
- */
+/** Nothing fails in this run. Which server agreed to both sales, or was never asked? */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type Order = { seat: number; votes: Record<string, boolean> };

@@ -1,7 +1,4 @@
-/**
- * Both customers need an answer, and one of them must get the seat. When can a server be sure that its customer
- * has won, or lost?
- */
+/** When can a server be sure that its customer has won, or lost? */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type Order = { seat: number; votes: Record<string, boolean> };

@@ -1,7 +1,4 @@
-/**
- * Eva has bought seat 7, and Gus gets it too. What do the servers still know about seat 7 after they have sold seat
- * 8?
- */
+/** What do the servers still know about seat 7 after they have sold seat 8? */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type Order = { seat: number; votes: Record<string, boolean> };

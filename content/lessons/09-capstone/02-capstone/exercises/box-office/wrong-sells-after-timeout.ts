@@ -1,7 +1,4 @@
-/**
- * Two servers each believed that they could sell, as in Ben's design. What did each of them know about the
- * others, and what did it only assume?
- */
+/** Remember Ben's design. What did each seller know about the other servers, and what did it only assume? */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type Order = { seat: number; votes: Record<string, boolean> };

@@ -1,6 +1,4 @@
-/**
- * One unreachable server stops the sale. How many servers do you really need to hear from?
- */
+/** One server is out of reach in this run. How many do you really need to hear from? */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type Order = { seat: number; votes: Record<string, boolean> };

@@ -6,12 +6,17 @@ const _decisions = _run
   .worldAt(_run.metrics.events - 1)
   .nodes.flatMap(({ up, state }) => (up && state ? [state.inner.decision] : []));
 
+const _outcome =
+  _decisions.length === 3 && !_decisions.includes(null)
+    ? `All three cities decide ${_decisions[0]}`
+    : "No two cities decide differently";
+
 judge({
   "no city crashes": () => {
     const other = late.find(({ kind }) => kind !== "delay" && kind !== "partition");
     if (!other) return true;
     return other.kind === "crash" || other.kind === "cutShort"
-      ? fails("Ada has thought of cities that fail. Delay their messages instead.", {
+      ? fails("You crash a city, but you may only delay messages.", {
           reason: "a city fails",
         })
       : fails("You may only delay messages. Use `delay`, or `partition` with `forMs`.", {
@@ -27,5 +32,8 @@ judge({
 
   "two cities decide differently": () =>
     _run.violations.some(({ property }) => property === agreement) ||
-    fails(`All cities decide ${_decisions[0]}.`, { reason: `all decide ${_decisions[0]}`, shows: _run }),
+    fails(`${_outcome}, but you were to make two of them disagree.`, {
+      reason: `all decide ${_decisions[0]}`,
+      shows: drawnCities(_run),
+    }),
 });

@@ -1,7 +1,4 @@
-/**
- * A message never arrives. It does not have to get lost to cause harm. How late must it be, so that no city uses it
- * any more?
- */
+/** A message doesn't have to get lost to do harm. How late must it be before no city uses it anymore? */
 import { partition, type Fault } from "lightcone/simulation";
 
 const late: readonly Fault[] = [partition({ groups: [["Oslo"], ["Quito", "Perth"]] }, { atMs: 0 })];

@@ -1,6 +1,6 @@
 /**
- * All cities decide 0. They received Oslo's 0 in time, from Oslo itself or from another city in the second round.
- * Which cities must not receive it, and for how long?
+ * Oslo's 0 can reach a city directly, or through the other one in the second round. Which messages must you hold up,
+ * and for how long?
  */
 import { partition, type Fault } from "lightcone/simulation";
 

@@ -1,7 +1,6 @@
 /**
- * C breaks a rule without causing harm. A server that refuses everything is like one that has crashed, and a server
- * that stores nothing causes harm only if it crashes. Raft tolerates both. If two candidates ask C for its vote, what
- * must an honest C never do?
+ * Refusing is no worse than crashing, and skipping the disk matters only after a crash. If two candidates ask C for its
+ * vote, what must an honest C never do?
  */
 import type { Rules } from "lightcone/protocols/raft";
 

@@ -56,6 +56,7 @@ const _holds = (protocol: string, world: Setting) => _fateOf(protocol, world).ve
 const _inWords = (protocol: string, verdict: string) => {
   if (verdict === "not broken")
     return `none of our attacks has broken ${protocol}, but there is no proof that it works`;
+  if (verdict === "disagrees") return `${protocol} lets two nodes decide differently`;
   if (verdict !== "may never end") return `${protocol} ${verdict}`;
   return `${protocol} may never decide, because some order of messages prevents it forever (FLP)`;
 };
@@ -78,7 +79,7 @@ const _suits = (name: string, world: Setting, failing: number) => () => {
     const others = victim === plan.protocol ? "" : `Somebody who reads your plan may choose ${victim}. `;
     if (victim)
       return _harm(
-        `You assume ${hope}, but nobody guarantees this. ${others}In this system, `,
+        `Your plan for ${name} assumes ${hope}, but nobody guarantees that. ${others}In this system, `,
         victim,
         world,
         hope,
@@ -90,10 +91,15 @@ const _suits = (name: string, world: Setting, failing: number) => () => {
       );
   }
   if (!_holds(plan.protocol, world))
-    return _harm("In this system, ", plan.protocol, world, `${plan.protocol} does not hold`);
+    return _harm(
+      `For ${name}, you chose a protocol that doesn't fit: `,
+      plan.protocol,
+      world,
+      `${plan.protocol} does not hold`,
+    );
   if (!_holds(plan.protocol, plan))
     return _harm(
-      "It would work in this system. But under the assumptions of your plan, ",
+      `Your protocol would work for ${name}. But under your plan's own assumptions, `,
       plan.protocol,
       plan,
       "not even as planned",

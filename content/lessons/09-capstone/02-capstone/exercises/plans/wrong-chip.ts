@@ -1,6 +1,5 @@
 /**
- * A damaged chip that sends different values to its two neighbors does not intend any harm. But can the neighbors
- * distinguish this from a lie?
+ * A damaged chip means no harm when it sends different values to its two neighbors. But can they tell that from a lie?
  */
 const plans: Record<string, Plan> = {
   "the primary": { timing: "late messages", failures: "crash", protocol: "Raft" },

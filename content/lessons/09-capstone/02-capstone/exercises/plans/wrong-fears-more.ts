@@ -1,7 +1,4 @@
-/**
- * For the seats, your plan assumes more problems than there are, and your protocol does not work under these
- * assumptions. What did the airlines say about their messages?
- */
+/** Your plan fears more than can happen here. What did the airlines say about their messages? */
 const plans: Record<string, Plan> = {
   "the primary": { timing: "late messages", failures: "crash", protocol: "Raft" },
   "the engines": { timing: "synchronous", failures: "crash", protocol: "FloodSet" },

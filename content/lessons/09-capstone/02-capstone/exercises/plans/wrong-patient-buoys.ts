@@ -1,7 +1,4 @@
-/**
- * Nobody guarantees that the buoys' network will get better one day, and your plan relies on it. Which protocol
- * reaches a decision without this assumption?
- */
+/** The buoys' network may stay bad forever. Which protocol reaches a decision anyway? */
 const plans: Record<string, Plan> = {
   "the primary": { timing: "late messages", failures: "crash", protocol: "Raft" },
   "the engines": { timing: "synchronous", failures: "crash", protocol: "FloodSet" },

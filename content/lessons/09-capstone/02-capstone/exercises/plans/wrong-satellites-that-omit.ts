@@ -1,6 +1,5 @@
 /**
- * You assume that a failed satellite is only silent. But an attacker may take over two of them. Your protocol would
- * tolerate it. What if somebody reads your plan and chooses a different protocol?
+ * An attacker may take over two satellites. Your protocol would survive that, but does your plan say that it has to?
  */
 const plans: Record<string, Plan> = {
   "the primary": { timing: "late messages", failures: "crash", protocol: "Raft" },

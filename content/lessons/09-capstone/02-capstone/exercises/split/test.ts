@@ -7,12 +7,15 @@ const _seats = _run.history.flatMap(({ kind, result }) => (kind === "ok" ? [Stri
 judge({
   "both servers stay up": () =>
     split.every(({ kind }) => kind !== "crash" && kind !== "cutShort") ||
-    "Ben has tested a crash, and B took over correctly.",
+    "You crash a server, but both must stay up.",
 
   "a seat is sold twice": () =>
     new Set(_seats).size < _seats.length ||
-    fails(`The theater sold ${_seats.length} seats, each of them once.`, {
-      reason: _b!.state?.sells ? "one sells" : "B waits",
-      shows: _run.history,
-    }),
+    fails(
+      `The theater sells ${_seats.length} of its seats, each only once, but you were to make it sell one twice.`,
+      {
+        reason: _b!.state?.sells ? "one sells" : "B waits",
+        shows: drawnTheater(_run),
+      },
+    ),
 });

@@ -1,6 +1,6 @@
 /**
- * The search did not finish, because your ticket takes ever new values. A counter without a bound makes the
- * number of states infinite. Which few values are enough to distinguish the readers?
+ * If your ticket keeps taking new values, as a counter does, the states never run out. Which few values are enough to
+ * distinguish the readers?
  */
 const repaired: TicketRules = {
   onMiss: (ticket, reader) => (Math.floor((ticket ?? 0) / 10) + 1) * 10 + reader,

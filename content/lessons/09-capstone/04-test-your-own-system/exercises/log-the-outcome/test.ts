@@ -41,7 +41,7 @@ function _logs(lists: readonly _Attempts[], reasonOf = (_: Outcome) => "other") 
   if (wrong === undefined) return true;
   const logged = outcomeOf(wrong);
   return fails(
-    `For ${JSON.stringify(wrong)}, the answer is ${JSON.stringify(logged)}. ${_truths[_truthOf(wrong)]}`,
+    `After the attempts ${JSON.stringify(wrong)}, you log ${JSON.stringify(logged)}. ${_truths[_truthOf(wrong)]}`,
     { reason: reasonOf(logged) },
   );
 }

@@ -1,7 +1,8 @@
 import { fails, judge, overSeeds } from "@lightcone/checkers/judge";
 import { clog, drop, type Fault, type Run } from "@lightcone/simulation";
 
-const _service = serviceWith(ifBIsSilent);
+const { view: _view, ..._picture } = priceTags;
+const _service = { ...serviceWith(ifBIsSilent), view: _view, picture: _picture } as typeof service;
 const _options = { nodes: 2, model, workload: uniqueValues, until: { timeMs: 2_000 } };
 
 /** What A tells the client when its timer fires. */
@@ -20,7 +21,10 @@ const _everyWriteSucceeds = (faultsOf: (seed: number) => Fault[]) =>
     vary: (seed) => ({ faults: faultsOf(seed) }),
     wrong: ({ history }) =>
       history.some(({ kind }) => kind === "fail" || kind === "info")
-        ? fails("a write does not succeed", { reason: "unfinished" })
+        ? fails(
+            "The link between A and B fails only briefly, but a write is refused or gets no answer in time",
+            { reason: "unfinished" },
+          )
         : null,
   });
 

@@ -1,2 +1,2 @@
-/** No answer is wrong now, but one lost message is enough to leave a client without an answer. How can B still get the copy? */
+/** Silence is never a wrong answer, but it doesn't finish the write either. How can B still get the copy? */
 const ifBIsSilent = (copy: Copy): readonly Action[] => [];

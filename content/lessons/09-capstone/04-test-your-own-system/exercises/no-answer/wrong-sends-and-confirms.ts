@@ -1,2 +1,2 @@
-/** A confirms a write that B may not have, and readers ask B. What does A have to know before it confirms? */
+/** Readers ask B. What does A have to know before it confirms a write? */
 const ifBIsSilent = (copy: Copy): readonly Action[] => [send("B", copy), reply(copy.id, null)];

@@ -1,0 +1,6 @@
+likeGame<Counts>({
+  empty: {},
+  like: countOne,
+  merge: mergeCounts,
+  count: total,
+});
