@@ -1,13 +1,6 @@
 import { explore } from "@lightcone/checkers";
 import { fails, judge, overInputs } from "@lightcone/checkers/judge";
-import {
-  firstSeen,
-  mostWork,
-  nakamotosRules,
-  type Placed,
-  stage,
-  type State,
-} from "@lightcone/protocols/bitcoin";
+import { nakamotosRules, type Placed, stage, type State } from "@lightcone/protocols/bitcoin";
 import type { SceneEvent } from "@lightcone/simulation";
 
 const _rules = { ...nakamotosRules, isBetter };
@@ -55,13 +48,11 @@ function _wrongChoice(_: unknown, { node, before, state: { blocks, tip } }: Scen
   return better && `${node} knows the chain that ends with ${better}, but follows one with less work.`;
 }
 
-const _explain = Object.fromEntries(
-  [firstSeen, mostWork, ...Object.values(_principles)].map((name) => [name, _wrongChoice]),
-);
-
 /** Explores a scene. A counterexample gets the rule that the node violates as its property. */
 const _explored = ({ protocol, options }: typeof _equal) => {
-  const found = explore({ ...protocol, explain: _explain }, options);
+  const names = [...Object.keys({ ...protocol.always, ...protocol.onStep }), ...Object.values(_principles)];
+  const explain = Object.fromEntries(names.map((name) => [name, _wrongChoice]));
+  const found = explore({ ...protocol, explain }, options);
   const property = _mistake();
   if (found.verdict.kind !== "illegal" || property === null) return found;
   const counterexample = { ...found.verdict.counterexample, property };

@@ -1,0 +1,25 @@
+/** A server that restarts from a snapshot no longer has the old entries. What must `snapshot` keep? */
+import { hasSettled, type Rules } from "lightcone/protocols/raft";
+
+type PromiseRules = Pick<
+  Rules,
+  "keeps" | "waitsForDisk" | "isDone" | "snapshot" | "readsWait" | "readIndex" | "mayReconfigure"
+>;
+
+const _numberOf = (id: string) => Number(id.split("-").at(-1));
+
+const promiseRules: PromiseRules = {
+  keeps: ({ term, votedFor, log, snapshot }) => ({ term, votedFor, log, snapshot }),
+
+  waitsForDisk: true,
+
+  isDone: (sessions, client, id) => _numberOf(sessions[client]?.id ?? "0") >= _numberOf(id),
+
+  snapshot: (made) => ({ ...made, sessions: {} }),
+
+  readsWait: true,
+
+  readIndex: (commitIndex, first) => Math.max(commitIndex, first),
+
+  mayReconfigure: (state) => hasSettled(state) && state.commitIndex >= state.leading!.first,
+};
