@@ -25,7 +25,8 @@ const conflict =
         if (!second) continue;
         const laterView = second.vote.value.view;
         const when = laterView === view ? "" : ` in view ${laterView}`;
-        return `${event.node} has ${earlier} “${textOf(first)}” as number ${seq}, but${when} ${node} has ${later} “${textOf(second)}” with the same number.`;
+        const who = event.node === node ? "it has also" : `${node} has`;
+        return `${event.node} has ${earlier} “${textOf(first)}” as number ${seq}, but${when} ${who} ${later} “${textOf(second)}” with the same number.`;
       }
     return undefined;
   };

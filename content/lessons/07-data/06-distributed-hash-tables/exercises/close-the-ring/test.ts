@@ -23,8 +23,13 @@ const _withoutDirectory = <Handlers extends object>(handlers: Handlers) =>
         handler(
           ...given.slice(0, -1),
           new Proxy(given.at(-1)!, {
-            get: (context, key) =>
-              key === "peers" || key === "cluster" || key === "neighbors" ? [] : Reflect.get(context, key),
+            get(context, key) {
+              if (key === "peers" || key === "cluster" || key === "neighbors")
+                throw new Error(
+                  `There is no directory, so a member can't use ${key}. It starts out knowing only first.`,
+                );
+              return Reflect.get(context, key);
+            },
           }),
         ),
     ]),
@@ -33,7 +38,6 @@ const _withoutDirectory = <Handlers extends object>(handlers: Handlers) =>
 const _member = (first: string): _Member => {
   const own = member(first) as unknown as _Member;
   return {
-    view: ({ successor }) => ({ role: `next: ${successor}`, successor }),
     ...own,
     ..._withoutDirectory({ init: own.init }),
     onMessage: _withoutDirectory(own.onMessage),
@@ -59,6 +63,17 @@ function _closes(
       versions,
       faults,
       seed: privateSeed(seed),
+    }).drawn({
+      view: ({ successor }, { self }) => ({
+        successor: { value: String(successor), shouldBe: _after(ids, Number(self.slice(1))) },
+      }),
+      narrate({ node, from, before, state }) {
+        if (before === null) return `${node} starts with ${state.successor} as its successor.`;
+        const cause = from === null ? "" : `After a message from ${from}, `;
+        return (
+          state.successor !== before.successor && `${cause}${node} makes ${state.successor} its successor.`
+        );
+      },
     });
     if (run.metrics.sent > 200 * ids.length)
       return fails(

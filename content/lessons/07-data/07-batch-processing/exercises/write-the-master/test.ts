@@ -4,6 +4,7 @@ import {
   crashStop,
   defineProtocol,
   effects,
+  executionOf,
   simulate,
   synchronous,
   systemModel,
@@ -40,6 +41,16 @@ const _others = (counts: number[], { taskMs = {} }: _Scene) => {
         ...(queue.length > 0 ? [work(self)] : []),
       ],
     },
+    picture: {
+      clients: ["User"],
+      label: ({ type, task, sum }) => `${type}(${task ?? sum})`,
+      narrate({ node, from, message }) {
+        if (message?.type === "Run") return `${node} is given task ${message.task}.`;
+        if (message?.type === "Done")
+          return `${from} reports ${message.count} lines for task ${message.task}.`;
+        return message?.type === "Total" && `${node} gets a total of ${message.sum}.`;
+      },
+    },
     view: (state, { self }) =>
       self === "Master"
         ? {}
@@ -72,18 +83,28 @@ function _finishes(scenes: _Scene[], withinMs: number, mostRuns = Infinity) {
     const [user, , ...machines] = run.worldAt(run.metrics.events - 1).nodes;
     const [total, second] = user!.state!.totals;
     const runs = machines.reduce((all, { state }) => all + (state?.runs ?? 0), 0);
-    const failure = (reason: string, says: string) =>
-      fails(`${_storyOf(scene)} ${says}`, { reason, shows: run });
+    const failure = (reason: string, says: string, event?: number) =>
+      fails(`${_storyOf(scene)} ${says}`, { reason, shows: run, event });
+    const eventOfTotal = (place: number) =>
+      executionOf(run, { limit: Infinity }).events.flatMap(({ node, before, after, kind }, event) =>
+        node === 0 && kind !== "start" && before !== after ? [event] : [],
+      )[place];
     if (runs > mostRuns)
       return failure("cost", `The master sends Run ${runs} times, but may send it only ${mostRuns} times.`);
     if (!total || total.atMs > withinMs)
-      return failure(
-        "late",
-        `The user should have the total within ${withinMs} ms, but is still waiting then.`,
-      );
+      return failure("late", `The total is due after ${withinMs} ms, but the user doesn't have it by then.`);
     if (total.sum !== sum)
-      return failure("sum", `The master reports a total of ${total.sum}, but the files have ${sum} lines.`);
-    if (second) return failure("twice", "The master sends the user a second total, but may send only one.");
+      return failure(
+        "sum",
+        `The master reports a total of ${total.sum}, but the files have ${sum} lines.`,
+        eventOfTotal(0),
+      );
+    if (second)
+      return failure(
+        "twice",
+        "The master sends the user a second total, but may send only one.",
+        eventOfTotal(1),
+      );
   }
   return true;
 }

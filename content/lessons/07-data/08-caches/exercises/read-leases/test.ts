@@ -59,21 +59,41 @@ const _waitsMs = ({ history }: Run, client: string) =>
         ((history.find((end) => end.kind === "ok" && end.id === id)?.at ?? Infinity) - at) / 1_000 - 10,
     );
 
+/** The runs of a sweep have no trace, and nobody draws them. */
+function _eventOfReply(run: Run, id: string) {
+  if (!run.options.trace) return undefined;
+  const { events, envelopes, messages } = executionOf(run, { limit: Infinity });
+  return events.findIndex(({ envelope = -1 }) => {
+    const message = Object(messages[envelopes[envelope]?.message ?? -1]);
+    return message.type === "Reply" && message.id === id;
+  });
+}
+
 function _mistakeIn(run: Run) {
   // The requests of a script overlap, so each counts as a client of its own.
   const history = run.history.map((event) => ({ ...event, client: event.id }));
   const verdict = checkLinearizability(_register, history);
   const failure = (sentence: string, reason: string) => fails(sentence, { reason, shows: run });
   const isLate = (client: string) => _waitsMs(run, client).some((ms) => ms > 300);
-  if (verdict.kind === "illegal")
-    return fails(`The history is not linearizable. ${verdict.evidence.why}`, {
+  if (verdict.kind === "illegal") {
+    const { blocking, allowed = [] } = verdict.evidence;
+    const why =
+      allowed.length > 0
+        ? `the other reads and writes allow only ${allowed.join(" or ")}`
+        : "no order of the reads and writes explains that";
+    const answer =
+      Object(blocking.operation).f === "read"
+        ? `A cache answers a read with ${JSON.stringify(blocking.result)}`
+        : "The database confirms a write";
+    return fails(`${answer}, although ${why}.`, {
       reason: "stale",
       shows: run,
-      checked: { history, verdict },
+      event: _eventOfReply(run, blocking.id),
     });
+  }
   if (isLate("writer"))
     return failure(
-      "The database must answer a write within 300 ms, but the writer is still waiting then.",
+      "The database keeps the writer waiting for more than the 300 ms that a write may take.",
       "write",
     );
   if (run.options.faults.length === 0 && isLate("reader"))

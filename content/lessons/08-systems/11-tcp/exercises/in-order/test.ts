@@ -8,12 +8,22 @@ const _heard = (...parts: _Parts) =>
   parts.map(([seq, letters]) => ({ seq, letters })).reduce(receive, { text: "", early: [] });
 const _after = (...parts: _Parts) => _heard(...parts).text;
 
+const _stream = (text?: string): ReturnType<typeof textStream> => ({
+  ...textStream(receive, text),
+  picture: {
+    label: ({ type, seq, letters }) => (type === "Ack" ? "got it" : `${seq}: “${letters}”`),
+    narrate: ({ message, before }) =>
+      message?.type === "Part" &&
+      `B expects position ${before!.text.length}, and receives “${message.letters}” for position ${message.seq}.`,
+  },
+});
+
 /** Which kind of part leads to a wrong text. */
 const _whyGarbled = () => (_after([6, "there "]) === "" ? "old letters" : "an early part");
 
 judge({
   "B always has a prefix of the text, and eventually has all of it, in 200 executions": () =>
-    overSeeds(textStream(receive), rough, {
+    overSeeds(_stream(), rough, {
       count: 200,
       wrong({ violations: [violation], unreached: [unreached] }) {
         if (violation) return fails(`“${violation.property}” is violated`, { reason: _whyGarbled() });
@@ -24,7 +34,7 @@ judge({
     }),
 
   "B reads a short text correctly in every order of events, with one lost and one repeated message": () =>
-    explore(textStream(receive, "Attack at dawn."), {
+    explore(_stream("Attack at dawn."), {
       nodes: 2,
       model: systemModel({ timing: asynchronous(), links: links({ loss: 0, duplication: 0 }) }),
       bounds: { timeouts: 2, losses: 1, duplicates: 1 },

@@ -47,6 +47,12 @@ function _play({ customers, faults = [], duplication = 0, untilMs = 1_100 }: _Sc
     faults,
     seed,
     until: { timeMs: untilMs },
+  }).drawn({
+    label({ type, result }, { operation }) {
+      if (operation === null) return undefined;
+      if (type === "Request") return `Seat ${operation.seat}, please`;
+      return type === "Reply" && result === true ? "It's yours" : undefined;
+    },
   });
 }
 

@@ -34,6 +34,15 @@ judge({
     _run.violations.some(({ property }) => property === agreement) ||
     fails(`${_outcome}, but you were to make two of them disagree.`, {
       reason: `all decide ${_decisions[0]}`,
-      shows: drawnCities(_run),
+      shows: drawnCities(_run).drawn({
+        narrate({ node, from, before, state: { inner } }) {
+          if (from !== null) return `A message from ${from} reaches ${node}.`;
+          return (
+            before?.inner.decision === null &&
+            inner.decision !== null &&
+            `${node} knows ${inner.W.join(" and ")}, and decides ${inner.decision}.`
+          );
+        },
+      }),
     }),
 });
