@@ -79,7 +79,7 @@ function _mistakeIn(run: Run) {
     const { blocking, allowed = [] } = verdict.evidence;
     const why =
       allowed.length > 0
-        ? `the other reads and writes allow only ${allowed.join(" or ")}`
+        ? `the other reads and writes allow only ${allowed.toSorted().join(" or ")}`
         : "no order of the reads and writes explains that";
     const answer =
       Object(blocking.operation).f === "read"

@@ -5,6 +5,8 @@ const _histories = [0, 40, 80, 120].flatMap((lateMs) =>
   [300, 315, 330].map((atMs) => watchReader(fresh, lateMs, atMs)),
 );
 
+const _onlyReads = fresh.every(({ f }) => ["get", "exists", "children", "sync"].includes(f));
+
 judge({
   "the last operation reads /x": () => {
     const last = fresh.at(-1);
@@ -14,13 +16,15 @@ judge({
     );
   },
 
-  "no operation changes the tree": () =>
-    fresh.every(({ f }) => ["get", "exists", "children", "sync"].includes(f)) ||
-    "One of the operations writes to the tree.",
+  "no operation changes the tree": () => _onlyReads || "One of the operations writes to the tree.",
 
   "the read is never outdated, no matter how long the messages are delayed": () => {
     if (fresh.at(-1)?.f !== "get") return true; // reported by the first check
     const shows = _histories.find((history) => judged(history).verdict.kind !== "ok");
-    return shows ? fails("A read returned an outdated value.", { shows, checked: judged(shows) }) : true;
+    if (!shows) return true;
+    // The picture takes Ann for the only writer, and every answer for a value of /x.
+    if (!_onlyReads || Object(fresh.at(-1)).path !== "/x")
+      return "A read doesn't return the latest value that the other client wrote to /x.";
+    return fails("A read returned an outdated value.", { shows, checked: judged(shows) });
   },
 });

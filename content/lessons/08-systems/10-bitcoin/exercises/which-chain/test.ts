@@ -52,7 +52,11 @@ function _wrongChoice(_: unknown, { node, before, state: { blocks, tip } }: Scen
 const _explored = ({ protocol, options }: typeof _equal) => {
   const names = [...Object.keys({ ...protocol.always, ...protocol.onStep }), ...Object.values(_principles)];
   const explain = Object.fromEntries(names.map((name) => [name, _wrongChoice]));
-  const found = explore({ ...protocol, explain }, options);
+  const view: typeof protocol.view = (state, context) => ({
+    ...protocol.view!(state, context),
+    role: `work: ${state.blocks[state.tip]!.work}`,
+  });
+  const found = explore({ ...protocol, explain, view }, options);
   const property = _mistake();
   if (found.verdict.kind !== "illegal" || property === null) return found;
   const counterexample = { ...found.verdict.counterexample, property };

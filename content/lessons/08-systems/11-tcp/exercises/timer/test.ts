@@ -1,5 +1,6 @@
 import { fails, judge, overInputs, overSeeds } from "@lightcone/checkers/judge";
 import { type Estimate, standard, tcp } from "@lightcone/protocols/tcp";
+import { executionOf, type Run } from "@lightcone/simulation";
 
 const _unknown: Estimate = { srttMs: null, rttvarMs: 0, rtoMs: 1000 };
 const _isNear = (one: number | null, other: number | null) => Math.abs((one ?? NaN) - (other ?? NaN)) <= 1;
@@ -37,6 +38,16 @@ const _timeoutAfter = (rules: typeof timer, events: _Event[]) =>
     _unknown,
   ).rtoMs;
 
+/** The sixth timeout that sends a segment, or the last if there are fewer. The runs of a sweep have no trace. */
+function _needlessRepeat(run: Run) {
+  if (!run.options.trace) return undefined;
+  const { events, envelopes } = executionOf(run, { limit: Infinity });
+  return envelopes
+    .filter(({ sentBy }) => events[sentBy]?.timer === "retransmit")
+    .slice(0, 6)
+    .at(-1)?.sentBy;
+}
+
 judge({
   "after one round trip, and after ten, the timeout is that of RFC 6298": () => {
     const roundTripsMs = [2000, 2400, 1900, 3000, 2100, 2050, 5000, 2000, 1800, 2200];
@@ -70,16 +81,27 @@ judge({
 
   "all data reaches the Moon, and hardly any segment is sent twice, in 20 executions": () =>
     overSeeds(
-      tcp(moonFile, { ...standard, ...timer }),
+      {
+        ...tcp(moonFile, { ...standard, ...timer }),
+        picture: {
+          narrate: ({ node, timer: expired, sent }) =>
+            expired === "retransmit" &&
+            sent.length > 0 &&
+            `${node}'s timer expires, so it repeats a segment that was never lost.`,
+        },
+      },
       { nodes: 2, model: toTheMoon(0), until: { timeMs: 600_000 } },
       {
         count: 20,
         // Three segments open the connection and four close it; between them are 40 with their acknowledgments.
-        wrong: ({ metrics }) =>
-          metrics.sent - 87 > 10
+        wrong: (run) =>
+          run.metrics.sent - 87 > 10
             ? fails(
                 "Nothing is lost on the way to the Moon, but your timer makes TCP repeat more than five segments",
-                { reason: "more than five segments are sent unnecessarily" },
+                {
+                  reason: "more than five segments are sent unnecessarily",
+                  event: _needlessRepeat(run as Run),
+                },
               )
             : null,
       },
