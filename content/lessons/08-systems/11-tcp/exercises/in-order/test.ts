@@ -14,7 +14,7 @@ const _stream = (text?: string): ReturnType<typeof textStream> => ({
     label: ({ type, seq, letters }) => (type === "Ack" ? "got it" : `${seq}: “${letters}”`),
     narrate: ({ message, before }) =>
       message?.type === "Part" &&
-      `B expects position ${before!.text.length}, and receives “${message.letters}” for position ${message.seq}.`,
+      `B expects position ${String(before!.text).length}, and receives “${message.letters}” for position ${message.seq}.`,
   },
 });
 
