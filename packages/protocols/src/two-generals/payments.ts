@@ -94,7 +94,7 @@ export function payments(options: PaymentRules) {
             (event) =>
               event.message?.type === "Pay" && event.state.account.charged > event.before!.account.charged,
           )
-          .map(({ message }) => message!["payment"]);
+          .map(({ message }) => message!["payment"] as number);
         const mistake = areDistinct(charged) ? "too much for a payment" : "again when a call is repeated";
         return `The bank charges ${mistake}, so the customer pays ${state.account.charged} cents for goods that cost ${total}.`;
       },
