@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { eager, model } from "../../test/scenes.ts";
 import { floorOf, focusedOn, momentAt, sizeOf, stagingOf, storyOf } from "../scene.ts";
 
-const { broadcast, reply, send } = effects();
+const { broadcast, reply, send, setTimer } = effects();
 
 const textsOf = (mark) => (typeof mark === "string" ? [mark] : mark.children.flatMap(textsOf));
 
@@ -75,6 +75,16 @@ test("of a crowd of messages, only one to the failing node remains", () => {
   const init = ({ self, peers }) => [null, ...broadcast(peers, { type: "Copy", value: self })];
   const { flights } = opened(simulate({ ...eager, init, always }, { nodes: 5, model }));
   expect(flights).toEqual(["CB"]);
+});
+
+test("a timeout shows the node's own questions, and not the other messages on those links", () => {
+  const init = ({ self, peers }) => [
+    null,
+    ...broadcast(peers, { type: "Copy", value: self }),
+    setTimer("timeout", { afterMs: 5 }),
+  ];
+  const impatient = { ...eager, init, always, onTimer: { timeout: () => ["alone"] } };
+  expect(opened(simulate(impatient, { nodes: 3, model })).flights.sort()).toEqual(["BA", "BC"]);
 });
 
 test("a client without a part in the failure is drawn only if the headline names it", () => {

@@ -1,4 +1,5 @@
 /** Chooses the events, nodes and messages that the scene of a failure shows. */
+import { groupBy } from "@lightcone/base";
 import { causesOf } from "@lightcone/checkers/causes";
 import type { Verdict } from "@lightcone/histories";
 import { type Execution, linksOf } from "@lightcone/simulation";
@@ -140,15 +141,22 @@ function missingMessages({ execution, servers }: Staging, failing: number): numb
     ? undefined
     : envelopes[events[failing]!.envelope ?? -1];
   const moment = answer?.sentBy ?? failing;
-  const { node, kind } = events[moment] ?? events[failing]!;
+  const { node, kind, setBy } = events[moment] ?? events[failing]!;
   if (kind === "start") return [];
   const underWay = [...envelopes.keys()].filter((index) => {
     const { sentBy, deliveredBy, fate } = envelopes[index]!;
     return sentBy < moment && (fate === "pending" || (deliveredBy ?? -1) > moment);
   });
   const incoming = underWay.filter((index) => envelopes[index]!.to === node);
-  const outgoing = underWay.filter((index) => envelopes[index]!.from === node);
-  if (kind === "timer") return [...incoming, ...outgoing].slice(0, MOST_AWAITED);
+  if (kind === "timer") {
+    // If the node's own question is still on its way, nothing from that peer can be the answer.
+    const questions = underWay.filter((index) => envelopes[index]!.sentBy === setBy);
+    const byPeer = groupBy([...questions, ...incoming], (index) => {
+      const { from, to } = envelopes[index]!;
+      return from === node ? to : from;
+    });
+    return [...byPeer.values()].map(([first]) => first!).slice(0, MOST_AWAITED);
+  }
   const isNews = (index: number) => {
     const arrival = events[envelopes[index]!.deliveredBy ?? -1];
     return arrival === undefined || arrival.before !== arrival.after;
