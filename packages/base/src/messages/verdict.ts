@@ -12,6 +12,7 @@ export const verdictMessages = {
     showSolution: "Show the solution",
     checkFails: "A check fails.",
     passing: { one: "{count} of {total} [checks] passes", other: "{count} of {total} [checks] pass" },
+    allChecks: "All checks",
     failingCheck: "The failing check: “{check}”",
     breaksRule: "This run breaks the rule “{rule}”.",
     missesDeadline: "This run misses the deadline of {time} for the goal “{goal}”.",

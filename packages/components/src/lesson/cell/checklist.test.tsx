@@ -2,7 +2,7 @@ import { renderToString } from "react-dom/server";
 import { expect, test } from "vitest";
 import { readJudgment } from "../../session/judgment.ts";
 import { IsInPaneContext } from "../../ui/page/context.ts";
-import { Checklist, opensWithScene } from "./checklist.tsx";
+import { Checklist, opensWithScene, Score } from "./checklist.tsx";
 
 test("checks keep their order in a page, and failures come first in a workbench", () => {
   const findings = [
@@ -26,4 +26,12 @@ test("an exception is told once if a later check has a run with it", () => {
   const inRun = { ...direct, shows: { type: "execution", data: {} } };
   expect(opensWithScene(readJudgment({ findings: [direct, inRun] })!)).toBe(true);
   expect(opensWithScene(readJudgment({ findings: [{ says: "It votes again." }, inRun] })!)).toBe(false);
+});
+
+test.each([
+  [{ passes: true }, "1 of 2 checks passes"],
+  [{ skipped: true }, "All checks"],
+])("a scene counts the passing checks only if all have run: %j", (second, label) => {
+  const { findings } = readJudgment({ findings: [{ says: "It sells twice." }, second] })!;
+  expect(renderToString(<Score findings={findings} />).replace(/<.*?>/g, "")).toBe(label);
 });

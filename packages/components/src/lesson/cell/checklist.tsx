@@ -119,7 +119,6 @@ export function Checklist({ judgment, result, cell, verdict, advice, hasAdvice =
   const above = hasScene
     ? findings.filter((one) => isFirstAbove && one === first)
     : findings.filter((one) => !isLater(one));
-  const passing = findings.filter(({ passes }) => passes).length;
   return (
     <div ref={root}>
       {!hasScene && advice}
@@ -147,13 +146,7 @@ export function Checklist({ judgment, result, cell, verdict, advice, hasAdvice =
               aria-controls={listId}
               onClick={() => setListOpen(!isListOpen)}
             >
-              {t.rich(
-                "passing",
-                (text) => (
-                  <span className="lc-checks-noun">{text}</span>
-                ),
-                { count: passing, total: findings.length },
-              )}
+              <Score findings={findings} />
             </button>
           }
         />
@@ -170,6 +163,15 @@ export function Checklist({ judgment, result, cell, verdict, advice, hasAdvice =
 
 /** A run may also throw after it has failed in another way, and its headline then tells that. */
 const isException = ({ reason }: Finding): boolean => reason === "throws" || reason === "mistake";
+
+/** A check that did not run might pass, so the checks are counted only if all of them ran. */
+export function Score({ findings }: Pick<Judgment, "findings">) {
+  const t = useMessages(verdictMessages);
+  if (findings.some(({ skipped }) => skipped)) return t.node("allChecks");
+  const count = findings.filter(({ passes }) => passes).length;
+  const noun = (text: ReactNode) => <span className="lc-checks-noun">{text}</span>;
+  return t.rich("passing", noun, { count, total: findings.length });
+}
 
 const bringIntoView = (list: HTMLElement | null): void =>
   void list?.querySelector("li")?.scrollIntoView({ block: "nearest" });
