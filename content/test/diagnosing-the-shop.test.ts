@@ -17,12 +17,21 @@ afterEach(() => vi.unstubAllGlobals());
 
 test.each([
   ["The network is secure", true],
+  ["thenetworkissecure", true],
+  ["Secure", true],
+  ["network is secure", true],
   [
-    "Latency is zero",
-    judging.fails("“Latency is zero” does not explain this complaint.", { reason: "latency is zero" }),
+    "latency",
+    judging.fails("You blame “latency is zero”, but that doesn't explain this complaint.", {
+      reason: "latency is zero",
+    }),
   ],
-  ["latency", "“latency” is not the full name of a fallacy. Did you mean “latency is zero”?"],
-  ["network", "“network” is not the full name of a fallacy. Copy one from the list in the task."],
+  [
+    "zero",
+    "“zero” fits both “latency is zero” and “transport cost is zero”. Use a word that only one fallacy has.",
+  ],
+  ["cure", "“cure” doesn't name a fallacy. Copy a whole word from the list in the task."],
+  ["?", "“?” doesn't name a fallacy. Copy a whole word from the list in the task."],
   [undefined, "Give A the name of a fallacy, in quotes."],
 ])("the answer %j to the first complaint gets its verdict", (answer, verdict) => {
   vi.stubGlobal("blame", { A: answer });
@@ -40,6 +49,13 @@ test.each([
 test("the task lists the names that its feedback tells readers to copy", () => {
   const [task] = /<Exercise id="blame"[^]*?<\/Exercise>/.exec(read("lesson.mdx"));
   for (const fallacy of fallacies) expect(task.replace(/\s+/g, " ")).toContain(fallacy);
+});
+
+test.each(["start", "solution"])("%s.ts has each of the lesson's complaints above its line", (file) => {
+  const code = read(`exercises/blame/${file}.ts`).replace(/\s+(\/\/ )?/g, " ");
+  const texts = [...read("lesson.mdx").matchAll(/^ {2}([A-H]): "(.*)",/gm)];
+  expect(texts).toHaveLength(8);
+  for (const [, name, text] of texts) expect(code).toContain(`${text} ${name}: `);
 });
 
 const sceneIn = (file) => JSON.parse(read(`recorded/${file}`)).outputs.at(-1).shown.data;

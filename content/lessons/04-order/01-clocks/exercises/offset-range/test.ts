@@ -33,7 +33,7 @@ judge({
     const { text, offset, out, back } = missed;
     const isMirrored = _exchanges.every((it) => it.least <= -it.offset && -it.offset <= it.most);
     return fails(
-      `${text} The offset was ${offset}: the request took ${out} ms, and the response ${back} ms.`,
+      `${text} But the true offset was ${offset}: the request took ${out} ms, and the response ${back} ms.`,
       {
         reason: isMirrored ? "sign" : "narrow",
       },

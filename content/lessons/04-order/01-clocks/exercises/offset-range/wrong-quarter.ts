@@ -1,7 +1,4 @@
-/**
- * Your range leaves out an offset that is possible. What if one message takes all of the travel time,
- * and the other one none?
- */
+/** What if one message takes all of the travel time, and the other one none? */
 function offsetRange(t1: number, t2: number, t3: number, t4: number) {
   const offset = (t2 - t1 + (t3 - t4)) / 2;
   const delay = t4 - t1 - (t3 - t2);

@@ -1,4 +1,4 @@
-/** Your range is empty. Does a slow request make `t2 - t1` larger or smaller than the offset? */
+/** Does a slow request make `t2 - t1` larger or smaller than the offset? */
 function offsetRange(t1: number, t2: number, t3: number, t4: number) {
   return { least: t2 - t1, most: t3 - t4 };
 }

@@ -1,7 +1,4 @@
-/**
- * Your range is safe, but too wide. Take an offset at one of its ends: how long would each message
- * have traveled?
- */
+/** Try a narrower range. How long does each message travel if the offset is as large as it can be? */
 function offsetRange(t1: number, t2: number, t3: number, t4: number) {
   const offset = (t2 - t1 + (t3 - t4)) / 2;
   const delay = t4 - t1 - (t3 - t2);

@@ -12,6 +12,10 @@ const _cuts = [
   const run = simulate(vector({ acts, internalShare: 0 }), { nodes: size, model: steady, seed });
   const { events, envelopes, nodes } = executionOf(run);
   const times = events.map(({ node }, index) => run.worldAt(index).nodes[node]!.state!.time);
+  function nameOf(event: number) {
+    const node = nodes[events[event]!.node]!;
+    return `${node}${times[event]![node]}`;
+  }
   const choices = nodes.reduce<number[][]>(
     (chosen, _, node) =>
       chosen.flatMap((last) =>
@@ -22,16 +26,34 @@ const _cuts = [
   return choices.map((last) => {
     const isInside = (event: number | null) => event !== null && event <= last[events[event]!.node]!;
     const cut = Object.fromEntries(nodes.map((name, node) => [name, times[last[node]!]!]));
+    const early = envelopes.find(({ sentBy, deliveredBy }) => isInside(deliveredBy) && !isInside(sentBy));
     return {
       run,
-      text: nodes.map((name) => `${name} at [${Object.values(cut[name]!).join(", ")}]`).join(", "),
-      isRight: envelopes.every(({ sentBy, deliveredBy }) => !isInside(deliveredBy) || isInside(sentBy)),
+      cut,
+      event: early?.deliveredBy ?? Math.max(...last),
+      name: `the cut after ${last.slice(0, -1).map(nameOf).join(", ")} and ${nameOf(last.at(-1)!)}`,
+      flaw:
+        early &&
+        `${nameOf(early.deliveredBy!)} receives a message that is only sent after the cut, at ${nameOf(early.sentBy)}`,
+      isRight: early === undefined,
       endsWithDeliveredSend: envelopes.some(
         ({ sentBy, deliveredBy }) => last.includes(sentBy) && isInside(deliveredBy),
       ),
       isAccepted: isConsistent(cut),
     };
   });
+});
+
+const _pictureOf = ({ run, cut, event }: (typeof _cuts)[number]) => ({
+  event,
+  shows: run.drawn({
+    as: "space-time",
+    view: ({ time }, { self }) => ({ role: `${self}${time[self]}` }),
+    narrate({ node, state: { time } }) {
+      const side = time[node]! <= cut[node]![node]! ? "before" : "after";
+      return `${node}${time[node]} lies ${side} the cut, and has the vector [${Object.values(time).join(", ")}].`;
+    },
+  }),
 });
 
 /** A cut of a run in which nodes have many events between their messages. Here too, the arrows decide. */
@@ -64,18 +86,19 @@ judge({
     const [first] = rejected;
     if (!first) return true;
     const isStrict = rejected.every(({ endsWithDeliveredSend }) => endsWithDeliveredSend);
-    return fails(`You reject this cut: ${first.text}. Every message received in it was also sent in it.`, {
-      reason: first === _cuts[0] ? "start" : isStrict ? "strict" : "other",
-      shows: first.run,
-    });
+    return fails(
+      `You reject ${first.name}, but it's consistent: no message arrives before the cut that was sent after it.`,
+      {
+        reason: first === _cuts[0] ? "start" : isStrict ? "strict" : "other",
+        ..._pictureOf(first),
+      },
+    );
   },
 
   "every inconsistent cut is rejected": () => {
     const wrong = _cuts.find(({ isRight, isAccepted }) => !isRight && isAccepted);
     if (!wrong) return true;
-    return fails(`You accept this cut: ${wrong.text}. A message is received in it, but sent after it.`, {
-      shows: wrong.run,
-    });
+    return fails(`You accept ${wrong.name}, but ${wrong.flaw}.`, _pictureOf(wrong));
   },
 
   "the answer is also right for longer runs and more nodes": () =>

@@ -1,7 +1,4 @@
-/**
- * You accept a cut in which a node knows of an event that is not in the cut. For every pair of nodes,
- * which two counters show this?
- */
+/** Compare every pair of nodes. Which two counters show that one knows of an event beyond the other's cut? */
 import type { Vector } from "lightcone/protocols/logical-clocks";
 
 /** `cut.A.B` is the number of events of B that A knows of at the cut. */

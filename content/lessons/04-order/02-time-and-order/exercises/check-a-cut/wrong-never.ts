@@ -1,7 +1,4 @@
-/**
- * You reject even the cut in which the nodes have only started. Does a node have to know of all events
- * in the cut?
- */
+/** Does a node have to know of all events in the cut? */
 import type { Vector } from "lightcone/protocols/logical-clocks";
 
 /** `cut.A.B` is the number of events of B that A knows of at the cut. */

@@ -1,7 +1,4 @@
-/**
- * You reject a cut in which every received message was also sent. May the last event of a node be a
- * send whose message has already arrived?
- */
+/** May the last event of a node be a send whose message has already arrived? */
 import type { Vector } from "lightcone/protocols/logical-clocks";
 
 /** `cut.A.B` is the number of events of B that A knows of at the cut. */

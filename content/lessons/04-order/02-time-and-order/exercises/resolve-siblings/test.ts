@@ -24,16 +24,17 @@ const _conflicts: Vector[][] = [
 
 /** JSON would turn NaN and Infinity into null. */
 const _written = (vector: Vector) =>
-  `{${Object.entries(vector)
-    .map(([name, count]) => `"${name}":${typeof count === "number" ? count : JSON.stringify(count)}`)
-    .join()}}`;
+  `{ ${Object.entries(vector)
+    .map(([name, count]) => `${name}: ${typeof count === "number" ? count : JSON.stringify(count)}`)
+    .join(", ")} }`;
 
 const _cases = _conflicts.flatMap((vectors) =>
   _replicas.map((replica) => {
     const siblings = vectors.map((vector, i) => ({ place: ["Oslo", "Rome", "Bern", "Oslo"][i]!, vector }));
     const version = resolve(siblings, replica, "Riga");
     const seen = vectors.reduce(merged, {});
-    const text = `At ${replica}, you turn ${JSON.stringify(siblings)} into the vector ${version.vector && _written(version.vector)}.`;
+    const versions = siblings.map(({ place, vector }) => `${place} ${_written(vector)}`).join(" and ");
+    const text = `A user at ${replica} sees ${versions || "no version"}, and your new vector is ${version.vector && _written(version.vector)}.`;
     return { siblings, replica, version, seen, text };
   }),
 );
@@ -41,7 +42,7 @@ const _cases = _conflicts.flatMap((vectors) =>
 judge({
   "the new version includes every sibling": () => {
     const wrong = _cases.find(({ seen, version }) => !isWithin(seen, version.vector));
-    return !wrong || `${wrong.text} A sibling has an edit that your vector does not count.`;
+    return !wrong || `${wrong.text} It leaves out an edit that the user has seen.`;
   },
 
   "an edit that another replica makes in the meantime survives": () => {
@@ -49,16 +50,14 @@ judge({
       for (const other of _replicas.filter((name) => name !== replica)) {
         const vector = { ...seen, [other]: (seen[other] ?? 0) + 1 };
         if (isWithin(vector, version.vector))
-          return `${text} This replaces ${JSON.stringify(vector)}, an edit at ${other} that the user has not seen.`;
+          return `${text} That would wipe out ${_written(vector)}, an edit at ${other} that the user has not seen.`;
       }
     return true;
   },
 
   "the new version is different from all earlier ones": () => {
     const wrong = _cases.find(({ seen, version }) => isWithin(version.vector, seen));
-    return (
-      !wrong || fails(`${wrong.text} If another replica resolves the same siblings, both get this vector.`)
-    );
+    return !wrong || fails(`${wrong.text} It counts no new edit.`);
   },
 
   "a replica that receives the new version keeps only the chosen place": () => {
@@ -77,7 +76,7 @@ judge({
     const wrong = _cases.find(({ replica, version }) => !Number.isInteger(version.vector[replica]));
     return (
       !wrong ||
-      `The counter of ${wrong.replica} is ${wrong.version.vector[wrong.replica]}. A missing counter means 0.`
+      `After an edit at ${wrong.replica}, your counter for it is ${wrong.version.vector[wrong.replica]}. It must be a whole number, and a missing counter starts at 0.`
     );
   },
 });

@@ -1,7 +1,4 @@
-/**
- * A sibling survives next to your version. If the siblings have different counters for one replica,
- * which counter includes the edits of all of them?
- */
+/** If the siblings have different counters for one replica, which counter includes the edits of all of them? */
 function resolve(siblings: Version[], replica: string, place: string): Version {
   const vector: Record<string, number> = {};
   for (const sibling of siblings)

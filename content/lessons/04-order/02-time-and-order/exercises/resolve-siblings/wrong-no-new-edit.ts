@@ -1,7 +1,4 @@
-/**
- * Your version looks like one that another replica already has, so that replica ignores it. The user's
- * choice is an edit too. Which counter records it?
- */
+/** The user's choice is an edit too. Which counter records it? */
 import { merged, type Vector } from "lightcone/protocols/logical-clocks";
 
 function resolve(siblings: Version[], replica: string, place: string): Version {

@@ -1,7 +1,4 @@
-/**
- * Your vector claims an edit that the user has not seen, so that edit is lost. How many edits of each
- * other replica do the siblings really include?
- */
+/** How many edits of each other replica do the siblings really include? */
 function resolve(siblings: Version[], replica: string, place: string): Version {
   const vector: Record<string, number> = {};
   for (const sibling of siblings)

@@ -30,8 +30,8 @@ function _expect(delivers: boolean, applies: (lacks: string[], sender: string) =
     ({ post, counts, lacks }) => applies(lacks, post.sender) && Boolean(causal(post, counts)) !== delivers,
   );
   if (!bad) return true;
-  const post = `A post of ${bad.post.sender} has seen (${_words(bad.post.seen)})`;
-  return `${post}. A phone with the counts (${_words(bad.counts)}) ${delivers ? "holds it back" : "delivers it"}.`;
+  const post = `${bad.post.sender} writes a post after seeing this many from each friend: ${_words(bad.post.seen)}`;
+  return `${post}. Another phone has delivered ${_words(bad.counts)}. Your rule ${delivers ? "holds the post back there, although nothing is missing" : "delivers the post there, although an earlier one is missing"}.`;
 }
 
 /** A phone that has caught up with the sender, except perhaps for the posts of one node. */

@@ -1,5 +1,2 @@
-/**
- * A post waits although this phone has delivered everything that its sender had seen. Counts only grow.
- * What if they are equal to the sender's, and what if the receiver has seen more?
- */
+/** Counts only grow. What if they are equal to the sender's, and what if the receiver has seen more? */
 const causal: Rule = (post, counts) => Object.keys(counts).every((node) => post.seen[node] === counts[node]);

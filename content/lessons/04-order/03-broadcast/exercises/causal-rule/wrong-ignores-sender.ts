@@ -1,6 +1,3 @@
-/**
- * A post overtakes an earlier post of the same sender. The sender has also seen its own posts. Which entry
- * of `seen` counts them?
- */
+/** The sender has also seen its own posts. Which entry of `seen` counts them? */
 const causal: Rule = (post, counts) =>
   Object.keys(counts).every((node) => node === post.sender || post.seen[node]! <= counts[node]!);

@@ -42,7 +42,7 @@ judge({
     const large = _arrivals.find((arrivals) => JSON.stringify(_play(arrivals).memory).length >= 80);
     return (
       !large ||
-      `All of ${new Set(large).size} messages have arrived, starting with ${large.slice(0, 3).join(", ")}, and the memory still holds a long list.`
+      `All ${new Set(large).size} messages have arrived, starting with ${large.slice(0, 3).join(", ")}, and the memory still holds a long list.`
     );
   },
 

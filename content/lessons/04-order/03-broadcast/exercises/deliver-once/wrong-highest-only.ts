@@ -1,6 +1,6 @@
 /**
- * Your receiver discards a message that it has never delivered. A later message can overtake an earlier
- * one, and the sender may not send either again. How can the memory describe a gap?
+ * A later message can overtake an earlier one, and the sender may not send either again. How can the memory describe a
+ * gap?
  */
 type Memory = { upTo: number; above: readonly number[] };
 

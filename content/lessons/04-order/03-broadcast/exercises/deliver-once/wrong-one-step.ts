@@ -1,7 +1,4 @@
-/**
- * Every message is delivered once, but the memory stays large although no message is missing. When a late
- * message closes a gap, how far can `upTo` move, and which numbers do you no longer need?
- */
+/** When a late message closes a gap, how far can `upTo` move, and which numbers do you no longer need? */
 type Memory = { upTo: number; above: readonly number[] };
 
 function receive({ upTo, above }: Memory, n: number): { memory: Memory; delivers: boolean } {

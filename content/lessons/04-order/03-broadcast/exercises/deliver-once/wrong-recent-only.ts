@@ -1,6 +1,6 @@
 /**
- * Your receiver delivers a message twice. A copy can arrive after any number of other messages. When is it
- * safe to remove a number from `above`, and how do you recognize its copies afterward?
+ * A copy can arrive after any number of other messages. When is it safe to remove a number from `above`, and how do you
+ * recognize its copies afterward?
  */
 type Memory = { upTo: number; above: readonly number[] };
 

@@ -27,7 +27,7 @@ const _grows: Invariant<_Phone> =
   ({ node, before, after }) => {
     if (!Array.isArray(after?.screen)) return `The state of ${node} needs a list named screen.`;
     return before && !_startsWith(after.screen, before.screen)
-      ? `${node} moves or removes a post that it has shown.`
+      ? `${node} moves or removes a post that it has already shown, but a screen may only grow.`
       : null;
   };
 
@@ -40,9 +40,10 @@ const _asWritten: Invariant<_Phone> = () => {
       const above = after.screen.slice(0, place);
       const posts = Object.values(written).find((texts) => texts.includes(text));
       if (!posts) return `${node} shows ${JSON.stringify(text)}, which nobody wrote.`;
-      if (above.includes(text)) return `${node} shows "${text}" twice.`;
+      if (above.includes(text)) return `${node} shows “${text}” twice, although it was posted only once.`;
       const skipped = posts.slice(0, posts.indexOf(text)).find((earlier) => !above.includes(earlier));
-      if (skipped) return `${node} shows "${text}" before "${skipped}".`;
+      if (skipped)
+        return `${node} shows “${text}” ahead of “${skipped}”, which was written earlier on the same phone.`;
     }
     return null;
   };
@@ -54,7 +55,7 @@ const _sameOrder: Invariant<_Phone> = () => {
     const screen = after?.screen ?? [];
     if (_startsWith(longest.screen, screen)) return null;
     if (!_startsWith(screen, longest.screen))
-      return `${node} shows ${screen.join(", ")}, but ${longest.node} shows ${longest.screen.join(", ")}.`;
+      return `Two screens disagree about the order: ${node} shows “${screen.join(", ")}”, but ${longest.node} shows “${longest.screen.join(", ")}”.`;
     longest = { node, screen };
     return null;
   };
@@ -89,7 +90,9 @@ const _chatting = (
     for (const { id, state } of run.worldAt(run.metrics.events - 1).nodes.slice(0, nodes.length)) {
       const missing = _texts.slice(0, writers.length).find((text) => !state!.screen.includes(text));
       if (missing)
-        return fails(`In the end, "${missing}" is not on the screen of ${id}.`, { reason: "missing" });
+        return fails(`A user posts “${missing}”, but when the time is up, ${id} still doesn't show it.`, {
+          reason: "missing",
+        });
     }
     return null;
   },
@@ -112,11 +115,21 @@ testService<_Phone, never, never>(
     },
     scenarios: {
       "one post reaches every screen": _chatting(["A", "B", "C"], [0], 3),
-      "two phones post at the same time": _chatting(["A", "B"], [0, 1], 10),
-      "one phone posts several times in a row": _chatting(["A", "B", "C"], [0, 0, 0], 12),
-      "four phones all talk at once": _chatting(["P", "Q", "R", "S"], [0, 1, 0, 2, 1, 3, 0, 2], 16),
-      "one message is three seconds late": _chatting(["A", "B", "C"], [0, 1, 0, 0], 6, 3_000, [[0, 1, 1]]),
-      "one phone posts 13 times, and its first messages are late": _chatting(
+      "the chat works when two phones post at once": _chatting(["A", "B"], [0, 1], 10),
+      "the chat works when one phone posts several times in a row": _chatting(["A", "B", "C"], [0, 0, 0], 12),
+      "the chat works when four phones talk at once": _chatting(
+        ["P", "Q", "R", "S"],
+        [0, 1, 0, 2, 1, 3, 0, 2],
+        16,
+      ),
+      "the chat works when a message is three seconds late": _chatting(
+        ["A", "B", "C"],
+        [0, 1, 0, 0],
+        6,
+        3_000,
+        [[0, 1, 1]],
+      ),
+      "the chat works when one phone posts 13 times, and its first messages are late": _chatting(
         ["A", "B", "C"],
         _texts.map(() => 0),
         6,
@@ -126,7 +139,7 @@ testService<_Phone, never, never>(
           [0, 2, 1],
         ],
       ),
-      "several messages of a long conversation are eleven seconds late": _chatting(
+      "the chat works when messages of a long conversation are eleven seconds late": _chatting(
         ["A", "B"],
         _texts.map((_, i) => i % 2),
         2,

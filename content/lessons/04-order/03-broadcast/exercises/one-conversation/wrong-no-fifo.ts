@@ -1,4 +1,4 @@
-/** Two posts from one phone have swapped places. How could the node that receives a post know that an earlier one is still on its way? */
+/** How could the node that receives a post know that an earlier one is still on its way? */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 /** The texts that have arrived, by number, and the number that is due. */

@@ -1,4 +1,4 @@
-/** Two screens disagree. When a phone shows a post, how does it know that no other post belongs before it? */
+/** When a phone shows a post, how does it know that no other post belongs before it? */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 /** The texts that have arrived, by number, and the number that is due. */

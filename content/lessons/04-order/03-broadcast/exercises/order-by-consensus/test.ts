@@ -21,8 +21,8 @@ const _protocol = defineProtocol({
 });
 
 let _simulated: ReturnType<typeof _simulate>[] | null = null;
-const _simulate = (seed: number) =>
-  simulate(_protocol, { ...anyDelays, nodes: [...friends, "Consensus"], seed });
+const _simulate = (seed: number, protocol = _protocol) =>
+  simulate(protocol, { ...anyDelays, nodes: [...friends, "Consensus"], seed });
 const _runs = () => (_simulated ??= Array.from({ length: 25 }, (_, i) => _simulate(i + 1)));
 
 /** A run in which this property is the first to break. Later violations are often only consequences. */
@@ -31,36 +31,56 @@ const _breaking = (property: string) =>
     violations.some((each) => each.property === property && each.event === violations[0]!.event),
   );
 
-function _keeps(property: string) {
+/** The sentence gets the phone that has just broken the property, and all screens at that moment. */
+function _keeps(property: string, sentence: (phone: number, screens: Texts[]) => string) {
   const run = _breaking(property);
-  return !run || fails(`One run ends with these screens: ${_screens(run)}.`);
+  if (!run) return true;
+  const { event } = run.violations[0]!;
+  const screens = run.worldAt(event).nodes.map(({ state }) => state?.screen ?? []);
+  // A run with a violation would be shrunk, and then might not fit the sentence.
+  const shows = _simulate(_runs().indexOf(run) + 1, withConsensus(_script, { propose, decide }));
+  return fails(sentence(run.trace.events.node.at(event), screens), { shows, event });
 }
 
-const _screens = (run: ReturnType<typeof _simulate>) =>
-  screensOf(run)
-    .map((screen, i) => `${friends[i]} (${screen.slice(0, 6).join(", ")}${screen.length > 6 ? ", …" : ""})`)
-    .join(", ");
+function _extraPost(phone: number, screens: Texts[]) {
+  const extra = [...screens[phone]!].find(
+    (text, i, screen) => !_all.includes(text) || screen.indexOf(text) < i,
+  )!;
+  return `${friends[phone]}'s phone shows “${extra}”${_all.includes(extra) ? " twice, although it was posted only once" : ", which nobody has posted"}.`;
+}
+
+function _disagreement(phone: number, screens: Texts[]) {
+  const own = screens[phone]!;
+  const other = screens.findIndex((screen) => !_startsWith(screen, own) && !_startsWith(own, screen));
+  const place = own.findIndex((text, i) => text !== screens[other]![i]);
+  return `The phones disagree about the order: post ${place + 1} is “${own[place]}” for ${friends[phone]}, but “${screens[other]![place]}” for ${friends[other]}.`;
+}
 
 judge({
   "each post is delivered at most once, and nothing else is": () =>
-    _keeps("each post is delivered at most once, and nothing else is"),
+    _keeps("each post is delivered at most once, and nothing else is", _extraPost),
 
   "a phone only adds posts at the end of its screen": () =>
-    !_breaking("a delivery is final") || "A phone removes or moves a post that it has already delivered.",
+    _keeps(
+      "a delivery is final",
+      (phone) => `${friends[phone]}'s phone moves or removes a post that it has already shown.`,
+    ),
 
-  "all phones deliver in the same order": () => _keeps("all phones deliver in the same order"),
+  "all phones deliver in the same order": () => _keeps("all phones deliver in the same order", _disagreement),
 
   "the phones stop proposing when all posts are delivered": () =>
-    _runs().every(({ metrics }) => metrics.events < anyDelays.until.events) || "They never stop.",
+    _runs().every(({ metrics }) => metrics.events < anyDelays.until.events) ||
+    "They are still starting new instances when the test gives up.",
 
   "every phone delivers every post": () => {
     const run = _runs().find((each) => screensOf(each).some((screen) => screen.length < _all.length));
-    return (
-      !run ||
-      fails(
-        `One run ends with these screens: ${_screens(run)}. If that run also fails an earlier check, the picture shows the earlier mistake.`,
-        { shows: run },
-      )
+    if (!run) return true;
+    const screens = screensOf(run);
+    const phone = screens.findIndex((screen) => screen.length < _all.length);
+    const missing = _all.find((text) => !screens[phone]!.includes(text));
+    return fails(
+      `“${missing}” was posted, but when the run ends, ${friends[phone]}'s phone doesn't show it.`,
+      { shows: run },
     );
   },
 

@@ -1,6 +1,5 @@
 /**
- * Two phones deliver in different orders. Each phone has its own `stored`: other posts, in another order.
- * Which argument of `decide` is the same on all phones?
+ * Each phone has its own `stored`: other posts, in another order. Which argument of `decide` is the same on all phones?
  */
 const propose = (stored: Texts, screen: Texts): Texts => stored.filter((text) => !screen.includes(text));
 

@@ -1,7 +1,4 @@
-/**
- * A phone delivers a post twice, or a text that nobody has posted. `stored` also contains posts that are
- * already on the screen. Which posts belong in a proposal?
- */
+/** `stored` also contains posts that are already on the screen. Which posts belong in a proposal? */
 const propose = (stored: Texts, screen: Texts): Texts => stored;
 
 const decide = (stored: Texts, screen: Texts, batch: Texts): Texts => [...screen, ...batch];

@@ -1,15 +1,26 @@
-// Give each complaint one of these names:
-//   "the network is reliable"    "topology doesn't change"
-//   "latency is zero"            "there is one administrator"
-//   "bandwidth is infinite"      "transport cost is zero"
-//   "the network is secure"      "the network is homogeneous"
+// Choose from: reliable, latency, bandwidth, secure, topology,
+// administrator, cost, homogeneous.
 const blame: Record<string, string> = {
-  A: "the network is secure",
-  B: "latency is zero",
-  C: "there is one administrator",
-  D: "the network is reliable",
-  E: "the network is homogeneous",
-  F: "bandwidth is infinite",
-  G: "topology doesn't change",
-  H: "transport cost is zero",
+  // I ordered once, but you charged me twice, ten seconds apart.
+  A: "secure",
+  // Your page is tiny and my connection is fast, so why do I have to
+  // wait?
+  B: "latency",
+  // Half our orders have been failing since last night, and we haven't
+  // changed a thing.
+  C: "administrator",
+  // My order got no answer. When I tried again later, everything was
+  // fine.
+  D: "reliable",
+  // One customer paid a hundred times the price. The one before her
+  // paid the right amount.
+  E: "homogeneous",
+  // My browser requests all the photos at once, but they still trickle
+  // in one by one.
+  F: "bandwidth",
+  // Nobody can order anymore, although our status page is all green.
+  G: "topology",
+  // We have no more visitors than last month, but our hosting bill has
+  // doubled.
+  H: "cost",
 };

@@ -1,7 +1,4 @@
-/**
- * The photos arrive late, and the complaint is not about their price. All photos share one link. What does each of
- * them wait for?
- */
+/** This customer is complaining about time, not money. All photos share one link. What is each of them waiting for? */
 import { type Fallacy, type incidents } from "lightcone/protocols/shop";
 
 const blame: Record<keyof typeof incidents, Fallacy> = {

@@ -1,7 +1,4 @@
-/**
- * The payment machine that refuses these orders understands them well. But it has been told to accept a different
- * key. Which assumption does this contradict?
- */
+/** The payment machine understands these orders perfectly well. But who told it to expect a different key? */
 import { type Fallacy, type incidents } from "lightcone/protocols/shop";
 
 const blame: Record<keyof typeof incidents, Fallacy> = {

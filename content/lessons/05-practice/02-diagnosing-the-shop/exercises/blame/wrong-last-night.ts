@@ -1,6 +1,6 @@
 /**
- * No machine has moved. Every order reaches the payment machine that it was sent to, but one of the two has
- * refused orders since last night. What may have changed on this machine?
+ * No machine has moved. Both payment machines get their charges, but one has been ignoring them since last night. What
+ * might somebody have changed there?
  */
 import { type Fallacy, type incidents } from "lightcone/protocols/shop";
 

@@ -1,6 +1,5 @@
 /**
- * Every message of these orders arrives, but one of the two payment machines no longer accepts them. What may
- * have changed on this machine?
+ * Nothing gets lost, but one payment machine has started to ignore charges. What might somebody have changed there?
  */
 import { type Fallacy, type incidents } from "lightcone/protocols/shop";
 

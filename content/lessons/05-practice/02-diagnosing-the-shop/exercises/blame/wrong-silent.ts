@@ -1,7 +1,4 @@
-/**
- * The inventory was still at its old address, but one message did not arrive there. A later message to the same
- * address did. What happened to the first one?
- */
+/** The inventory hasn't moved: a later message reaches it at the same address. So what happened to the first one? */
 import { type Fallacy, type incidents } from "lightcone/protocols/shop";
 
 const blame: Record<keyof typeof incidents, Fallacy> = {

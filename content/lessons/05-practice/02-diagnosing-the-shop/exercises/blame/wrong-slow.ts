@@ -1,7 +1,4 @@
-/**
- * The link is fast, so it transmits a photo quickly. But the browser requests each photo only after the previous
- * one has arrived. Would a faster link make this page load sooner?
- */
+/** The browser waits for each photo before it asks for the next. Would a wider link shorten that wait? */
 import { type Fallacy, type incidents } from "lightcone/protocols/shop";
 
 const blame: Record<keyof typeof incidents, Fallacy> = {

@@ -46,7 +46,10 @@ const _chargedTwice = (days: typeof _bad, outside: Outside) => {
   const day = days.find(({ violations }) => violations.length > 0);
   if (day === undefined) return true;
   const { property } = day.violations[0]!;
-  const says = property === once ? "A customer pays twice for one order." : `“${property}” is violated.`;
+  const says =
+    property === once
+      ? "A customer orders one lamp, and her card is charged twice."
+      : `“${property}” is violated.`;
   return _fails(says, { shows: day.drawn(shopPicture(_used, outside)) });
 };
 /** A charge is a message, so it takes at least 10 ms to arrive. */
@@ -72,9 +75,13 @@ judge({
   "95 of 100 orders take at most 400 ms": () => {
     const times = _bad.flatMap((day) => report(day).timesMs).sort((a, b) => a - b);
     const slow = times[Math.floor(0.95 * times.length)] ?? Infinity;
-    return slow <= 400 || _fails(`The slowest of these 95 takes ${Math.round(slow)} ms.`, { reason: "slow" });
+    const says =
+      slow === Infinity
+        ? "No order is ever completed."
+        : `One order in twenty takes ${Math.round(slow)} ms or longer.`;
+    return slow <= 400 || _fails(says, { reason: "slow" });
   },
 
   "payment remembers an order for at most 5 seconds": () =>
-    _settings.remembersMs <= 5_000 || "It remembers orders for a longer time.",
+    _settings.remembersMs <= 5_000 || "With your settings, it remembers them for longer.",
 });

@@ -1,6 +1,5 @@
 /**
- * If no receipt arrives, the browser sends the order again. By then, payment has forgotten that it has already
- * charged this order. How long must payment remember it?
+ * If no receipt arrives, the browser sends the order again. How long must payment remember an order to recognize it?
  */
 import { type Options } from "lightcone/protocols/shop";
 

@@ -1,7 +1,4 @@
-/**
- * Some orders are not sold, although the only problem is lost messages. An order needs six messages, and each of
- * them has to arrive. How many times may the browser try?
- */
+/** An order needs six messages, and each of them has to arrive. How many times may the browser try? */
 import { type Options } from "lightcone/protocols/shop";
 
 const settings: Partial<Options> = {

@@ -1,6 +1,5 @@
 /**
- * Some orders take too long. How long does an order take if no message is lost? After which time is a message probably
- * lost, and when does your browser try again?
+ * Every lost message costs one timeout. How long does an order normally take, and how soon could the browser try again?
  */
 import { type Options } from "lightcone/protocols/shop";
 

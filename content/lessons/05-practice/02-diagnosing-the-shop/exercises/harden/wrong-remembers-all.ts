@@ -1,7 +1,4 @@
-/**
- * Payment remembers orders for longer than allowed. Which other setting makes it refuse a charge that is repeated
- * much later?
- */
+/** Which other setting lets payment turn down a late copy without remembering the order? */
 import { type Options } from "lightcone/protocols/shop";
 
 const settings: Partial<Options> = {

@@ -1,6 +1,4 @@
-/**
- * After the inventory has moved, no more orders are sold. Where does the front end send its requests then?
- */
+/** Where does the front end send its requests after the inventory has moved? */
 import { type Options } from "lightcone/protocols/shop";
 
 const settings: Partial<Options> = {

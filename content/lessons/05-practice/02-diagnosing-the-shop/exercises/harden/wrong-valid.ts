@@ -1,7 +1,4 @@
-/**
- * An attacker repeated a charge, and payment accepted it, because it had forgotten the first one. How old may a
- * charge be, and how long does payment remember one?
- */
+/** An attacker can wait until payment has forgotten an order. Is the recorded charge still valid by then? */
 import { type Options } from "lightcone/protocols/shop";
 
 const settings: Partial<Options> = {

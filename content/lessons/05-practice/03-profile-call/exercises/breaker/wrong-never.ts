@@ -1,5 +1,2 @@
-/**
- * Your window contains fewer calls than must fail in it, so the breaker never opens. What does each of the two
- * numbers count?
- */
+/** Your window is too small to hold that many failures. What does each of the two numbers count? */
 const breaker = { failures: 10, window: 5 };

@@ -46,7 +46,10 @@ function _play(replies: readonly _Reply[], { limitMs = 200, takesMs = 20, seed =
     replies,
     takesMs,
     limitMs,
-    ending: front!.role === "threw" ? `threw ${front!.error}` : `returned ${JSON.stringify(front!.value)}`,
+    ending:
+      front!.role === "threw"
+        ? `throws${front!.error === "Error" ? "" : ` ${front!.error}`}`
+        : `returns ${front!.value?.name === "Ann" ? "the user" : JSON.stringify(front!.value)}`,
     callsAtMs,
     hasUser: front!.value?.name === "Ann",
     hasThrown: front!.role === "threw",
@@ -61,20 +64,56 @@ const _plays = (replies: readonly _Reply[], options: { limitMs?: number; takesMs
   _seeds.map((seed) => _play(replies, { ...options, seed }));
 
 /** The input of a run, and what the answer did with it. */
-function _story({ replies, takesMs, limitMs, callsAtMs, ending, endedAtMs }: _Played) {
-  const service = replies.map((reply) =>
-    reply === "silence" ? "stays silent" : `answers ${reply} in ${takesMs} ms`,
-  );
-  const end = endedAtMs === Infinity ? "was still running at 1500 ms" : `${ending} at ${endedAtMs} ms`;
+function _story({ replies, takesMs, callsAtMs, ending, endedAtMs }: _Played) {
+  const words = {
+    200: `takes ${takesMs} ms to send the user`,
+    404: "answers 404",
+    503: "answers 503",
+    silence: "stays silent",
+  };
+  const phases = new Set(replies).size === 1 ? replies.slice(0, 1) : replies;
+  const service = phases
+    .map((reply, i) => (reply === 200 && i > 0 ? "recovers" : words[reply]))
+    .join(", then ");
   const calls = callsAtMs.length === 1 ? "1 call" : `${callsAtMs.length} calls`;
-  return `limitMs is ${limitMs}, and the service ${service.join(", then ")}. Your function ${end}, after ${calls}.`;
+  const end = endedAtMs === Infinity ? "is still running after 1500 ms" : `${ending} after ${endedAtMs} ms`;
+  return `The service ${service}. Your function makes ${calls} and ${end}`;
+}
+
+/** What is wrong with that story, for each reason. */
+const _objections = ({ limitMs, replies }: _Played): Record<string, string> => ({
+  "out of time": `but it has to get the user within ${limitMs} ms`,
+  "throws early": `although it had ${limitMs} ms to get the user`,
+  "other value": "but that isn't the user",
+  "too many calls": `but it should have stopped at call ${replies.length}`,
+  "does not throw": "but it must throw if no call succeeds",
+  late: `but its limit was ${limitMs} ms`,
+});
+
+/** The picture opens when the function ends. */
+function _pictureOf({ run, ending }: _Played) {
+  const end = run.trace.events.state.findIndex((state) => Object(state).endedAtMs !== undefined);
+  const shows = run.drawn({
+    view: ({ role = "waiting", callsAtMs = [] }, { self }) =>
+      self === "front" ? { role } : { calls: callsAtMs.length },
+    label: ({ type, status }) => (type === "Call" ? "call" : status === 200 ? "answer" : `error ${status}`),
+    narrate({ node, message, before, state, timeMs }) {
+      const when = `At ${Math.floor(timeMs)} ms,`;
+      if (node === "users")
+        return message !== null && `${when} call ${state.callsAtMs.length} reaches the service.`;
+      if (state.role !== before?.role) return `${when} your function ${ending}.`;
+      return message !== null && `${when} an answer with status ${message.status} arrives.`;
+    },
+  });
+  return { shows, event: end < 0 ? undefined : end };
 }
 
 /** Fails with the first run for which there is a reason. */
 function _all(plays: readonly _Played[], reasonOf: (played: _Played) => string | false) {
   for (const played of plays) {
     const reason = reasonOf(played);
-    if (reason) return fails(_story(played), { reason, shows: played.run });
+    if (reason)
+      return fails(`${_story(played)}, ${_objections(played)[reason]}.`, { reason, ..._pictureOf(played) });
   }
   return true;
 }
@@ -139,16 +178,16 @@ judge({
         const retried = plays.filter(({ callsAtMs }) => callsAtMs.length > retry);
         if (retried.length < 2) {
           const played = plays.find((one) => !retried.includes(one))!;
-          return fails(`${_story(played)} Retry ${retry} never came.`, {
+          return fails(`${_story(played)}, but it should have tried three times.`, {
             reason: "no retry",
-            shows: played.run,
+            ..._pictureOf(played),
           });
         }
         const gaps = retried.map(({ callsAtMs }) => callsAtMs[retry]! - callsAtMs[retry - 1]!);
         if (new Set(gaps).size === 1)
           return fails(
-            `${_story(retried[0]!)} In all ${retried.length} runs with retry ${retry}, it came ${gaps[0]} ms after the call before it.`,
-            { reason: "same pause", shows: retried[0]!.run },
+            `In ${retried.length} runs, retry ${retry} always comes exactly ${gaps[0]} ms after the failed call, but the pause should be random.`,
+            { reason: "same pause", ..._pictureOf(retried[0]!) },
           );
       }
     }

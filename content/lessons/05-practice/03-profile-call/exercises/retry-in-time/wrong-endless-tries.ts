@@ -1,6 +1,4 @@
-/**
- * The service is already in trouble, and your function keeps calling it. What ends your loop, apart from the time?
- */
+/** What ends your loop, apart from the time? */
 async function getWithin(url: string, limitMs: number) {
   const deadline = Date.now() + limitMs;
   for (let attempt = 1; ; attempt++) {

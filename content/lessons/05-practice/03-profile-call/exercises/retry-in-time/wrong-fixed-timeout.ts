@@ -1,7 +1,4 @@
-/**
- * Your function is still waiting when its time is up. Both a call and a pause can cross the deadline. How much
- * time is left when each of them begins?
- */
+/** Both a call and a pause can cross the deadline. How much time is left when each of them begins? */
 async function getWithin(url: string, limitMs: number) {
   const deadline = Date.now() + limitMs;
   for (let attempt = 1; attempt <= 3; attempt++) {

@@ -1,7 +1,4 @@
-/**
- * No call has succeeded, but your function does not throw, so its caller cannot choose a fallback. What should happen
- * after the last try?
- */
+/** The caller needs an error to know that it's time for a fallback. What happens after your last try? */
 async function getWithin(url: string, limitMs: number) {
   const deadline = Date.now() + limitMs;
   for (let attempt = 1; attempt <= 3; attempt++) {

@@ -1,7 +1,4 @@
-/**
- * The service is healthy, but your function throws. How long may a healthy answer take, and what does your code do
- * with it?
- */
+/** How long may a healthy answer take, and what does your code do with it? */
 async function getWithin(url: string, limitMs: number) {
   const deadline = Date.now() + limitMs;
   for (let attempt = 1; attempt <= 3; attempt++) {

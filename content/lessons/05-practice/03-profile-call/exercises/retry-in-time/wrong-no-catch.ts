@@ -1,7 +1,4 @@
-/**
- * Your function throws although there is time for another call. What does `fetch` do when its signal fires, and where
- * does your code go from there?
- */
+/** What does `fetch` do when its signal fires, and where does your code go from there? */
 async function getWithin(url: string, limitMs: number) {
   const deadline = Date.now() + limitMs;
   for (let attempt = 1; attempt <= 3; attempt++) {

@@ -1,7 +1,4 @@
-/**
- * The time runs out before your function has the user. How much of the 200 ms goes into waiting for answers, and how
- * much into pauses?
- */
+/** How much of the 200 ms goes into waiting for answers, and how much into pauses? */
 async function getWithin(url: string, limitMs: number) {
   const deadline = Date.now() + limitMs;
   for (let attempt = 1; attempt <= 3; attempt++) {

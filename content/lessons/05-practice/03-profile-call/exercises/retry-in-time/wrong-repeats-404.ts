@@ -1,7 +1,4 @@
-/**
- * The service has said that this user does not exist, and it will say so again. Which answers can a second try
- * change?
- */
+/** A user who doesn't exist won't exist a moment later either. Which answers can a second try change? */
 async function getWithin(url: string, limitMs: number) {
   const deadline = Date.now() + limitMs;
   for (let attempt = 1; attempt <= 3; attempt++) {

@@ -1,7 +1,4 @@
-/**
- * The third call would have succeeded, but your function throws while there is still time. Which condition ends its
- * tries?
- */
+/** The third call would have succeeded. Which condition ends your loop? */
 async function getWithin(url: string, limitMs: number) {
   const deadline = Date.now() + limitMs;
   for (let attempt = 1; attempt <= 2; attempt++) {

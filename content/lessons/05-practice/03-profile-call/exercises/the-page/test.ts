@@ -82,7 +82,7 @@ judge({
 
   "99 of 100 pages take less than 200 ms": () => {
     const ms = _times[Math.floor(0.99 * _times.length)]!;
-    return ms < 200 || _fails(`The slowest page of 100 takes ${Math.round(ms)} ms.`);
+    return ms < 200 || _fails(`One page in 100 takes ${Math.round(ms)} ms or longer.`);
   },
 
   "99 of 100 pages succeed": () => {

@@ -1,7 +1,6 @@
 /**
- * Your program repeats calls that would have been answered a moment later, and this adds too many calls. Half of
- * all calls take longer than 10 ms. After which time is a call so late that it is probably one of the very slow
- * ones?
+ * Half of all calls take longer than 10 ms, and most of those are about to be answered. How long should you wait before
+ * you suspect one of the very slow ones?
  */
 import type { Options } from "lightcone/protocols/profile-call";
 

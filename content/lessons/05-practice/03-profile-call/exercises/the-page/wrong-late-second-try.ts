@@ -1,6 +1,6 @@
 /**
- * Too many pages fail. The second try starts when there is hardly any time left for it. How long does a call take,
- * and when must the second one start?
+ * The second try starts when there is hardly any time left for it. How long does a call take, and when must the second
+ * one start?
  */
 import type { Options } from "lightcone/protocols/profile-call";
 

@@ -1,7 +1,4 @@
-/**
- * Too many pages fail, because a required service was too slow or failed. What can the front still do if the first
- * replica fails and the deadline has not passed?
- */
+/** What else can the front end try if the first replica of a required service is slow or fails? */
 import type { Options } from "lightcone/protocols/profile-call";
 
 const required = ["user"];

@@ -18,11 +18,16 @@ const _table: readonly Entry[] = [
 
 /** Compares the decision on one request with the acceptable ones. */
 const _gets = (client: string, key: string, cents: number, ...right: Decision[]) => {
-  const decision = JSON.stringify(decide(_table, { client, key, cents }));
+  const decided = decide(_table, { client, key, cents });
+  const decision = JSON.stringify(decided);
   if (right.some((one) => JSON.stringify(one) === decision)) return true;
   const known = _table.filter((entry) => entry.key === key);
-  const entries = known.map((one) => `${one.client}, ${one.cents} cents, ${one.result ?? "running"}`);
-  return `The client "${client}" sends "${key}" with ${cents} cents, and you decide ${decision}. Entries with this key: ${entries.join("; ") || "none"}.`;
+  const entries = known.map(
+    (one) => `${one.cents} cents from ${one.client} (${one.result ?? "still running"})`,
+  );
+  const action =
+    typeof decided === "object" && decided?.replay ? `replay “${decided.replay}”` : `return ${decision}`;
+  return `Under the key “${key}”, the table has ${entries.join(" and ") || "nothing"}. Now ${client} sends this key with ${cents} cents, and you ${action}.`;
 };
 const _every = (...results: (true | string)[]) => results.find((result) => result !== true) ?? true;
 

@@ -1,5 +1,2 @@
-/**
- * The bank does not execute a payment that it has never seen. Which entries of the table, if any, are
- * about this request?
- */
+/** This payment is new to the bank. Which entries of the table, if any, does your code take for a match? */
 const decide: Decide = () => "wait";

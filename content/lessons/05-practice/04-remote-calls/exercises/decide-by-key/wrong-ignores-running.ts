@@ -1,7 +1,4 @@
-/**
- * The retry arrives while the first attempt is still running, and the bank starts a second payment. What
- * does an entry without a result mean?
- */
+/** What does an entry without a result mean? */
 const decide: Decide = (table, request) => {
   const entry = table.find(({ client, key }) => client === request.client && key === request.key);
   if (!entry || entry.result === null) return "execute";

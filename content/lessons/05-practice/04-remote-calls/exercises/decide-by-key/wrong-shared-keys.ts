@@ -1,7 +1,4 @@
-/**
- * The bank confuses the payments of two clients. Which fields together identify a payment, and does your code compare
- * each of them?
- */
+/** Which fields together identify a payment, and does your code compare each of them? */
 const decide: Decide = (table, request) => {
   const entry = table.find(({ key }) => key === request.key);
   if (!entry) return "execute";

@@ -18,7 +18,7 @@ const _open = _errors.filter((list) => list.some(_isOpen));
 
 const _all = (lists: readonly _Attempts[], expected: string) => {
   const wrong = lists.find((list) => outcomeOf([...list]) !== expected);
-  return !wrong || `After ${wrong.join(", ")}, your outcome is "${outcomeOf([...wrong])}".`;
+  return !wrong || `For the attempts [${wrong.join(", ")}], you return "${outcomeOf([...wrong])}".`;
 };
 
 judge({

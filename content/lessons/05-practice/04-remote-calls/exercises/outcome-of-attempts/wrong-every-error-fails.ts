@@ -1,7 +1,4 @@
-/**
- * The shop asks for another card, although the bank may have charged the first one. After which errors can
- * the request have reached the bank?
- */
+/** After which errors might the request still have reached the bank? */
 type Attempt = "ok" | "invalid" | "refused" | "timeout" | "reset";
 type Outcome = "succeeded" | "failed" | "unknown";
 

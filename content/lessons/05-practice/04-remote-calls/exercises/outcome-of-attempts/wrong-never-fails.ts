@@ -1,7 +1,4 @@
-/**
- * The order stays pending, although no attempt can have been executed. Which two errors prove this for an
- * attempt?
- */
+/** Which two errors prove that the bank didn't execute an attempt? */
 type Attempt = "ok" | "invalid" | "refused" | "timeout" | "reset";
 type Outcome = "succeeded" | "failed" | "unknown";
 

@@ -1,6 +1,15 @@
 import { fails, judge, overFaults, privateSeed, type Strike } from "@lightcone/checkers/judge";
-import { defineServices, type Service } from "@lightcone/services";
-import { clog, crash, delay, drop, type Fault, restart, simulate } from "@lightcone/simulation";
+import { defineServices, type Service, type ServiceState } from "@lightcone/services";
+import {
+  clog,
+  crash,
+  delay,
+  type DrawnMessage,
+  drop,
+  type Fault,
+  restart,
+  simulate,
+} from "@lightcone/simulation";
 
 type _Day = {
   orders?: readonly number[];
@@ -58,6 +67,15 @@ function _unlessBug(error: unknown): string {
   return `${String(error)}, thrown at ${Date.now()} ms`;
 }
 
+function _label({ type, headers, status }: DrawnMessage) {
+  if (type === "Answer")
+    return { 200: "200: charged", 402: "402: declined", 409: "409: try later" }[Number(status)];
+  const key: string | undefined = Object(headers)["idempotency-key"];
+  return key === undefined
+    ? "charge, no key"
+    : `charge, key “${key.length > 12 ? `…${key.slice(-6)}` : key}”`;
+}
+
 function _play(day: _Day) {
   const { orders = [7], faults = [] } = day;
   const shop: Service = async ({ report }) => {
@@ -71,7 +89,15 @@ function _play(day: _Day) {
     { shop, bank: _bank(day) },
     {
       view: ({ results, charges }, { self }) =>
-        self === "shop" ? { result: results?.join(", ") ?? null } : { "card charged": `${charges ?? 0}×` },
+        self === "shop"
+          ? { result: results?.join(", ") ?? null }
+          : {
+              charged: {
+                value: `${charges ?? 0}×`,
+                shouldBe: charges > orders.length ? `${orders.length}×` : undefined,
+              },
+            },
+      picture: { label: _label },
     },
   );
   return simulate(services, {
@@ -86,6 +112,12 @@ function _play(day: _Day) {
 
 type _Run = ReturnType<typeof _play>;
 
+/** Shows the run at the first event after which a node has reported such facts. */
+function _shownWhen(run: _Run, holds: (facts: ServiceState) => boolean) {
+  const event = run.trace.events.state.findIndex((state) => holds(Object(state)));
+  return { shows: run, event: event < 0 ? undefined : event };
+}
+
 /** Every order ends with the true result and the right number of charges. */
 function _isSettled(run: _Run, day: _Day) {
   const results: string[] = atEnd(run, "shop").results ?? [];
@@ -94,19 +126,26 @@ function _isSettled(run: _Run, day: _Day) {
   const truth = day.isDeclined ? "declined" : "paid";
   const wrong = results.find((result) => result !== truth);
   const because = (sentence: string) => fails(sentence, { shows: run });
-  if (charges > orders) return because(`The card is charged ${charges} times.`);
+  const bought = orders === 1 ? "one order" : `${orders} orders`;
+  const charged = ["never charged", "charged once", "charged twice"][charges] ?? `charged ${charges} times`;
+  if (charges > orders)
+    return fails(
+      `The card is ${charged} for ${bought}, because the bank takes a retry for a new payment.`,
+      _shownWhen(run, (bank) => bank.charges === charges),
+    );
   if (results.length < orders)
     return because(
       run.endedBy === "quiescence"
-        ? "The shop waits forever."
-        : `After ${Math.round(run.end.timeMs / 1000)} seconds, the shop still has no result.`,
+        ? "No answer is on its way, but the shop waits forever, so the order stays pending."
+        : `After ${Math.round(run.end.timeMs / 1000)} seconds, the shop still hasn't returned “paid” or “declined”.`,
     );
   if (wrong !== undefined)
-    return because(
-      `The shop's result is “${wrong}”, but the bank ${day.isDeclined ? "declines" : "accepts"} this card. Charges on it: ${charges}.`,
+    return fails(
+      `The shop ends with “${wrong}”, but ${day.isDeclined ? "this is a card that the bank declines" : `the card is good, and is ${charged}`}.`,
+      _shownWhen(run, (shop) => shop.results?.includes(wrong)),
     );
   if (!day.isDeclined && charges < orders)
-    return because(`Orders that the shop counts as paid: ${orders}. Charges on the card: ${charges}.`);
+    return because(`The shop considers ${bought} settled, but the card is ${charged}.`);
   return true;
 }
 
@@ -150,9 +189,10 @@ judge({
       const run = _play(day);
       const { mostPerSecond = 0 } = atEnd(run, "bank");
       if (mostPerSecond > 20)
-        return fails(`While ${situation}, the bank gets ${mostPerSecond} requests in one second.`, {
-          shows: run,
-        });
+        return fails(
+          `While ${situation}, the bank gets ${mostPerSecond} requests in one second, but only 20 are allowed.`,
+          _shownWhen(run, (bank) => bank.mostPerSecond === mostPerSecond),
+        );
     }
     return true;
   },

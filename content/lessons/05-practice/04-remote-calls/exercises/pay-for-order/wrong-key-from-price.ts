@@ -1,7 +1,4 @@
-/**
- * The customer has bought the same book twice, and the bank takes the second order for a copy of the first. What
- * distinguishes the two?
- */
+/** A customer may buy the same book twice. How can the bank tell her second order from a copy of the first? */
 async function payFor(order: { id: number; cents: number }): Promise<"paid" | "declined"> {
   while (true) {
     const response = await fetch("http://bank/charges", {

@@ -1,7 +1,4 @@
-/**
- * The card was charged, and only the reply was lost. The shop needs that first result. How can the bank recognize
- * that the next request is the same payment?
- */
+/** Only the reply was lost. What must the next request carry, so that the bank just repeats its result? */
 async function payFor(order: { id: number; cents: number }): Promise<"paid" | "declined"> {
   while (true) {
     const response = await fetch("http://bank/charges", {

@@ -1,7 +1,4 @@
-/**
- * The shop asks again too soon. Follow your code from this kind of failure to the next request. How long does it pause
- * on that path?
- */
+/** Follow your code from this kind of failure to the next request. How long does it pause on that path? */
 async function payFor(order: { id: number; cents: number }): Promise<"paid" | "declined"> {
   while (true) {
     const response = await fetch("http://bank/charges", {

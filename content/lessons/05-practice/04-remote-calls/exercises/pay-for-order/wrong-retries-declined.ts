@@ -1,6 +1,5 @@
 /**
- * The bank has declined the card, and it gives the same answer to every copy of this request. Which statuses are
- * final?
+ * A declined card stays declined, however often you ask. Which statuses are final, and what do you return for each?
  */
 async function payFor(order: { id: number; cents: number }): Promise<"paid" | "declined"> {
   while (true) {

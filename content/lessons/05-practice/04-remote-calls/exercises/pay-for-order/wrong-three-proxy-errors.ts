@@ -1,4 +1,7 @@
-/** @evidence */
+/**
+ * Errors can go on for a long time, and a 504 says nothing about the card. What can end your loop, apart from 200 and
+ * 402?
+ */
 async function payFor(order: { id: number; cents: number }): Promise<"paid" | "declined"> {
   let errors = 0;
   while (true) {

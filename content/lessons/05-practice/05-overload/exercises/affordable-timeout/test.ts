@@ -8,7 +8,7 @@ const _check = (pool: Pool) => {
   }
   const { busyBySecond } = runPool({ ...pool, threads: Infinity }, timeoutMs, 200);
   const busy = meanOf(Float64Array.from(busyBySecond.slice(100)));
-  const sentence = `With ${Math.round(timeoutMs)} ms, the requests need ${Math.round(busy)} of ${pool.threads} threads.`;
+  const sentence = `With your timeout of ${Math.round(timeoutMs)} ms, the requests need ${Math.round(busy)} threads, and the pool has ${pool.threads}.`;
   if (busy > pool.threads) return fails(sentence, { reason: "full" });
   if (busy > 0.84 * pool.threads) return fails(sentence, { reason: "reserve" });
   return busy >= 0.76 * pool.threads || fails(sentence, { reason: "short" });
@@ -19,7 +19,7 @@ const _other = (pool: Pool) => {
   const timeoutMs = Math.round(longestTimeoutMs(pool));
   return (
     result === true ||
-    `A timeout of ${timeoutMs} ms does not keep about 80% of the threads busy in this pool: ${JSON.stringify(pool)}.`
+    `A timeout of ${timeoutMs} ms misses that mark with ${pool.threads} threads and ${pool.perSecond} requests per second, of which ${100 * pool.stuckShare}% get stuck and the rest take ${pool.normalMs} ms.`
   );
 };
 

@@ -1,7 +1,4 @@
-/**
- * The requests need more threads than the pool has. How many requests get stuck per
- * second, and how many threads do they hold if each one stays for your timeout?
- */
+/** How many requests get stuck per second, and how many threads do they hold if each one stays for your timeout? */
 function longestTimeoutMs(pool: Pool): number {
   return 100_000;
 }

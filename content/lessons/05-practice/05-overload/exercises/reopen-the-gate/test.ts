@@ -21,7 +21,7 @@ const _recovers = (tries: number) => {
   const good = perSecond(end, "inTime");
   if (end.every(({ share }) => share === 1) && good >= 0.99 * perSecond(end, "sent")) return true;
   const [before, after] = [seconds[30]!.waitMs, seconds[100]!.waitMs];
-  const sentence = `At second 100, the queue holds ${(after / 1_000).toFixed(1)} s of work. Afterward, the goodput is ${good} of 280.`;
+  const sentence = `At second 100, the queue holds ${(after / 1_000).toFixed(1)} s of work. Afterward, ${good} of 280 requests per second are answered in time.`;
   const hasReopened = seconds.slice(31).some(({ share, waitMs }) => share > 0.5 && waitMs < before / 2);
   const reason = after >= before ? "grows" : hasReopened ? "relapses" : "slow";
   return fails(sentence, { reason: tries === 2 ? reason : "three" });
@@ -30,7 +30,10 @@ const _recovers = (tries: number) => {
 judge({
   "nobody is turned away on a day without an outage": () => {
     const closed = _day(2, false).find(({ share }) => share !== 1);
-    return !closed || `At a wait of ${Math.round(closed.waitMs)} ms, it admits the share ${closed.share}.`;
+    return (
+      !closed ||
+      `With just ${Math.round(closed.waitMs)} ms of work in the queue, your rule admits a share of ${closed.share} instead of 1.`
+    );
   },
   "from second 100 on, all users are admitted and answered in time": () => _recovers(2),
   "this also works if clients try three times": () => _recovers(3),

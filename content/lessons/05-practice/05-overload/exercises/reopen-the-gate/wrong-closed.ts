@@ -1,7 +1,4 @@
-/**
- * Your rule turns users away although nothing is wrong. A healthy database also has a
- * short queue. At which wait do the retries begin?
- */
+/** Even a healthy database has a short queue. How long can it get before clients start to retry? */
 function shareToAdmit(waitMs: number): number {
   return 0;
 }

@@ -1,6 +1,6 @@
 /**
- * A minute after the freeze, the queue is still long. The database answers ten queries per second, and customers bring
- * eight. Waiting before a retry only moves it. How many retries per second can the database afford?
+ * The database answers ten queries per second, and customers bring eight. Waiting before a retry only moves it. How
+ * many retries per second can the database afford?
  */
 function connect() {
   const ask = (item: number) => fetch(`http://database/stock/${item}`, { signal: AbortSignal.timeout(500) });

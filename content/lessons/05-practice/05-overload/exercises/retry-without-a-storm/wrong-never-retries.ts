@@ -1,6 +1,6 @@
 /**
- * A lost query costs a customer. A retry is cheap while timeouts are rare. Can your shop afford one for every 25
- * queries, and does its answer come in time?
+ * A retry is cheap while timeouts are rare. Can your shop afford one for every 25 queries, and does its answer come in
+ * time?
  */
 function connect() {
   const ask = (item: number) => fetch(`http://database/stock/${item}`, { signal: AbortSignal.timeout(500) });

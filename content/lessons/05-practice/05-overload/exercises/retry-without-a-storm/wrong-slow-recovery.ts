@@ -1,7 +1,4 @@
-/**
- * A minute after the freeze, queries still wait in the queue. The database has only two queries per second to spare.
- * How many of them do your retries take?
- */
+/** The database has only two queries per second to spare. How many of them do your retries take? */
 function connect() {
   let budget = 10;
   const ask = (item: number) => fetch(`http://database/stock/${item}`, { signal: AbortSignal.timeout(500) });

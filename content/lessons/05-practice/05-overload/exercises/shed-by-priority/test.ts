@@ -21,7 +21,10 @@ const _burst = (size: _Size) => {
 
 const _goodput = (size: _Size, criticalShare: number) => {
   const good = perSecond(_overload(size, criticalShare).slice(10, 25), "inTime");
-  return good >= 0.95 * size.capacity || `The goodput is ${good} of ${size.capacity}.`;
+  return (
+    good >= 0.95 * size.capacity ||
+    `Only ${good} requests per second are answered in time, out of a possible ${size.capacity}.`
+  );
 };
 
 const _critical = (size: _Size) => {

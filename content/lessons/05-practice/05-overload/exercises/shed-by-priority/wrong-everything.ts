@@ -1,6 +1,6 @@
 /**
- * The queue grows until the answers are late. How long does a request wait behind
- * `waiting` others, and how much time does its own work need?
+ * A late answer helps nobody. How long does a request wait behind `waiting` others, and how long does its own work
+ * take?
  */
 type _Server = { waiting: number; capacity: number; timeoutMs: number };
 

@@ -1,7 +1,4 @@
-/**
- * The server refuses requests that it could answer in time. How many requests can it
- * work off in a third of the timeout?
- */
+/** How many requests can it work off in a third of the timeout? */
 type _Server = { waiting: number; capacity: number; timeoutMs: number };
 
 function admits(isCritical: boolean, server: _Server): boolean {

@@ -1,4 +1,5 @@
 import { fails, judge } from "@lightcone/checkers/judge";
+import { executionOf } from "@lightcone/simulation";
 
 judge({
   "the faults are lost messages, crashes and restarts": () =>
@@ -14,13 +15,15 @@ judge({
         worlds.some((nodes) => nodes.some(({ id, state }) => id === client && state?.holds)),
       )
       .join(" and then ");
+    const lastAnswer = executionOf(run).events.findLastIndex(({ kind }) => kind === "message");
     return fails(
       holders === ""
-        ? "No client gets the lock."
-        : `The lock goes to ${holders}, and never to both clients at once.`,
+        ? "Neither client gets the lock, but you need both to hold it at once."
+        : `The lock goes only to ${holders}, but you need both clients to hold it at once.`,
       {
         reason: holders,
         shows: run,
+        event: lastAnswer < 0 ? undefined : lastAnswer,
       },
     );
   },

@@ -1,7 +1,4 @@
-/**
- * That breaks the lock, but the task allows only lost messages, crashes and restarts. How else can a
- * server lose a key early?
- */
+/** Pauses and clock jumps are off limits here. How else can a server lose a key early? */
 import { drop, type Fault, skew } from "lightcone/simulation";
 
 const mishaps: Fault[] = [

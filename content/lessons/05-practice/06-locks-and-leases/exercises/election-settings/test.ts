@@ -41,7 +41,7 @@ judge({
     for (let seed = 1; seed <= 12; seed++) {
       const { changes } = elect(settings, [crash("A", { atMs })], atMs / 1_000 + 60, seed);
       if (!changes.some(({ node }) => node === "B"))
-        return `With seed ${seed}, B is still waiting after 60 s.`;
+        return `In run ${seed}, B is still waiting 60 s after A's crash.`;
     }
     return true;
   },

@@ -1,3 +1,3 @@
-/** Every process would send several requests per second. Keep `retryPeriod` at 2 s or more. */
+/** Frequent attempts put too much load on the API server. Can you get by with the other two settings? */
 // All three are in seconds.
 const settings: Settings = { leaseDuration: 40, renewDeadline: 34, retryPeriod: 0.1 };

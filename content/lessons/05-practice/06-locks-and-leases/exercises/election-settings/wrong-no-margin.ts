@@ -1,6 +1,3 @@
-/**
- * The leader is still in charge when a candidate may take over. How long after its last successful
- * renewal does the leader give up?
- */
+/** How long after its last successful renewal does the leader give up? */
 // All three are in seconds.
 const settings: Settings = { leaseDuration: 40, renewDeadline: 39, retryPeriod: 4 };

@@ -1,7 +1,4 @@
-/**
- * The store refuses a worker although no later holder exists. A holder sends two requests with the
- * same token. Does the store accept both?
- */
+/** A holder sends two requests with the same token. Does the store accept both? */
 const serve: Serve = (store, request) => {
   if (request.token <= store.highest) return "refused";
   return { count: request.type === "Write" ? request.count : store.count, highest: request.token };

@@ -34,23 +34,62 @@ function _play(faults: Fault[]) {
 
 const _worldsOf = (run: _Run) => Array.from({ length: run.metrics.events }, (_, event) => run.worldAt(event));
 
+/** The events in which a worker hears that the store has refused it. */
+const _refusalsOf = (worker: string, { names, trace: { envelopes } }: _Run) =>
+  envelopes.message
+    .flatMap((message, row) =>
+      Object(message).status === 409 && names[envelopes.to.at(row)] === worker
+        ? [envelopes.deliveredBy.at(row)]
+        : [],
+    )
+    .filter((event) => event >= 0);
+
 /** Both workers must report their sales, and the count must end at 2. */
 function _hasSoldBoth(run: _Run, withinMs = Infinity) {
   const { nodes } = run.worldAt(run.metrics.events - 1);
   const stateOf = (node: string) => nodes.find(({ id }) => id === node)!.state!;
   const { count, highest } = stateOf("store");
-  const wrong = (reason: string, sentence: string) => fails(sentence, { reason, shows: run });
+  const wrong = (reason: string, sentence: string, event?: number) =>
+    fails(sentence, { reason, shows: run, event });
+  const firstWith = (fact: string, value: unknown) =>
+    run.trace.events.state.findIndex((state) => Object(state)[fact] === value);
 
   if (highest > (stateOf("lock").issued ?? 0))
-    return wrong("token", `The store has seen token ${highest}, which the lock server never issued.`);
+    return wrong(
+      "token",
+      `The store has seen token ${highest}, which the lock server never issued.`,
+      firstWith("highest", highest),
+    );
   const unfinished = ["Ann", "Bob"].find((worker) => stateOf(worker).sold !== true);
-  if (unfinished) return wrong("unfinished", `${unfinished} has not finished its sale when the run ends.`);
-  if (count !== 2) return wrong("count", `Two tickets are sold, but the count is ${JSON.stringify(count)}.`);
+  if (unfinished) {
+    const refusals = _refusalsOf(unfinished, run);
+    const often = ["", "once", "twice"][refusals.length] ?? `${refusals.length} times`;
+    const refused = often && ` is refused by the store ${often}, and`;
+    return wrong(
+      "unfinished",
+      `${unfinished}${refused} still hasn't reported a sale when the run ends.`,
+      refusals.at(-1),
+    );
+  }
+  if (count !== 2)
+    return wrong(
+      "count",
+      `Ann and Bob sell one ticket each, but the count ends up at ${JSON.stringify(count)}.`,
+      firstWith("count", count),
+    );
 
-  const { timeMs } = _worldsOf(run).find(
+  const done = _worldsOf(run).findIndex(
     (world) => world.nodes.filter(({ state }) => state?.sold).length >= 2,
-  )!;
-  return timeMs < withinMs || wrong("slow", `The two sales take ${timeMs} ms, although nobody stalls.`);
+  );
+  const { timeMs } = run.worldAt(done);
+  return (
+    timeMs < withinMs ||
+    wrong(
+      "slow",
+      `Nobody stalls, yet the two sales take ${timeMs} ms. They should be done in under ${withinMs} ms.`,
+      done,
+    )
+  );
 }
 
 function _sellsBoth(faults: Fault[], withinMs = Infinity) {
@@ -107,10 +146,11 @@ judge({
     const later = worlds.findLast(({ timeMs }) => timeMs <= sale.timeMs + 50)!;
     return (
       later.nodes.find(({ id }) => id === "lock")!.state!.holder !== seller ||
-      fails(
-        `Both workers stall once. ${seller} finishes at ${sale.timeMs} ms, and still holds the lock 50 ms later.`,
-        { reason: "holds", shows: run },
-      )
+      fails(`After a stall, ${seller} finishes the sale, but still holds the lock 50 ms later.`, {
+        reason: "holds",
+        shows: run,
+        event: worlds.indexOf(later),
+      })
     );
   },
 });

@@ -1,4 +1,4 @@
-/** @evidence */
+/** A write that the store has accepted counts, however late its answer arrives. What makes your worker try again? */
 import { type Service } from "lightcone/services";
 
 const sellUntilSaved: Service = async ({ self, report }) => {

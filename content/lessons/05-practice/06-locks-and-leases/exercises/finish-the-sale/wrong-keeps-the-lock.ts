@@ -1,7 +1,4 @@
-/**
- * Nobody stalls here, so nobody should have to wait for a lease to run out. Does a worker release the
- * lock as soon as its sale is saved?
- */
+/** Does a worker release the lock as soon as its sale is saved? */
 import { type Service } from "lightcone/services";
 
 const sellUntilSaved: Service = async ({ self, report }) => {

@@ -1,7 +1,4 @@
-/**
- * A worker reports a sale that the count does not include. Did the store accept its write? And if so,
- * could the other worker have changed the count since this one read it?
- */
+/** Did the store accept its write? And if so, could the other worker have changed the count since this one read it? */
 import { type Service } from "lightcone/services";
 
 const sellUntilSaved: Service = async ({ self, report }) => {

@@ -1,4 +1,4 @@
-/** @evidence */
+/** Only the current token releases the lock. Which one does a worker send after it has tried again? */
 import { type Service } from "lightcone/services";
 
 const sellUntilSaved: Service = async ({ self, report }) => {

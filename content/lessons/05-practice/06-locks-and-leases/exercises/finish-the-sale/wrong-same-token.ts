@@ -1,7 +1,4 @@
-/**
- * After the store has refused its write, the worker never finishes the sale. Will the store ever accept
- * this token again? Where can the worker get one that it does accept?
- */
+/** Once the store has refused a token, it never accepts it again. Where can the worker get a new one? */
 import { type Service } from "lightcone/services";
 
 const sellUntilSaved: Service = async ({ self, report }) => {

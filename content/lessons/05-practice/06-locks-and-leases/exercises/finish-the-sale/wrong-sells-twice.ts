@@ -1,7 +1,4 @@
-/**
- * Two tickets are sold, but the count is not 2. Which value does each worker write, and does it stop once the store
- * has accepted its write?
- */
+/** Which value does each worker write, and does it stop once the store has accepted its write? */
 import { type Service } from "lightcone/services";
 
 const sellUntilSaved: Service = async ({ self, report }) => {

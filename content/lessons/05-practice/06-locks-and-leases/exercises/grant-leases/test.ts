@@ -49,20 +49,38 @@ type _Run = ReturnType<typeof _simulate>;
 
 const _grantsIn = ({ history }: _Run) => history.filter(({ kind }) => kind === "ok");
 
-function _isSafe(run: _Run) {
-  const failure = (reason: string, says: string) => fails(says, { reason, shows: run });
+/** Shows the run at a client's last event up to this time. */
+function _shownAt(run: _Run, client: string, at: number) {
+  const { events } = run.trace;
+  const event = events.state.findLastIndex(
+    (_, i) => run.names[events.node.at(i)] === client && events.at.at(i) <= at,
+  );
+  const shows = run.drawn({
+    label: ({ type, result }, { operation }) =>
+      operation ? (type === "Request" ? "lock?" : `token ${JSON.stringify(result)}`) : undefined,
+  });
+  return { shows, event };
+}
 
+function _isSafe(run: _Run) {
   const grants = _grantsIn(run);
   for (const [i, { client, at, result }] of grants.entries()) {
+    const failure = (reason: string, says: string) => fails(says, { reason, ..._shownAt(run, client, at) });
     if (typeof result !== "number")
       return failure("no token", `${client} gets a token that is not a number.`);
     const last = grants[i - 1];
     if (!last) continue;
     const gapMs = (at - last.at) / 1000;
     if (gapMs < 100)
-      return failure("exclusion", `${client} gets the lock only ${gapMs} ms after ${last.client}.`);
+      return failure(
+        "exclusion",
+        `${client} gets the lock only ${gapMs} ms after ${last.client}, who is using it for 100 ms.`,
+      );
     if (result <= Number(last.result))
-      return failure("tokens", `${client} gets token ${result} after token ${Number(last.result)}.`);
+      return failure(
+        "tokens",
+        `${client} gets token ${result} after ${last.client} got token ${Number(last.result)}, but tokens must grow.`,
+      );
   }
   return true;
 }
@@ -78,7 +96,10 @@ function _isInTime(run: _Run, { crashed, withinMs = 3000 }: _Case) {
   );
   return (
     !waiting ||
-    fails(`${waiting.client} does not get the lock within ${withinMs} ms.`, { reason: "waits", shows: run })
+    fails(`${waiting.client} asks for the lock, and doesn't get it within the ${withinMs} ms allowed.`, {
+      reason: "waits",
+      ..._shownAt(run, waiting.client, waiting.at + 1000 * withinMs),
+    })
   );
 }
 

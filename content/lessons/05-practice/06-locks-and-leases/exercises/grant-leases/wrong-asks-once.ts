@@ -1,4 +1,4 @@
-/** A worker has found the lock taken. What gets it its turn later? */
+/** If a worker finds the lock taken, how does it get its turn later? */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type ServiceMessage = { type: "Ask"; attempt: number } | { type: "Grant"; attempt: number; token: number };

@@ -1,7 +1,4 @@
-/**
- * A token is not larger than the one before it. Tokens have to grow across all workers. Which node chooses them, and
- * does it see every grant?
- */
+/** Which node chooses the tokens? Does it see every grant, and does its counter only ever go up? */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type ServiceMessage = { type: "Ask"; attempt: number } | { type: "Grant"; attempt: number; token: number };

@@ -48,10 +48,12 @@ function _play(conditionOf: (server: string, timeMs: number) => _Condition, from
     ),
     { nodes: ["balancer", ..._names], model: dataCenter, until: { timeMs: toMs + 600 } },
   ).drawn({
+    label: ({ type, status }) => (type === "Call" ? "request" : status === 503 ? "disk full" : "a page"),
     narrate({ node, message, sent: [first], state }) {
       if (first?.message.type === "Call") return `The balancer sends a request to ${first.to}.`;
       return (
-        message?.type === "Call" && `${node} is ${state.role}. Requests counted so far: ${state.requests}.`
+        message?.type === "Call" &&
+        `A request reaches ${node}, which ${state.role === "broken" ? "answers at once with an error" : "starts to work on it"}.`
       );
     },
   });
@@ -77,15 +79,18 @@ function _lastRequest({ run: { trace } }: _Played) {
   return event;
 }
 
-const _gets = (played: _Played, name: string, which: string, reason: string) =>
-  fails(`${name} ${which}, and gets ${Math.round(played.percentAt(name))}% of the requests.`, {
-    shows: played.run,
-    event: _lastRequest(played),
-    reason,
-  });
+const _gets = (played: _Played, name: string, which: string, reason: string, share: string) =>
+  fails(
+    `${name} ${which}, yet it gets ${Math.round(played.percentAt(name))}% of the requests. It should get ${share}.`,
+    {
+      shows: played.run,
+      event: _lastRequest(played),
+      reason,
+    },
+  );
 
 function _sentOnce({ run, received, returned, total }: _Played) {
-  const sentence = `The balancer got ${total} requests, but the servers got ${received}.`;
+  const sentence = `The balancer got ${total} requests, but the servers got ${received}. Each must go to exactly one server.`;
   if (received !== total) return fails(sentence, { shows: run, reason: received > total ? "more" : "fewer" });
   const changed = `Only ${returned} of ${total} callers get the response that a server gave to their request.`;
   return returned === total || fails(changed, { shows: run, reason: "other response" });
@@ -94,16 +99,19 @@ function _sentOnce({ run, received, returned, total }: _Played) {
 function _allServe(played: _Played, which: string) {
   const { run, succeeded, total } = played;
   const starved = _names.find((name) => played.percentAt(name) < 20);
-  if (starved) return _gets(played, starved, which, "starved");
-  if (succeeded < total) return fails(`Only ${succeeded} of ${total} requests succeed.`, { shows: run });
+  if (starved) return _gets(played, starved, which, "starved", "at least 20%");
+  if (succeeded < total)
+    return fails(`Only ${succeeded} of ${total} requests succeed, although all servers are healthy.`, {
+      shows: run,
+    });
   return _sentOnce(played);
 }
 
 /** Lets each server in turn be the one with this condition. */
-function _eachGets(condition: _Condition, isAllowed: (percent: number) => boolean) {
+function _eachGets(condition: _Condition, share: string, isAllowed: (percent: number) => boolean) {
   for (const odd of _names) {
     const played = _play((name) => (name === odd ? condition : "healthy"));
-    if (!isAllowed(played.percentAt(odd))) return _gets(played, odd, `is ${condition}`, "too many");
+    if (!isAllowed(played.percentAt(odd))) return _gets(played, odd, `is ${condition}`, "too many", share);
     const once = _sentOnce(played);
     if (once !== true) return once;
   }
@@ -138,10 +146,11 @@ judge({
       "is healthy",
     ),
 
-  "a very slow server gets less than 25% of the requests": () => _eachGets("slow", (percent) => percent < 25),
+  "a very slow server gets less than 25% of the requests": () =>
+    _eachGets("slow", "less than 25%", (percent) => percent < 25),
 
   "a server that fails at once gets at most 15% of the requests, and none is sent twice": () =>
-    _eachGets("broken", (percent) => percent <= 15),
+    _eachGets("broken", "at most 15%", (percent) => percent <= 15),
 
   "a server gets its share again three seconds after it has recovered": () =>
     _recovers(["C"], [_short, _long, _longer]),

@@ -1,7 +1,4 @@
-/**
- * The broken server still looks like the least busy one most of the time. What does your balancer remember about an
- * error, and for how long?
- */
+/** A server that fails at once never looks busy. What does your balancer remember about an error, and for how long? */
 function balancer(names: string[]) {
   const servers = names.map((name) => ({ name, open: 0 }));
 

@@ -1,4 +1,4 @@
-/** Your caller needs the server's own answer, also if it is an error. Return the response as it is. */
+/** Your caller needs the server's own answer, even if it's an error. Return the response as it is. */
 function balancer(names: string[]) {
   const servers = names.map((name) => ({ name, open: 0, avoidUntil: 0 }));
   const load = ({ open, avoidUntil }: (typeof servers)[number]) =>

@@ -1,7 +1,4 @@
-/**
- * Your balancer still avoids a server that was repaired long ago. If that server gets no requests, how could the
- * balancer find out?
- */
+/** How does your balancer find out that a server has recovered, and how long can that take? */
 function balancer(names: string[]) {
   const servers = names.map((name) => ({ name, open: 0 }));
 

@@ -1,6 +1,5 @@
 /**
- * Your balancer sends a failed request again. That hides the error, but it adds load, and not every request is safe to
- * repeat. Return the error, and use it to choose better next time.
+ * Sending a request again adds load, and isn't always safe. Return the error, and use it to choose better next time.
  */
 function balancer(names: string[]) {
   const servers = names.map((name) => ({ name, open: 0 }));

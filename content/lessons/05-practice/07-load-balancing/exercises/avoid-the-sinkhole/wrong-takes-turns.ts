@@ -1,6 +1,4 @@
-/**
- * A slow server gets as much work as the others. What can the balancer count to notice that a server is falling behind?
- */
+/** What can the balancer count to notice that a server is falling behind? */
 function balancer(names: string[]) {
   let turn = 0;
   return (path: string) =>

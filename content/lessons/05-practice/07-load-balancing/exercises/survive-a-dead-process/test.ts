@@ -27,7 +27,7 @@ function _run(outages: readonly _Outage[], endMs: number, workMs: number) {
         const isSlip =
           error instanceof ReferenceError || (error instanceof TypeError && error.message !== "fetch failed");
         if (isSlip) throw error;
-        if (error === undefined || error === null) outcome = `a thrown ${error}`;
+        if (error === undefined || error === null) outcome = `“throw ${error}”`;
       }
       // Several payments can end in one event.
       ended = [...ended.filter(({ atMs }) => atMs === Date.now()), { atMs: Date.now(), path, outcome }];
@@ -40,7 +40,11 @@ function _run(outages: readonly _Outage[], endMs: number, workMs: number) {
   };
   const shop = defineServices(
     { balancer, A: server, B: server, C: server },
-    { crashes: "process", view: ({ payments = 0 }, { self }) => (self === "balancer" ? {} : { payments }) },
+    {
+      crashes: "process",
+      picture: { label: ({ type }) => ({ Call: "payment", Answer: "receipt" })[type] },
+      view: ({ payments = 0 }, { self }) => (self === "balancer" ? {} : { payments }),
+    },
   );
   return simulate(shop, {
     nodes: ["balancer", ..._names],
@@ -57,8 +61,7 @@ function _run(outages: readonly _Outage[], endMs: number, workMs: number) {
 function _play(outages: readonly _Outage[], endMs: number, workMs = 100) {
   const run = _run(outages, endMs, workMs);
   const { envelopes, events } = run.trace;
-  const payments = Array.from({ length: endMs / 20 }, (_, i) => ({
-    path: `/pay/${20 * i}`,
+  const payments = Array.from({ length: endMs / 20 }, () => ({
     refusedBy: [] as string[],
     reached: [] as string[],
     isAnswered: false,
@@ -87,14 +90,21 @@ type _Played = ReturnType<typeof _play>;
 
 /** The rules for every payment in every run. */
 function _flawIn({ run, payments }: _Played) {
-  for (const { path, refusedBy, reached, isAnswered, outcome, event } of payments) {
+  for (const { refusedBy, reached, isAnswered, outcome, event } of payments) {
     const flaw = (words: string, reason: string) =>
-      fails(`The payment ${path} ${words}.`, { shows: run, event, reason });
+      fails(`A payment ${words}.`, { shows: run, event, reason });
     const untried = _names.find((name) => !refusedBy.includes(name));
     const expected = isAnswered ? "the receipt" : "an error";
-    if (reached.length > 1) return flaw(`reaches ${reached[0]}, and then ${reached[1]}`, "twice");
+    if (reached.length > 1)
+      return flaw(
+        `reaches ${reached[0]} and is then sent to ${reached[1]} too, so the customer may pay twice`,
+        "twice",
+      );
     if (reached.length === 0 && untried)
-      return flaw(`reaches no server, and ${untried} is never tried`, "untried");
+      return flaw(
+        `${refusedBy.length > 0 ? `is refused by ${[...new Set(refusedBy)].join(" and ")}` : "goes nowhere"}, and your balancer never tries ${untried}`,
+        "untried",
+      );
     if (outcome !== expected) return flaw(`gives its caller ${outcome} instead of ${expected}`, "outcome");
   }
   return null;
@@ -110,7 +120,7 @@ function _avoids(dead: readonly string[]) {
   const favorite = dead.find((name) => triesAt(name).length > 0.15 * payments.length);
   if (!favorite) return _flawIn(played);
   const tries = triesAt(favorite);
-  const sentence = `${favorite} is dead, and is tried for ${tries.length} of ${payments.length} payments.`;
+  const sentence = `${favorite} is dead, yet your balancer tries it for ${tries.length} of ${payments.length} payments. The limit is 15%.`;
   return _flawIn(played) ?? fails(sentence, { shows: run, event: tries.at(-1)!.event, reason: "too many" });
 }
 
@@ -121,14 +131,14 @@ function _recovers(dead: readonly string[], toMs: number, earlier?: _Outage) {
   const countAt = (name: string) => late.filter(({ reached }) => reached.includes(name)).length;
   const starved = dead.find((name) => countAt(name) < 0.2 * late.length);
   if (!starved) return _flawIn(played);
-  const sentence = `Three seconds after its restart, ${starved} gets only ${countAt(starved)} of ${late.length} payments.`;
+  const sentence = `Three seconds after its restart, ${starved} gets only ${countAt(starved)} of ${late.length} payments. It should get at least 20%.`;
   return (
     _flawIn(played) ?? fails(sentence, { shows: played.run, event: late.at(-1)!.event, reason: "starved" })
   );
 }
 
 judge({
-  "the rules hold while one or two servers are dead": () =>
+  "payments find a running server while one or two are dead": () =>
     _avoids(["B"]) ?? _avoids(["A", "C"]) ?? _avoids(["A", "B"]) ?? true,
 
   "the rules hold when servers die during payments and restart soon": () => {

@@ -1,4 +1,4 @@
-/** Many requests go to the dead server first. What could the balancer remember about a refusal? */
+/** What could the balancer remember about a refusal? */
 function isRefusal(error: unknown) {
   const { cause } = error as { cause?: { code?: string } };
   return cause?.code === "ECONNREFUSED";

@@ -1,4 +1,4 @@
-/** A running server gets too little work. When does your balancer give it its next chance? */
+/** When does your balancer give it its next chance? */
 function isRefusal(error: unknown) {
   const { cause } = error as { cause?: { code?: string } };
   return cause?.code === "ECONNREFUSED";

@@ -1,4 +1,4 @@
-/** A server had already received this payment. Which error proves that a request was never sent? */
+/** Which error proves that a request was never sent? */
 function isRefusal(error: unknown) {
   const { cause } = error as { cause?: { code?: string } };
   return cause?.code === "ECONNREFUSED";

@@ -1,4 +1,4 @@
-/** A request failed before every server had refused it. A server that refused earlier may be back. */
+/** A server that refused an earlier payment may be back. Does every payment try all three before it fails? */
 function isRefusal(error: unknown) {
   const { cause } = error as { cause?: { code?: string } };
   return cause?.code === "ECONNREFUSED";

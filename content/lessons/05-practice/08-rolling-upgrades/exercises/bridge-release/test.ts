@@ -1,6 +1,6 @@
 import { fails, judge } from "@lightcone/checkers/judge";
 import { defineServices, type Service, type ServiceState } from "@lightcone/services";
-import { delay, scripted, simulate } from "@lightcone/simulation";
+import { delay, type PictureOptions, scripted, simulate, type StateView } from "@lightcone/simulation";
 
 const _versions = {
   v1: {
@@ -31,8 +31,19 @@ const _server: Service =
 
 const _inWords = (euros: unknown) => (euros === null ? "no valid price" : `${JSON.stringify(euros)} euros`);
 
-const _view = ({ row }: ServiceState) =>
-  row ? { price: row.price ?? null, cents: row.cents ?? null, allergy: row.allergy ?? null } : {};
+const _picture: PictureOptions<ServiceState> & {
+  view(state: ServiceState, about: { self: string }): StateView;
+} = {
+  view: ({ row }, { self }) =>
+    self === "database"
+      ? { price: row?.price ?? null, cents: row?.cents ?? null, allergy: row?.allergy ?? null }
+      : { role: `version ${self[1]}` },
+  label({ type, request, result }, { operation }) {
+    if (type === "Request") return operation?.f === "get" ? "Price?" : `Set ${operation?.euros} euros`;
+    if (type === "Reply") return result === "saved" ? "Saved" : _inWords(result ?? null);
+    return type === "Answer" ? "answer" : { "GET /row": "load", "PUT /row": "save" }[String(request)];
+  },
+};
 
 /** Versions set prices one after another, and then one reads. The order starts as version 1 has stored it. */
 function _play(writes: readonly (readonly [_Name, number])[], reader: _Name) {
@@ -49,7 +60,7 @@ function _play(writes: readonly (readonly [_Name, number])[], reader: _Name) {
       workload: scripted(steps.map((step, i) => ({ ...step, client: "Ann", atMs: 200 * i + 10 }))),
       until: { timeMs: 200 * steps.length },
     },
-  ).drawn({ view: _view });
+  ).drawn(_picture);
   const answers = run.history.filter(({ kind }) => kind === "ok");
   return {
     run,
@@ -61,11 +72,11 @@ function _play(writes: readonly (readonly [_Name, number])[], reader: _Name) {
 function _reads(reader: _Name, ...writes: (readonly [_Name, number])[]) {
   const { run, read } = _play(writes, reader);
   const euros = writes.at(-1)?.[1] ?? 5;
-  const story = writes.map(([writer, price]) => ` Version ${writer[1]} sets ${price}.`).join("");
+  const story = writes.map(([writer, price]) => `${writer[1]} sets ${price} euros`).join(", then version ");
   return (
     read === euros ||
     fails(
-      `Version 1 has stored a price of 5 euros.${story} Then version ${reader[1]} reads ${_inWords(read)}.`,
+      `Version ${story || "1 has stored 5 euros"}, but version ${reader[1]} then reads ${_inWords(read)}.`,
       {
         shows: run,
       },
@@ -88,10 +99,10 @@ function _readsAtOnce(reader: _Name, nth: number) {
       patienceMs: 1000,
     }),
     until: { timeMs: 1000 },
-  }).drawn({ view: _view });
+  }).drawn(_picture);
   const answer = run.history.find(({ kind }) => kind === "ok");
   if (!answer) return fails("Version 2 tries to set 12, and Ann gets no result.", { shows: run });
-  const says = `Version 2 sets 12. As soon as setPrice has returned, version ${reader[1]} reads ${_inWords(answer.result ?? null)}.`;
+  const says = `Version 2 sets 12 euros, but right after setPrice returns, version ${reader[1]} reads ${_inWords(answer.result ?? null)}.`;
   if (answer.result === 12) return true;
   return fails(says, { shows: run, reason: _reads(reader, ["v2", 12]) === true ? "late" : "never" });
 }
@@ -137,7 +148,9 @@ judge({
   "version 3 gets a whole number of cents for 19.99 euros": () => _reads("v3", ["v2", 19.99]),
   "version 2 keeps the other fields": () => {
     const lost = _saves.map((writes) => _play(writes, "v2")).find(({ row }) => row.allergy !== "peanuts");
-    return !lost || fails("Version 2 has set a price, and Ann's allergy is gone.", { shows: lost.run });
+    return (
+      !lost || fails("Version 2 sets a price, and wipes Ann's allergy from the order.", { shows: lost.run })
+    );
   },
   "prices of all sizes pass between the versions unchanged": () =>
     _every(

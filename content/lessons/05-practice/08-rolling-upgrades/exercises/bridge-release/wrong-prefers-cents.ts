@@ -1,7 +1,4 @@
-/**
- * The two fields disagree, because version 1 has changed one and carried the other along. If an order has both, which
- * one can be out of date?
- */
+/** Version 1 changes `price` and carries `cents` along untouched. If an order has both, which can be out of date? */
 async function getPrice() {
   const order = await load();
   return order.cents === undefined ? order.price : order.cents / 100;

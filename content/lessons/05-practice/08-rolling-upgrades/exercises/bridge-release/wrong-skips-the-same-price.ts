@@ -1,4 +1,6 @@
-/** @evidence */
+/**
+ * The backfill saves orders without changing their price. Does every call of `setPrice` bring both fields up to date?
+ */
 async function getPrice() {
   const order = await load();
   return order.price ?? order.cents! / 100;

@@ -1,6 +1,4 @@
-/**
- * Version 3 finds nothing that it can use. Which field does it read, and who else could write that field?
- */
+/** Which field does version 3 read, and who has to write it? */
 async function getPrice() {
   const order = await load();
   return order.price ?? order.cents! / 100;

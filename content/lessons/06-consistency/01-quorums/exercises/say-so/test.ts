@@ -56,7 +56,7 @@ function _lateIn(run: Run) {
   if (!late) return null;
   const { f } = late.operation as { f: string };
   return fails(
-    `${late.client} asks for a ${f} at ${Math.round(late.at / 1000)} ms, and has no answer 150 ms later`,
+    `${late.client} asks for a ${f} at ${Math.round(late.at / 1000)} ms, and is still waiting when the limit of 150 ms is up`,
     {
       reason: "a client waits longer than 150 ms",
       event: run.options.trace ? _lastStepOfC(run, late.at + 150_000) : undefined,
@@ -96,9 +96,12 @@ judge({
 
   "a write that certainly has not happened is refused": () =>
     rule(_pending("write", "query")) === "refuse" ||
-    fails("No other node knows the value, and the write is not refused.", {
-      reason: rule(_pending("write", "query")),
-    }),
+    fails(
+      "A write is still in its query phase, so no other node has its value, but your rule doesn't refuse it.",
+      {
+        reason: rule(_pending("write", "query")),
+      },
+    ),
 
   "the node claims nothing about a write that may still take effect": () => {
     const action = rule(_pending("write", "store"));

@@ -1,7 +1,4 @@
-/**
- * Your node says "saved" although no majority has the value, so a later read on the other side may miss it. How can
- * the answer say that the write may or may not take effect?
- */
+/** Without a majority, a write may or may not take effect. How can the answer say so? */
 import type { InDoubt, Pending } from "lightcone/protocols/abd";
 
 const rule = ({ f, phase }: Pending): InDoubt =>

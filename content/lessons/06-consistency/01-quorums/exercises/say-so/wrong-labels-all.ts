@@ -1,7 +1,4 @@
-/**
- * The client learns less than the node knows. "Perhaps written" leaves the client in doubt: may it send the write to
- * another node? In one of the two phases, no other node knows the value yet. What can the node say then?
- */
+/** After "maybe saved", the client can't safely try another node. When does the node know better than "maybe"? */
 import type { InDoubt, Pending } from "lightcone/protocols/abd";
 
 const rule = ({ f, phase }: Pending): InDoubt => "label";

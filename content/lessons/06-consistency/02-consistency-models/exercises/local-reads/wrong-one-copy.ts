@@ -1,4 +1,6 @@
-/** A read gets no answer while its node is cut off. What would a node have to know to be sure that its own copy is current? */
+/**
+ * The links between the nodes are cut here. What would a node have to know to be sure that its own copy is current?
+ */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type ScoreOperation = { f: "write"; value: number } | { f: "read" };

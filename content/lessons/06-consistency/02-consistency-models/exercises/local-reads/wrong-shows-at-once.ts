@@ -1,4 +1,4 @@
-/** One client learns of the write, and a later read still misses it. What must all the other nodes know before one node shows or confirms a new value? */
+/** What must all the other nodes know before one node shows or confirms a new value? */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type ScoreOperation = { f: "write"; value: number } | { f: "read" };

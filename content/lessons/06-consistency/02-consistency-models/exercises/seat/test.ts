@@ -68,7 +68,10 @@ judge({
     const [reason, shows] = Object.entries(_honest)
       .map(([name, short]) => [name, historyOf(short)] as const)
       .find(([, history]) => !_accepts(history)) ?? ["accused", accused[0]!];
-    return fails(`It rejects ${accused.length} of them.`, { reason, shows });
+    return fails(
+      `Your specification rejects ${accused.length} of them, although every answer in them is right.`,
+      { reason, shows },
+    );
   },
 
   "the checker finds a seat that two people have": () => {

@@ -1,7 +1,4 @@
-/**
- * Ann has the seat, and in your specification, Ben gets it as well. A correct shop returns `false` to him, and the
- * checker reports an error. What does `reserve` have to check?
- */
+/** Ann has the seat, so a correct shop tells Ben `false`. What does your `reserve` check? */
 import type { Specification } from "lightcone/checkers";
 
 type Booking = { readonly f: "reserve" | "cancel"; readonly who: string };

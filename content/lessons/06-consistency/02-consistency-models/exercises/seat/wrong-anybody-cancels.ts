@@ -1,7 +1,4 @@
-/**
- * In your specification, Ben can cancel Ann's reservation. A correct shop returns `false` to him, and the checker
- * reports an error. What does `cancel` have to check?
- */
+/** Ben can't cancel Ann's reservation, so a correct shop tells him `false`. What does your `cancel` check? */
 import type { Specification } from "lightcone/checkers";
 
 type Booking = { readonly f: "reserve" | "cancel"; readonly who: string };

@@ -1,7 +1,4 @@
-/**
- * Ben tries to cancel Ann's reservation, and `cancel` returns `false`. In your specification, the seat is free
- * afterwards. Should Ann lose her seat because of this?
- */
+/** Ben tries to cancel Ann's reservation, and is told `false`. Who has the seat afterward in your specification? */
 import type { Specification } from "lightcone/checkers";
 
 type Booking = { readonly f: "reserve" | "cancel"; readonly who: string };

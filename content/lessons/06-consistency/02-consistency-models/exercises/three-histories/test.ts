@@ -16,7 +16,10 @@ const _between = (
   kept: ConsistencyModel,
   broken: ConsistencyModel,
 ) => {
-  if (intervals.length > most) return fails(`It has ${intervals.length} operations.`, { reason: "too long" });
+  if (intervals.length > most)
+    return fails(`Your history has ${intervals.length} operations, which is more than the task allows.`, {
+      reason: "too long",
+    });
   const shows = historyOf(intervals);
   const findings = classify(shows);
   const of = (wanted: ConsistencyModel) => findings.find(({ model }) => model === wanted)!.finding;
@@ -27,7 +30,13 @@ const _between = (
   if (good.kind !== "holds")
     return fails(`“${kept}” ${good.kind}: ${good.why}`, { reason: `not ${kept}`, shows });
   const reason = broken === "linearizable" && !_overlaps(intervals) ? "nobody is late" : `still ${broken}`;
-  return bad.kind === "fails" || fails(`It also satisfies “${broken}”.`, { reason, shows });
+  return (
+    bad.kind === "fails" ||
+    fails(`Your history still satisfies “${broken}”, the model that it's supposed to break.`, {
+      reason,
+      shows,
+    })
+  );
 };
 
 judge({

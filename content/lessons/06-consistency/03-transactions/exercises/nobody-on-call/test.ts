@@ -20,7 +20,7 @@ judge({
     const staying = Object.keys(_deputies).find((doctor) => final[doctor.toLowerCase()] !== 0);
     return !staying || fails(`${staying} is still on call.`, { reason: staying });
   },
-  "all three doctors were on call at first": () => {
+  "each doctor sees the deputy still on call": () => {
     const reads = _outcome().steps.rows.filter(([, step]) => step.startsWith("read"));
     return (
       reads.every(([, , result]) => !result.includes("= 0")) ||

@@ -1,7 +1,4 @@
-/**
- * Ann stays, because her snapshot shows that Ben has left. Each doctor has to miss the write of the deputy. Which
- * line must come before Ben's commit?
- */
+/** Ann's snapshot shows that Ben has left, but she has to miss his write. Which line must come before his commit? */
 const onCall = `
   start: ann = 1, ben = 1, cem = 1
   Cem: read cem, ann

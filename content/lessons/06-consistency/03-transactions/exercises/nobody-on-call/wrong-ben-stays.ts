@@ -1,7 +1,4 @@
-/**
- * Ben stays, because his snapshot shows that Cem has left. Each doctor has to miss the write of the deputy. Which
- * line must come before Cem's commit?
- */
+/** Ben's snapshot shows that Cem has left, but he has to miss that write. Which line must come before Cem's commit? */
 const onCall = `
   start: ann = 1, ben = 1, cem = 1
   Ann: read ann, ben

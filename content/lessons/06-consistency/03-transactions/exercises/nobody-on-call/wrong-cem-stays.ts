@@ -1,6 +1,5 @@
 /**
- * Cem stays, because his snapshot shows that Ann has left. When does a transaction get its snapshot, and which
- * commit must come after that?
+ * Cem's snapshot shows that Ann has left. When does a transaction get its snapshot, and which commit must come later?
  */
 const onCall = `
   start: ann = 1, ben = 1, cem = 1

@@ -1,6 +1,6 @@
 /**
- * In this interleaving, the total does not end at 50. Which values does each client decide from? A lock helps only if
- * the other client needs the same lock, and only if you take it before you read these values.
+ * A lock helps only if the other client needs the same one, and only if you take it before you read. Which balances
+ * does each client rely on?
  */
 // Ann runs withdrawal("checking", "savings"), and Ben runs withdrawal("savings", "checking").
 const withdrawal = (own: string, other: string): string[] => [

@@ -1,6 +1,6 @@
 /**
- * Real time does not contradict this history. Ben may miss a write if he begins before its commit. He has to begin
- * after Ann's commit, and still read the old price.
+ * Missing a write is fine if Ben begins before its commit. He has to begin after Ann's commit, and still read the old
+ * price.
  */
 const staleRead = `
   start: price = 10

@@ -3,7 +3,8 @@ import { fails, judge, overInputs } from "@lightcone/checkers/judge";
 function _expect(replay: Replay, moments: readonly number[], expected: number | null) {
   const answer = deadline(replay, moments);
   if (answer === expected) return true;
-  const sentence = `For the moments ${moments.join(", ")}, your answer is ${answer}.`;
+  const good = moments.filter((moment) => replay(moment).isStopped).join(", ") || "none";
+  const sentence = `Of the moments ${moments.join(", ")}, these work: ${good}. You return ${answer} instead of ${expected}.`;
   if (answer === null) return fails(sentence, { reason: "early" });
   if (!moments.includes(answer)) return fails(sentence, { reason: "unknown" });
   if (expected !== null && answer < expected) return fails(sentence, { reason: "early" });

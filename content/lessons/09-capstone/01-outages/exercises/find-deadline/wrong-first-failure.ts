@@ -1,6 +1,4 @@
-/**
- * An intervention at your moment does not stop the outage. Which moment was the last one that did?
- */
+/** Your moment is already too late. Which was the last one that worked? */
 function deadline(replay: Replay, moments: readonly number[]): number | null {
   return moments.find((moment) => !replay(moment).isStopped) ?? null;
 }

@@ -18,7 +18,12 @@ const _forwardOnly = (slow: number, fast: number) =>
 function _atTheEnd(slow: number, fast: number, holds: (dns: Dns) => boolean) {
   const run = simulate(_with(slow, fast), { nodes: _nodes, model: network(null), until: { timeMs: 30_000 } });
   const dns = statesOf(run, "DNS").at(-1)!.state;
-  const sentence = `Slow has plan ${slow}, and Fast has plan ${fast}. In the end, plan ${dns.active} is active, and these plans exist: ${dns.stored.join(", ")}.`;
+  const newest = Math.max(slow, fast);
+  const outdated = dns.stored.filter((plan) => plan < newest - 3);
+  const sentence =
+    dns.active === newest
+      ? `Plan ${newest} is active, but after the clean-up, DNS still stores the old plan ${outdated.join(" and plan ")}.`
+      : `${slow > fast ? "Slow" : "Fast"} brings the newest plan, ${newest}, but DNS ends up with plan ${dns.active}.`;
   return holds(dns) || fails(sentence, { shows: run });
 }
 

@@ -1,3 +1,3 @@
-/** The newest plan never becomes active. Which plans does DNS have to accept? */
+/** Which plans does DNS have to accept? */
 const mayApply: DnsRule = () => false;
 const mayDelete: DnsRule = () => true;

@@ -1,3 +1,3 @@
-/** Old plans now pile up forever. Which plans can the clean-up safely delete? */
+/** Which plans can the clean-up safely delete? */
 const mayApply: DnsRule = (plan, dns) => plan > dns.active;
 const mayDelete: DnsRule = () => false;

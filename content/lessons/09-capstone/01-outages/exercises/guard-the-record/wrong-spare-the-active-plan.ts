@@ -1,6 +1,3 @@
-/**
- * The name can still lose its addresses. Look at the order of the late write and the clean-up: either
- * of them can come first. What does DNS know when the late write arrives?
- */
+/** The late write can come before or after the clean-up. What could DNS check at the moment it arrives? */
 const mayApply: DnsRule = () => true;
 const mayDelete: DnsRule = (plan, dns) => plan !== dns.active;

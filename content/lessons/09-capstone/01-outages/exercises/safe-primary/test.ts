@@ -4,7 +4,7 @@ import { judge, overInputs } from "@lightcone/checkers/judge";
 function _expect(east: string, west: string, expected: string) {
   const answer = safePrimary([...east], [...west]);
   const logs = `East has [${[...east].join(", ")}], and West has [${[...west].join(", ")}]`;
-  return answer === expected || `${logs}. Your answer is "${answer}".`;
+  return answer === expected || `${logs}. You choose "${answer}".`;
 }
 
 function _afterReplay(freezeS: number, expected: string) {
