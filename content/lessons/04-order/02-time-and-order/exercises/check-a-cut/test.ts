@@ -87,9 +87,10 @@ judge({
     if (!first) return true;
     const isStrict = rejected.every(({ endsWithDeliveredSend }) => endsWithDeliveredSend);
     return fails(
-      `You reject ${first.name}, but it's consistent: no message arrives before the cut that was sent after it.`,
+      `You reject ${first.name}, but it's consistent: every message received before it was also sent before it.`,
       {
         reason: first === _cuts[0] ? "start" : isStrict ? "strict" : "other",
+        advice: "Nodes needn't be in step. All that matters is whether one knows of an event beyond the cut.",
         ..._pictureOf(first),
       },
     );

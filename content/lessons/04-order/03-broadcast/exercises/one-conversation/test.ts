@@ -115,21 +115,11 @@ testService<_Phone, never, never>(
     },
     scenarios: {
       "one post reaches every screen": _chatting(["A", "B", "C"], [0], 3),
-      "the chat works when two phones post at once": _chatting(["A", "B"], [0, 1], 10),
-      "the chat works when one phone posts several times in a row": _chatting(["A", "B", "C"], [0, 0, 0], 12),
-      "the chat works when four phones talk at once": _chatting(
-        ["P", "Q", "R", "S"],
-        [0, 1, 0, 2, 1, 3, 0, 2],
-        16,
-      ),
-      "the chat works when a message is three seconds late": _chatting(
-        ["A", "B", "C"],
-        [0, 1, 0, 0],
-        6,
-        3_000,
-        [[0, 1, 1]],
-      ),
-      "the chat works when one phone posts 13 times, and its first messages are late": _chatting(
+      "two phones post at the same time": _chatting(["A", "B"], [0, 1], 10),
+      "one phone posts several times in a row": _chatting(["A", "B", "C"], [0, 0, 0], 12),
+      "four phones all talk at once": _chatting(["P", "Q", "R", "S"], [0, 1, 0, 2, 1, 3, 0, 2], 16),
+      "one message is three seconds late": _chatting(["A", "B", "C"], [0, 1, 0, 0], 6, 3_000, [[0, 1, 1]]),
+      "one phone posts 13 times, and its first messages are late": _chatting(
         ["A", "B", "C"],
         _texts.map(() => 0),
         6,
@@ -139,7 +129,7 @@ testService<_Phone, never, never>(
           [0, 2, 1],
         ],
       ),
-      "the chat works when messages of a long conversation are eleven seconds late": _chatting(
+      "several messages of a long conversation are eleven seconds late": _chatting(
         ["A", "B"],
         _texts.map((_, i) => i % 2),
         2,

@@ -1,4 +1,6 @@
-/** @evidence */
+/**
+ * Posts can arrive out of order. When the missing one comes in, does the phone release all those that waited for it?
+ */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 /** The texts that have arrived, by number, and the number that is due. */

@@ -1,4 +1,4 @@
-/** @evidence */
+/** More than ten posts can be waiting here. Does your queue keep them all, and compare their numbers as numbers? */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type Inbox = { next: number; texts: Record<number, string> };

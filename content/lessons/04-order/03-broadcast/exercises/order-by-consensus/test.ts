@@ -31,6 +31,21 @@ const _breaking = (property: string) =>
     violations.some((each) => each.property === property && each.event === violations[0]!.event),
   );
 
+/** A table of posts would scroll, and hide the start of a screen. */
+const _drawn = (run: ReturnType<typeof _simulate>) =>
+  run.drawn({
+    view: ({ screen, decisions }, { self }) =>
+      self === "Consensus" ? { batches: decisions.length } : { screen: [...screen].join(", ") || "empty" },
+    label: ({ type, instance }) => ({ Propose: `proposal ${instance}`, Decide: `batch ${instance}` })[type],
+    narrate({ node, from, message, state }) {
+      if (!message) return undefined;
+      if (message.type === "Post") return `${node}'s phone stores “${message.text}”.`;
+      const batch = `“${String(message.batch).replaceAll("+", ", ")}”`;
+      if (message.type === "Propose") return `${from} proposes ${batch} as batch ${message.instance}.`;
+      return `${node} learns that batch ${message.instance} is ${batch}, and shows “${[...state.screen].join(", ")}”.`;
+    },
+  });
+
 /** The sentence gets the phone that has just broken the property, and all screens at that moment. */
 function _keeps(property: string, sentence: (phone: number, screens: Texts[]) => string) {
   const run = _breaking(property);
@@ -39,7 +54,7 @@ function _keeps(property: string, sentence: (phone: number, screens: Texts[]) =>
   const screens = run.worldAt(event).nodes.map(({ state }) => state?.screen ?? []);
   // A run with a violation would be shrunk, and then might not fit the sentence.
   const shows = _simulate(_runs().indexOf(run) + 1, withConsensus(_script, { propose, decide }));
-  return fails(sentence(run.trace.events.node.at(event), screens), { shows, event });
+  return fails(sentence(run.trace.events.node.at(event), screens), { shows: _drawn(shows), event });
 }
 
 function _extraPost(phone: number, screens: Texts[]) {

@@ -48,7 +48,7 @@ const _chargedTwice = (days: typeof _bad, outside: Outside) => {
   const { property } = day.violations[0]!;
   const says =
     property === once
-      ? "A customer orders one lamp, and her card is charged twice."
+      ? "A repeated charge goes through, and a customer pays twice for one order."
       : `“${property}” is violated.`;
   return _fails(says, { shows: day.drawn(shopPicture(_used, outside)) });
 };
@@ -78,7 +78,7 @@ judge({
     const says =
       slow === Infinity
         ? "No order is ever completed."
-        : `One order in twenty takes ${Math.round(slow)} ms or longer.`;
+        : `One order in twenty takes at least ${Math.round(slow)} ms.`;
     return slow <= 400 || _fails(says, { reason: "slow" });
   },
 

@@ -8,6 +8,7 @@ import {
   drop,
   type Fault,
   restart,
+  type SceneEvent,
   simulate,
 } from "@lightcone/simulation";
 
@@ -76,6 +77,20 @@ function _label({ type, headers, status }: DrawnMessage) {
     : `charge, key “${key.length > 12 ? `…${key.slice(-6)}` : key}”`;
 }
 
+function _caption({ node, message, sent: [next], before, state }: SceneEvent<Partial<ServiceState>>) {
+  if (node === "bank") {
+    if (!(state?.charges > (before?.charges ?? 0))) return message !== null && "A request reaches the bank.";
+    return state.charges > 1
+      ? "The bank finds no key that it knows, so it charges the card again."
+      : "The bank charges the card.";
+  }
+  const hears = message ? ` gets status ${message.status}, and` : "";
+  if (state?.results?.length > (before?.results?.length ?? 0))
+    return `The shop${hears} ends with “${state.results.at(-1)}”.`;
+  if (!next) return message !== null && `The shop gets status ${message.status}.`;
+  return `The shop${hears} sends a request for a charge.`;
+}
+
 function _play(day: _Day) {
   const { orders = [7], faults = [] } = day;
   const shop: Service = async ({ report }) => {
@@ -97,7 +112,7 @@ function _play(day: _Day) {
                 shouldBe: charges > orders.length ? `${orders.length}×` : undefined,
               },
             },
-      picture: { label: _label },
+      picture: { label: _label, narrate: _caption },
     },
   );
   return simulate(services, {
@@ -125,7 +140,10 @@ function _isSettled(run: _Run, day: _Day) {
   const orders = day.orders?.length ?? 1;
   const truth = day.isDeclined ? "declined" : "paid";
   const wrong = results.find((result) => result !== truth);
-  const because = (sentence: string) => fails(sentence, { shows: run });
+  const lastOfShop = run.trace.events.state.findLastIndex(
+    (_, event) => run.trace.events.node.at(event) === 0,
+  );
+  const because = (sentence: string) => fails(sentence, { shows: run, event: lastOfShop });
   const bought = orders === 1 ? "one order" : `${orders} orders`;
   const charged = ["never charged", "charged once", "charged twice"][charges] ?? `charged ${charges} times`;
   if (charges > orders)

@@ -49,11 +49,11 @@ type _Run = ReturnType<typeof _simulate>;
 
 const _grantsIn = ({ history }: _Run) => history.filter(({ kind }) => kind === "ok");
 
-/** Shows the run at a client's last event up to this time. */
-function _shownAt(run: _Run, client: string, at: number) {
+/** Shows the run at a node's last event up to this time. */
+function _shownAt(run: _Run, node: string, at: number) {
   const { events } = run.trace;
   const event = events.state.findLastIndex(
-    (_, i) => run.names[events.node.at(i)] === client && events.at.at(i) <= at,
+    (_, i) => run.names[events.node.at(i)] === node && events.at.at(i) <= at,
   );
   const shows = run.drawn({
     label: ({ type, result }, { operation }) =>
@@ -98,7 +98,7 @@ function _isInTime(run: _Run, { crashed, withinMs = 3000 }: _Case) {
     !waiting ||
     fails(`${waiting.client} asks for the lock, and doesn't get it within the ${withinMs} ms allowed.`, {
       reason: "waits",
-      ..._shownAt(run, waiting.client, waiting.at + 1000 * withinMs),
+      ..._shownAt(run, waiting.client.replace("'s client", ""), waiting.at + 1000 * withinMs),
     })
   );
 }

@@ -102,7 +102,7 @@ function _flawIn({ run, payments }: _Played) {
       );
     if (reached.length === 0 && untried)
       return flaw(
-        `${refusedBy.length > 0 ? `is refused by ${[...new Set(refusedBy)].join(" and ")}` : "goes nowhere"}, and your balancer never tries ${untried}`,
+        `${refusedBy.length > 0 ? `is refused by ${[...new Set(refusedBy)].join(" and ")}` : "goes nowhere"}, and your balancer never offers it to ${untried}`,
         "untried",
       );
     if (outcome !== expected) return flaw(`gives its caller ${outcome} instead of ${expected}`, "outcome");

@@ -104,7 +104,9 @@ function _readsAtOnce(reader: _Name, nth: number) {
   if (!answer) return fails("Version 2 tries to set 12, and Ann gets no result.", { shows: run });
   const says = `Version 2 sets 12 euros, but right after setPrice returns, version ${reader[1]} reads ${_inWords(answer.result ?? null)}.`;
   if (answer.result === 12) return true;
-  return fails(says, { shows: run, reason: _reads(reader, ["v2", 12]) === true ? "late" : "never" });
+  const { events } = run.trace;
+  const event = events.state.findLastIndex((_, i) => events.at.at(i) <= answer.at);
+  return fails(says, { shows: run, event, reason: _reads(reader, ["v2", 12]) === true ? "late" : "never" });
 }
 
 type _Write = readonly [_Name, number];

@@ -71,17 +71,17 @@ testService(scoreboard as never, {
         faults: _linksOf(_three).map((link) => clog(...link, { atMs: 2_050 })),
       }),
     ),
-    "reads are right while a message of a write is late": _scenario(_three, 36, 4_000, (seed) => ({
+    "clients read while a message of a write is late": _scenario(_three, 36, 4_000, (seed) => ({
       lines: [_write(_pick(_three, seed / 18), 0, 1), ...[60, 1_500].flatMap((ms) => _reads(_three, ms))],
       faults: [_late(seed)],
     })),
-    "all nodes agree on the order of overlapping writes": _scenario(_four, 20, 1_020, (seed) => ({
+    "several writes overlap": _scenario(_four, 20, 1_020, (seed) => ({
       lines: [
         ...[0, 1, 0, 2].map((place, i) => _write(_pick(_four, seed + place), 3 * i, 9 - i)),
         ...[10, 300].flatMap((ms) => _reads(_four, ms)),
       ],
     })),
-    "overlapping writes work even if many messages are late": _scenario(_three, 60, 6_000, (seed) => ({
+    "writes overlap while many messages are late": _scenario(_three, 60, 6_000, (seed) => ({
       lines: [
         ...[0, 1, 2].map((i) => _write(_pick(_three, seed + i * (seed >> 2)), 70 * i, 9 - i)),
         ...[100, 250, 400, 550, 700, 1_500].flatMap((ms) => _reads(_three, ms)),
@@ -96,23 +96,18 @@ testService(scoreboard as never, {
     "reads are answered although nobody ever writes": _scenario(_three, 1, 1_020, () => ({
       lines: _reads(_three, 0),
     })),
-    "the register works when a write overlaps a burst of writes at another node": _scenario(
-      _three,
-      24,
-      4_000,
-      (seed) => {
-        const [busy, other] = _pick(_linksOf(_three), seed);
-        const burst = Array.from({ length: _pick([2, 3, 4, 5], seed / 6) }, (_, i) => _write(busy, i, i + 1));
-        return {
-          lines: [...burst, _write(other, 0, 9), ..._reads(_three, 1_500)],
-          // Each of the two hears late of the other's writes.
-          faults: Array.from({ length: 12 }, (_, i) => i + 1).flatMap((nth) => [
-            delay(busy, other, { nth, forMs: 60 }),
-            delay(other, busy, { nth, forMs: 60 }),
-          ]),
-        };
-      },
-    ),
+    "a write overlaps a burst of writes at another node": _scenario(_three, 24, 4_000, (seed) => {
+      const [busy, other] = _pick(_linksOf(_three), seed);
+      const burst = Array.from({ length: _pick([2, 3, 4, 5], seed / 6) }, (_, i) => _write(busy, i, i + 1));
+      return {
+        lines: [...burst, _write(other, 0, 9), ..._reads(_three, 1_500)],
+        // Each of the two hears late of the other's writes.
+        faults: Array.from({ length: 12 }, (_, i) => i + 1).flatMap((nth) => [
+          delay(busy, other, { nth, forMs: 60 }),
+          delay(other, busy, { nth, forMs: 60 }),
+        ]),
+      };
+    }),
     "reads are current and local after many writes, some of the same value": _scenario(
       _four,
       4,
@@ -132,43 +127,33 @@ testService(scoreboard as never, {
       },
     ),
     // A design with three rounds suffers the three delays one after another.
-    "the register works when messages between two of four nodes are five seconds late": _scenario(
-      _four,
-      24,
-      17_000,
-      (seed) => {
-        const [from, to] = _pick(_linksOf(_four), seed);
-        return {
-          lines: [_write(from, 0, 1), ...[300, 4_500].flatMap((ms) => _reads(_four, ms))],
-          faults: [1, 2, 3]
-            .slice(_pick([0, 1], seed / 12))
-            .map((nth) => delay(from, to, { nth, forMs: 5_000 })),
-        };
-      },
-    ),
-    "the register works when all four nodes write, and one of them hears late of two others": _scenario(
-      _four,
-      24,
-      10_000,
-      (seed) => {
-        const [first, second] = _pick(_linksOf(_four), seed);
-        const others = _four.filter((node) => node !== first && node !== second);
-        const [third, last] = _pick(_linksOf(others), seed / 12);
-        return {
-          lines: [
-            _write(first, 0, 1),
-            _write(second, 0, 2),
-            _write(third, 60, 3),
-            _write(last, 60, 4),
-            ..._reads(_four, 2_000),
-          ],
-          faults: [second, third].flatMap((from) =>
-            [1, 2, 3, 4].map((nth) => delay(from, last, { nth, forMs: 200 })),
-          ),
-        };
-      },
-    ),
-    "a node answers all the reads that pile up while a message of a write is late": _scenario(
+    "messages between two of four nodes are five seconds late": _scenario(_four, 24, 17_000, (seed) => {
+      const [from, to] = _pick(_linksOf(_four), seed);
+      return {
+        lines: [_write(from, 0, 1), ...[300, 4_500].flatMap((ms) => _reads(_four, ms))],
+        faults: [1, 2, 3]
+          .slice(_pick([0, 1], seed / 12))
+          .map((nth) => delay(from, to, { nth, forMs: 5_000 })),
+      };
+    }),
+    "all four nodes write, and one of them hears late of two others": _scenario(_four, 24, 10_000, (seed) => {
+      const [first, second] = _pick(_linksOf(_four), seed);
+      const others = _four.filter((node) => node !== first && node !== second);
+      const [third, last] = _pick(_linksOf(others), seed / 12);
+      return {
+        lines: [
+          _write(first, 0, 1),
+          _write(second, 0, 2),
+          _write(third, 60, 3),
+          _write(last, 60, 4),
+          ..._reads(_four, 2_000),
+        ],
+        faults: [second, third].flatMap((from) =>
+          [1, 2, 3, 4].map((nth) => delay(from, last, { nth, forMs: 200 })),
+        ),
+      };
+    }),
+    "many reads arrive at one node while a message of a write is late": _scenario(
       _three,
       18,
       4_000,

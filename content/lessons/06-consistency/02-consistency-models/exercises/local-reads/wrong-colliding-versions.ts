@@ -1,4 +1,4 @@
-/** @evidence */
+/** One node takes a burst of writes while another takes one. Can two of them end up with the same version? */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type ScoreOperation = { f: "write"; value: number } | { f: "read" };

@@ -1,4 +1,7 @@
-/** @evidence */
+/**
+ * All four nodes write here, and one hears late from two others. Are your versions still unique, and ordered the same
+ * way everywhere?
+ */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type ScoreOperation = { f: "write"; value: number } | { f: "read" };

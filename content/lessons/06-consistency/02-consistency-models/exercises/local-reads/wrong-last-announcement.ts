@@ -1,4 +1,7 @@
-/** @evidence */
+/**
+ * Messages about overlapping writes arrive late and out of order here. Can a node answer a read without knowing of the
+ * newest write, or forget it when an older one arrives?
+ */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type ScoreOperation = { f: "write"; value: number } | { f: "read" };

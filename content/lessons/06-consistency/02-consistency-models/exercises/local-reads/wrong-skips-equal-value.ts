@@ -1,4 +1,7 @@
-/** @evidence */
+/**
+ * This run has a dozen writes, and some repeat a value. Does each one release the waiting reads, even with an unchanged
+ * value or a two-digit version?
+ */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type ScoreOperation = { f: "write"; value: number } | { f: "read" };

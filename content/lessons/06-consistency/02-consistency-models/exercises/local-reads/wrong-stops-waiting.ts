@@ -1,4 +1,7 @@
-/** @evidence */
+/**
+ * One of four nodes gets some messages five seconds late. Does a write wait for every node, and a read for that write,
+ * however long it takes?
+ */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type ScoreOperation = { f: "write"; value: number } | { f: "read" };

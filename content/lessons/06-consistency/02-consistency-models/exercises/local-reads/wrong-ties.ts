@@ -1,4 +1,7 @@
-/** @evidence */
+/**
+ * Several nodes accept writes at almost the same moment. Do all nodes agree on which one is the newest, even after a
+ * tie?
+ */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type ScoreOperation = { f: "write"; value: number } | { f: "read" };

@@ -1,4 +1,4 @@
-/** @evidence */
+/** @like wrong-stops-waiting */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type ScoreOperation = { f: "write"; value: number } | { f: "read" };

@@ -1,4 +1,4 @@
-/** @evidence */
+/** @like wrong-skips-equal-value */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type ScoreOperation = { f: "write"; value: number } | { f: "read" };

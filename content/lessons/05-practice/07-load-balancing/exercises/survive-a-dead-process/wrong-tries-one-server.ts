@@ -1,0 +1,23 @@
+/** A refused payment was never sent, so another server can safely take it. What does your code do after a refusal? */
+function isRefusal(error: unknown) {
+  const { cause } = error as { cause?: { code?: string } };
+  return cause?.code === "ECONNREFUSED";
+}
+
+function failover(names: string[]) {
+  const servers = names.map((name) => ({ name, open: 0 }));
+
+  return async function forward(path: string) {
+    let server = servers[0]!;
+    for (const other of servers) {
+      if (other.open < server.open) server = other;
+    }
+    server.open++;
+    try {
+      const signal = AbortSignal.timeout(500);
+      return await fetch(`http://${server.name}${path}`, { signal });
+    } finally {
+      server.open--;
+    }
+  };
+}
