@@ -1,2 +1,2 @@
-/** Counts only grow. What if they are equal to the sender's, and what if the receiver has seen more? */
+/** Counts only grow. What should happen if the receiver has seen exactly as much as the sender, or more? */
 const causal: Rule = (post, counts) => Object.keys(counts).every((node) => post.seen[node] === counts[node]);

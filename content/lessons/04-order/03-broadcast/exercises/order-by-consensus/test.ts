@@ -95,7 +95,7 @@ judge({
     const missing = _all.find((text) => !screens[phone]!.includes(text));
     return fails(
       `“${missing}” was posted, but when the run ends, ${friends[phone]}'s phone doesn't show it.`,
-      { shows: run },
+      { shows: _drawn(run) },
     );
   },
 

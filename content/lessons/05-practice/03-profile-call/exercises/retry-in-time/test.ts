@@ -71,10 +71,9 @@ function _story({ replies, takesMs, callsAtMs, ending, endedAtMs }: _Played) {
     503: "answers 503",
     silence: "stays silent",
   };
-  const phases = new Set(replies).size === 1 ? replies.slice(0, 1) : replies;
-  const service = phases
-    .map((reply, i) => (reply === 200 && i > 0 ? "recovers" : words[reply]))
-    .join(", then ");
+  const phases = replies.map((reply, i) => (reply === 200 && i > 0 ? "recovers" : words[reply]));
+  if (phases[0] === phases[1]) phases.splice(0, 2, `${phases[0]} twice`);
+  const service = new Set(replies).size === 1 ? words[replies[0]!] : phases.join(", then ");
   const calls = callsAtMs.length === 1 ? "1 call" : `${callsAtMs.length} calls`;
   const end = endedAtMs === Infinity ? "is still running after 1500 ms" : `${ending} after ${endedAtMs} ms`;
   return `The service ${service}. Your function makes ${calls} and ${end}`;

@@ -1,4 +1,4 @@
-/** The third call would have succeeded. Which condition ends your loop? */
+/** The service would answer a third call. What ends your loop before that answer is in? */
 async function getWithin(url: string, limitMs: number) {
   const deadline = Date.now() + limitMs;
   for (let attempt = 1; attempt <= 2; attempt++) {

@@ -154,7 +154,7 @@ function _isSettled(run: _Run, day: _Day) {
   if (results.length < orders)
     return because(
       run.endedBy === "quiescence"
-        ? "No answer is on its way, but the shop waits forever, so the order stays pending."
+        ? "The shop waits forever for an answer that never comes, so the order stays pending."
         : `After ${Math.round(run.end.timeMs / 1000)} seconds, the shop still hasn't returned “paid” or “declined”.`,
     );
   if (wrong !== undefined)
@@ -163,7 +163,10 @@ function _isSettled(run: _Run, day: _Day) {
       _shownWhen(run, (shop) => shop.results?.includes(wrong)),
     );
   if (!day.isDeclined && charges < orders)
-    return because(`The shop considers ${bought} settled, but the card is ${charged}.`);
+    return fails(
+      `The shop considers ${bought} settled, but the card is ${charged}.`,
+      _shownWhen(run, (shop) => shop.results?.length === orders),
+    );
   return true;
 }
 

@@ -1,4 +1,7 @@
-/** Did the store accept its write? And if so, could the other worker have changed the count since this one read it? */
+/**
+ * A sale counts only if the store accepts the write, and the write builds on a count read with the same token. Does
+ * your worker make sure of both?
+ */
 import { type Service } from "lightcone/services";
 
 const sellUntilSaved: Service = async ({ self, report }) => {
