@@ -1,4 +1,4 @@
-/** When does your balancer give it its next chance? */
+/** When does your balancer give a server that has refused its next chance? */
 function isRefusal(error: unknown) {
   const { cause } = error as { cause?: { code?: string } };
   return cause?.code === "ECONNREFUSED";
