@@ -1,5 +1,4 @@
 /** What a failed check says about a violation of one of Raft's properties. */
-import { listed } from "@lightcone/base";
 import type { NodeView, Properties, SceneEvent } from "@lightcone/simulation";
 import { type Log, termAt } from "./log.ts";
 import {
@@ -40,7 +39,7 @@ export const explain: NonNullable<Properties<State>["explain"]> = {
     )!;
     const both = `${rival.node} and ${node} are both elected leader of term ${state.term}`;
     const voters = state.votes.filter((voter) => rival.state.votes.includes(voter));
-    return voters.length > 0 ? `${both}, because ${listed(voters)} voted for both.` : `${both}.`;
+    return voters.length > 0 ? `${both}, because ${voters.join(" and ")} voted for both.` : `${both}.`;
   },
   [leaderAppendOnly]: (_, { node, state }) =>
     `${node} loses an entry of its own log in term ${state.term}, although it was elected to lead that term.`,

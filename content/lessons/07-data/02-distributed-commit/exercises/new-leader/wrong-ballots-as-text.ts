@@ -1,4 +1,4 @@
-/** @evidence */
+/** Your rule works for ballots 1, 2 and 3. How does it compare ballot 9 with ballot 10? */
 import type { Vote } from "lightcone/protocols/atomic-commit";
 
 type Proposal = { ballot: number; vote: Vote };

@@ -3,6 +3,7 @@ import {
   asynchronous,
   constant,
   delay,
+  executionOf,
   type Fault,
   links,
   partition,
@@ -50,6 +51,15 @@ const _unanswered = ({ history }: Run) =>
     : null;
 const _quoted = (texts: string[], separator = ", ") => texts.map((text) => `“${text}”`).join(separator);
 
+/** The event in which the user gets this text as the answer to a final read. */
+function _eventOfRead(run: Run, text: string) {
+  const { events, envelopes, messages } = executionOf(run, { limit: Infinity });
+  return events.findLastIndex(({ envelope = -1 }) => {
+    const { type, result } = Object(messages[envelopes[envelope]?.message ?? -1]);
+    return type === "Reply" && String(result) === text;
+  });
+}
+
 function _endsWith(allowed: string[], script: _Script, faults: Fault[] = [], readMs?: number) {
   const run = simulate(sharedText, _setup(script, faults, readMs));
   const [texts, late] = [_replies(run, "read"), _unanswered(run)];
@@ -57,6 +67,10 @@ function _endsWith(allowed: string[], script: _Script, faults: Fault[] = [], rea
   if (new Set(texts).size > 1)
     return fails(`A, B and C should end with the same text, but they show ${_quoted(texts)}.`, {
       reason: "differ",
+      event: _eventOfRead(
+        run,
+        texts.find((text) => !allowed.includes(text)) ?? texts.findLast((text) => text !== texts[0])!,
+      ),
       shows: run,
     });
   return (

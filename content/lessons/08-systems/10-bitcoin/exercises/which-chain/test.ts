@@ -54,7 +54,7 @@ const _explored = ({ protocol, options }: typeof _equal) => {
   const explain = Object.fromEntries(names.map((name) => [name, _wrongChoice]));
   const view: typeof protocol.view = (state, context) => ({
     ...protocol.view!(state, context),
-    role: `work: ${state.blocks[state.tip]!.work}`,
+    role: `work: ${Number(state.blocks[state.tip]!.work.toFixed(2))}`,
   });
   const found = explore({ ...protocol, explain, view }, options);
   const property = _mistake();

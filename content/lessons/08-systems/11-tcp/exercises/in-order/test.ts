@@ -33,12 +33,13 @@ judge({
       },
     }),
 
-  "B reads a short text correctly in every order of events, with one lost and one repeated message": () =>
-    explore(_stream("Attack at dawn."), {
-      nodes: 2,
-      model: systemModel({ timing: asynchronous(), links: links({ loss: 0, duplication: 0 }) }),
-      bounds: { timeouts: 2, losses: 1, duplicates: 1 },
-    }),
+  "B always has a prefix of a short text, in every order of events, with one lost and one repeated message":
+    () =>
+      explore(_stream("Attack at dawn."), {
+        nodes: 2,
+        model: systemModel({ timing: asynchronous(), links: links({ loss: 0, duplication: 0 }) }),
+        bounds: { timeouts: 2, losses: 1, duplicates: 1 },
+      }),
 
   "a part that came early does not have to be sent again": () => {
     const text = _after([6, "there "], [12, "you"], [0, "Hello "]);
