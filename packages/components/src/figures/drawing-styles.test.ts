@@ -39,6 +39,7 @@ test("components and drawings share one class prefix, but no class by accident",
   const shared = [...names(withoutProperties(texts.join("\n")))].filter((name) => drawn.has(name));
   // Classes that the page styles on purpose: colors, the focus ring and the speed of dimming.
   // An overlay also gives the arrows of each run their own look, and slides enlarge the labels.
+  // Inspect makes the grid translucent, because its cursor is behind the drawing.
   expect(shared.sort()).toEqual([
     "lc-arrow",
     "lc-diagram",
@@ -52,6 +53,7 @@ test("components and drawings share one class prefix, but no class by accident",
     "lc-number",
     "lc-rail",
     "lc-role-label",
+    "lc-tick",
     "lc-way",
   ]);
 });
