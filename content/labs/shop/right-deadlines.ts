@@ -113,7 +113,7 @@ async function shipIfPaid(context: Context, notice: Notice) {
 export function shop() {
   const catalog = new Catalog();
   const receipts = new Map<string, object>();
-  const unansweredCharges = new Set<string>();
+  const maybePaid = new Set<string>();
   const backlog: Notice[] = [];
 
   const settle = (notice: Notice) => shipIfPaid(new Context(), notice).catch(() => backlog.push(notice));
@@ -131,20 +131,22 @@ export function shop() {
       const { order, card, items, total } = (await request.json()) as Order;
       if (receipts.has(order)) return reply(200, receipts.get(order));
       const purchase = JSON.stringify([order, items, total]);
-      if (!unansweredCharges.has(purchase)) {
+      if (!maybePaid.has(purchase)) {
         const prices = await Promise.all(items.map((item) => catalog.current(context, item)));
         if (prices.reduce((a, b) => a + b, 0) !== total) return reply(409);
       }
       const reservation = await context.post("http://stock/reservations", { order, items }, order);
       if (!reservation.ok) return reply(409);
-      unansweredCharges.add(purchase);
+      maybePaid.add(purchase);
       const charge = await context.post(
         "http://bank/charges",
         { order, card, amount: total },
         `charge:${order}`,
       );
-      unansweredCharges.delete(purchase);
-      if (charge.status === 402) return reply(402);
+      if (charge.status === 402) {
+        maybePaid.delete(purchase);
+        return reply(402);
+      }
       receipts.set(order, await json<object>(charge));
       return reply(200, receipts.get(order));
     },

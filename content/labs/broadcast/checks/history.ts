@@ -35,7 +35,7 @@ export function firstMissing(calls: readonly Call[], dueMs: (confirmedMs: number
         if (dueMs(earlier.endMs) < startMs && !values.has(value)) {
           const reader =
             operation.at === earlier.operation.at
-              ? "no longer lists"
+              ? "doesn't list"
               : `node ${operation.at} still doesn't list`;
           const says = `Node ${earlier.operation.at} ${earlier.operation.f === "read" ? "listed" : "confirmed"} the number ${value}, but ${reader} it ${ms(startMs - earlier.endMs)} later`;
           return { says, value, node: operation.at, sinceMs: earlier.endMs, readMs: startMs };

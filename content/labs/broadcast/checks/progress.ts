@@ -40,7 +40,7 @@ export function undelivered(
   const lacking = run.nodes.filter(
     (each) => (lastReads.get(each) as number[] | undefined)?.includes(value) === false,
   );
-  const says = `${missing.says}, although every node must have it within ${ms(withinMs)}${since}.`;
+  const says = `${missing.says}, although every running node must have it within ${ms(withinMs)}${since}.`;
   const details = {
     reason: "not delivered",
     node,

@@ -10,7 +10,7 @@ export const commonAdvice = {
   "a term has at most one leader":
     "Only a majority's votes make a leader, and only for that term. Does a leader step down when it enters a higher term?",
   "votes that count survive restarts":
-    "Does durable include both, and does sync() come before every request for votes and every vote, even a repeated one?",
+    "Does durable include the term and the vote, and does sync() come before every request for votes and every vote, even a repeated one?",
   "a leader has the votes of a majority":
     "In each new term, a leader must win more than half of the cluster again. Is every vote recorded in votedFor, counted once, and only in its own term?",
   "a leader has all entries committed in earlier terms":
@@ -40,7 +40,7 @@ export const commonAdvice = {
   "another result": "Store every result in the client's session, even false, and answer a retry from there.",
   unstable:
     "Does the leader keep sending heartbeats, and does each one restart the follower's election timer?",
-  "too many messages": "Send heartbeats only on a timer, at most every 25 ms.",
+  "too many messages": "Send heartbeats only on a timer, at least 25 ms apart.",
   "refusal restarts the timer":
     "A candidate that can't win must not delay the others. Restart the election timer for a vote only if you grant it.",
   "ignores a higher term":

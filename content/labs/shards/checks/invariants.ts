@@ -34,7 +34,7 @@ export const adviceOnFacts = {
   "only the log changes what a group serves":
     "Replicas agree only on their log. Propose each new configuration or shard, and adopt it in Committed.",
   "a group serves only its own shards":
-    "A shard that a group has lost must stay out of service, both before and after its data is deleted.",
+    "Serve only the shards that the adopted configuration gives to this group, whatever data it stores.",
   "no two groups serve a shard at once":
     "The old owner must stop before it sends the shard, and the new owner must wait for that very copy.",
   "not settled": "Does each group keep asking for the next configuration, skip none, and finish every move?",

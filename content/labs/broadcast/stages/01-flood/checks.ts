@@ -3,7 +3,7 @@ import { type Answer, checksOf, scenario, times } from "../../checks/scenario.ts
 
 const advice = {
   passOn:
-    "A number may need several hops. Does each node pass on every new one, and does an acknowledgment count only for the numbers that it names?",
+    "A number may need several hops. Does each node pass on every new one? If you use acknowledgments, each counts only for the numbers that it names.",
   droppedZero: "JavaScript treats 0 as false. Does an if, an || or a filter drop it?",
 };
 

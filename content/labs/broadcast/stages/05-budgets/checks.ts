@@ -21,7 +21,7 @@ export const checks = (answer: Answer) =>
       sentence: "16 nodes need at most 500 ms and 8 messages per broadcast",
       advice: {
         "not delivered":
-          "Each hop takes 50 ms, plus the wait for the next batch. How long does that add up to on the longest path?",
+          "Each hop takes 50 ms, plus the wait for the next batch. What does that add up to on the longest path?",
       },
       ...wide,
       broadcastsAt: times(broadcasts, 10),

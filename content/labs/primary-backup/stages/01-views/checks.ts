@@ -33,7 +33,7 @@ export function checks(answer: Answer) {
     return sent > 2_000
       ? fails(`The idle nodes send ${sent} messages in 3 seconds, but the limit is 2,000.`, {
           reason: "flood",
-          advice: "Ping only on a timer, at most every 25 ms.",
+          advice: "Ping only on a timer, at least 25 ms apart.",
         })
       : null;
   }

@@ -147,7 +147,8 @@ const checksOf = (answer: Answer) => ({
   "deaf-leader": directed(answer, {
     sentence: "heartbeats from an earlier term do not prevent an election",
     advice: {
-      "no leader": "A heartbeat from an earlier term must be refused. Does it restart the election timer?",
+      "no leader":
+        "A heartbeat from an earlier term must be refused. Does it restart the election timer by mistake?",
     },
     nodes: [5],
     seeds: 4,

@@ -82,7 +82,7 @@ export const checks = (answer: Answer) =>
       sentence: "the client keeps trying for 20 seconds, without flooding the network",
       advice: {
         "no progress":
-          "An outage can last for any time. Does the client set its timer again after every retry?",
+          "An outage can last arbitrarily long. Does the client set its timer again after every retry?",
       },
       scripts: { c1: every(5, put("x", "1"), get("x")) },
       faults: [clog("c1", "S", { atMs: 0, forMs: 20_000 })],
