@@ -12,7 +12,7 @@ export const commonAdvice = {
   "votes that count survive restarts":
     "Does durable include the term and the vote, and does sync() come before every request for votes and every vote, even a repeated one?",
   "a leader has the votes of a majority":
-    "In each new term, a leader must win more than half of the cluster again. Is every vote recorded in votedFor, counted once, and only in its own term?",
+    "A leader that enters a new term must step down, and win a majority again. Is every vote recorded in votedFor, counted once, and only in its own term?",
   "a leader has all entries committed in earlier terms":
     "Vote only for a candidate whose log is at least as up to date as yours.",
   "a snapshot covers only committed entries":

@@ -5,7 +5,7 @@ import type { Answer } from "../../checks/views.ts";
 
 const advice = {
   replaceOldData:
-    'A former primary returns with old data. Does the transfer replace all of it, even where the new value is ""?',
+    'A former primary returns, and has missed some writes. Does the transfer replace all its data, even where the new value is ""?',
   oldMessages:
     "A message can arrive twice, or several views late. Can an old view, copy, write or confirmation pass for a new one?",
 };

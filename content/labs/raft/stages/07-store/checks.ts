@@ -8,7 +8,7 @@ const advice = {
   confirmReads:
     "A leader may have been replaced without knowing it. Does a read wait until a majority confirms a message that was sent after the read arrived?",
   detectDuplicates:
-    "A request can be in the log twice. Does every server detect the duplicate when it applies the entry?",
+    "A retry can put a request into the log twice, so a check on arrival is not enough. Does every server detect the duplicate when it applies the entry?",
 };
 
 /** A leader commits a request with one follower, and is cut off before that follower learns of the commit. */
