@@ -1,4 +1,5 @@
 /** What a student may read about an answer: the public checks in full, and of the hidden ones only whether they pass. */
+import { isBareViolation } from "@lightcone/base";
 import { judgmentText, type Finding } from "@lightcone/checkers/judge";
 import type { TestResult } from "../contained/run-bundled.ts";
 import type { JudgedTry } from "./drills/judge-drill.ts";
@@ -63,12 +64,19 @@ function partsOf(result: TestResult): Part[] {
     if (passes) return plain(`✓ ${check}`);
     try {
       const finding = JSON.parse(evidence) as Finding;
-      const text = judgmentText({ findings: [finding] }).slice(0, 10_000);
+      const text = judgmentText({ findings: [explained(finding)] }).slice(0, 10_000);
       return { text, shows: finding.shows, failure: { ...finding, check } };
     } catch {
       return plain(`✗ ${check}\n  ${says ?? ""}`); // the evidence was too large, or the answer has damaged it
     }
   });
+}
+
+/** A check that only names the violated property gets the protocol's own sentence about it. */
+function explained(finding: Finding): Finding {
+  const { violation, explanation } = finding.account ?? {};
+  const isBare = violation !== undefined && isBareViolation(finding.says ?? "", violation.property);
+  return isBare && explanation ? { ...finding, says: explanation } : finding;
 }
 
 /** Explains partial points for an exercise, by the counts that the page of the assignment shows too. */

@@ -1,4 +1,4 @@
-import { isObject } from "@lightcone/base";
+import { isBareViolation, isObject } from "@lightcone/base";
 import { testId, hashOf, type Receipt2 } from "@lightcone/notebook/exercises";
 import type { CellResult, Shown, CellSource } from "./result.ts";
 import type { Json } from "./saved-work/work.ts";
@@ -123,7 +123,7 @@ function findingOf(value: unknown): Finding {
     ...(isObject(account) && { account: accountOf(account) }),
     check: textOr(check, "?"),
     passes: passes === true,
-    says: textOr(says, null),
+    says: typeof says === "string" ? explained(says, account) : null,
     ...(typeof reason === "string" && { reason }),
     shows:
       typeof type === "string"
@@ -136,6 +136,13 @@ function findingOf(value: unknown): Finding {
           }
         : null,
   };
+}
+
+/** A check that only names the violated property gets the protocol's own sentence about it. */
+function explained(says: string, account: unknown): string {
+  const { violation, explanation }: Fields = isObject(account) ? account : {};
+  const isBare = isObject(violation) && isBareViolation(says, textOr(violation["property"], ""));
+  return isBare ? textOr(explanation, says) : says;
 }
 
 const accountOf = ({

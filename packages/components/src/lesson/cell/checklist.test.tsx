@@ -35,3 +35,13 @@ test.each([
   const { findings } = readJudgment({ findings: [{ says: "It sells twice." }, second] })!;
   expect(renderToString(<Score findings={findings} />).replace(/<.*?>/g, "")).toBe(label);
 });
+
+test.each([
+  ["“one leads” is violated.", "A and B lead."],
+  ["In 3 of 9 executions: “one leads” is violated.", "In 3 of 9 executions:"],
+])("the protocol's explanation replaces only the bare name of a property: %s", (says, listed) => {
+  const account = { violation: { property: "one leads" }, explanation: "A and B lead." };
+  const judgment = readJudgment({ findings: [{ says, account }] })!;
+  const list = <Checklist judgment={judgment} result={null} cell="answer" verdict="Not yet." />;
+  expect(renderToString(list)).toContain(listed);
+});

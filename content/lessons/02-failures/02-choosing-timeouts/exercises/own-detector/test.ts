@@ -11,6 +11,7 @@ import {
   mixture,
   type NodeId,
   partition,
+  type Run,
   simulate,
   synchronous,
   systemModel,
@@ -34,7 +35,8 @@ const _clusters = [
   ["A", "B", "C", "D"],
 ];
 const _eachNode = _clusters.flatMap((nodes) => nodes.map((node) => ({ nodes, node })));
-const _view = ({ suspected }: { suspected: readonly NodeId[] }) => ({
+type _Watcher = { suspected: readonly NodeId[] };
+const _view = ({ suspected }: _Watcher) => ({
   role: suspected.length > 0 ? `suspects ${suspected.join(", ")}` : "suspects nobody",
 });
 
@@ -47,6 +49,16 @@ type _Case = {
   settledMs?: number;
   model?: typeof _model;
 };
+
+/** The last of the first `limit` events in which a node begins to suspect another one, or hears from it. */
+function _suspectsAt(run: Run, watcher: NodeId, suspect: NodeId, limit: number) {
+  const { events, envelopes, states } = executionOf(run, { limit });
+  return events.findLastIndex(({ node, envelope, before }) => {
+    if (run.names[node] !== watcher) return false;
+    if (envelope !== undefined && run.names[envelopes[envelope]!.from] === suspect) return true;
+    return before === null || !(states[before] as _Watcher).suspected.includes(suspect);
+  });
+}
 
 function _problemIn(
   { nodes, faults, story, cutAtMs = Infinity, settledMs = 0, model = _model }: _Case,
@@ -84,7 +96,7 @@ function _problemIn(
             `At ${atMs} ms, ${id} suspects ${other.id}, which is alive and well.`,
             "accuracy",
             atMs,
-            event - 1,
+            _suspectsAt(run, id, other.id, event),
           );
         if (!isSuspected && !other.up && isSettled)
           return failure(

@@ -3,6 +3,7 @@ import { basket, paidOnce, payments } from "@lightcone/protocols/two-generals";
 import {
   crash,
   crashRecovery,
+  executionOf,
   links,
   restart,
   simulate,
@@ -15,7 +16,8 @@ const _model = systemModel({
   failures: crashRecovery({ f: 1 }),
   links: links({ loss: 0.2, duplication: 0.2 }),
 });
-const _total = basket.reduce((sum, cents) => sum + cents, 0);
+const _costOfFirst = (count: number) => basket.slice(0, count).reduce((sum, cents) => sum + cents, 0);
+const _total = _costOfFirst(basket.length);
 
 /** The total charge in each of 1,000 executions. In each of them, the bank is down for 50 ms. */
 const _runs = Array.from({ length: 1000 }, (_, i) => {
@@ -39,6 +41,17 @@ const _runs = Array.from({ length: 1000 }, (_, i) => {
   const [, bank] = run.worldAt(run.metrics.events - 1).nodes;
   return { run, charged: bank!.state!.account.charged };
 });
+
+/** The first call after which the bank has charged less than the payments so far. */
+function _fallsShortAt({ run }: (typeof _runs)[number]) {
+  const { events, envelopes, messages } = executionOf(run);
+  const first = events.findIndex(({ kind, node, envelope }, event) => {
+    if (kind !== "message" || run.names[node] !== "B") return false;
+    const { payment } = messages[envelopes[envelope!]!.message] as { payment: number };
+    return run.worldAt(event).nodes[node]!.state!.account.charged < _costOfFirst(payment + 1);
+  });
+  return first < 0 ? undefined : first;
+}
 
 /** Ten payments, and then the first one again. */
 const _ten = Array.from({ length: 10 }, (_, payment) => rules.keyOf(payment, 1));
@@ -85,6 +98,7 @@ judge({
         {
           reason: "too little",
           shows: wrong.run,
+          event: _fallsShortAt(wrong),
         },
       )
     );

@@ -5,6 +5,7 @@ import {
   isolate,
   links,
   type NodeView,
+  type Run,
   simulate,
   synchronous,
   systemModel,
@@ -28,6 +29,19 @@ const _cases = [3, 3, 3, 1, 5, 10, 10, 10, 10, 10, 10, 10, 0].map((length, i) =>
 function _conditionOf({ loss, faults }: _Network) {
   if (faults) return "On a link that is down for the first two seconds";
   return loss ? "On a link that loses messages" : "On a link that loses nothing";
+}
+
+/** Opens a run where the last message to this node is sent. */
+function _lastAttempt(run: Run, receiver: string) {
+  const { envelopes } = executionOf(run, { limit: Infinity });
+  const last = envelopes.findLast(({ to }) => run.names[to] === receiver);
+  const shows = run.drawn({
+    narrate: ({ node, sent, timeMs }) =>
+      sent.some(({ to }) => to === receiver) &&
+      Math.round(1000 * timeMs) === last?.sentAt &&
+      `At ${Math.round(timeMs)} ms, ${node} sends to ${receiver} for the last time before the deadline.`,
+  });
+  return { shows, event: last?.sentBy };
 }
 
 function _problemIn({ seed, ofA, ofB }: (typeof _cases)[number], network: _Network, withinMs: number) {
@@ -63,7 +77,7 @@ function _problemIn({ seed, ofA, ofB }: (typeof _cases)[number], network: _Netwo
         `${_conditionOf(network)}, ${id} must deliver every word within ${withinMs} ms, but it manages ${count} of ${total}.`,
         {
           reason: "missing",
-          shows: early,
+          ...(network.faults ? _lastAttempt(early, id) : { shows: early }),
         },
       );
   }

@@ -1,4 +1,4 @@
-/** What is the node that keeps sending waiting for, and what happens if that message is lost? */
+/** Which message tells a node that it can stop sending, and what happens if that message is lost? */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type Packet = { type: "Word"; index: number; word: string } | { type: "Ack"; index: number };
