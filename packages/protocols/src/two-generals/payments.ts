@@ -96,7 +96,7 @@ export function payments(options: PaymentRules) {
           )
           .map(({ message }) => message!["payment"] as number);
         const mistake = areDistinct(charged) ? "too much for a payment" : "again when a call is repeated";
-        return `The bank charges ${mistake}, so the customer pays ${state.account.charged} cents for goods that cost ${total}.`;
+        return `The bank charges ${mistake}, so the customer has already paid ${state.account.charged} cents, although all the goods cost only ${total}.`;
       },
     },
     sometimes: { "everything is paid": ([, bank]) => bank!.state.account.charged === total },

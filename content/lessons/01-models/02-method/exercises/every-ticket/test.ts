@@ -56,7 +56,7 @@ judge({
     return fails(_violated, { reason, shows: _missedAlarm(missed[0]!.seed) });
   },
 
-  "the alarm comes as soon as a ticket is not in the book": () => {
+  "if the alarm rings at all on a bad morning, it is not late": () => {
     const late = _bad.find(({ expected, given }) => given !== null && given > expected!);
     return !late || fails(_violated, { reason: "late", shows: _missedAlarm(late.seed) });
   },

@@ -53,6 +53,6 @@ judge({
   "a node can also become the leader if C has crashed": () =>
     overSeeds(_protocol, _without("C"), { count: 50 }),
 
-  "at most one node leads in clusters of other sizes": () =>
+  "if each node votes only once, at most one leads in clusters of other sizes": () =>
     overInputs(_bothLead, _splitVote, { count: 500 }),
 });

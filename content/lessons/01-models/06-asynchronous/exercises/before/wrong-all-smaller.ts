@@ -1,6 +1,6 @@
 /**
- * You miss some pairs. Compare the two vectors count by count. Which counts have grown, and which have stayed the
- * same?
+ * You miss some pairs. In the first example, which counts have grown, and which have stayed the same? Check what your
+ * code does with each of them, up to the last one.
  */
 import type { Vector } from "lightcone/protocols/logical-clocks";
 

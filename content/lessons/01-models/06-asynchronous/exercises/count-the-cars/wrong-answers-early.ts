@@ -1,4 +1,4 @@
-/** How does a sensor know that it has heard about all the cars before it answers? */
+/** Does the question reach every neighbor, and does a sensor wait for all their replies before it answers? */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type Message = { type: "Level"; node: string; cars: number };

@@ -60,7 +60,7 @@ judge({
         _isFresh(history) ? null : _wrongAnswer(history, "a read returns a value that had been overwritten"),
     }),
 
-  "it behaves like a single variable, even if the messages with a new value are slow": () => {
+  "it behaves like a single variable, in one run where the messages with a new value are slow": () => {
     // The history alone is judged, so the protocol's own monitors are left out.
     const run = slowNews({ ..._register, monitors: {} });
     const checked = { history: run.history, verdict: checkLinearizability(register, run.history) };

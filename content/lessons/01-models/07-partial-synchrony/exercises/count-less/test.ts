@@ -22,12 +22,17 @@ const _isDone =
   };
 
 judge({
-  "the holder stops in time if its clock is slow": _isDone((rho) => ({ holder: 1 - rho, server: 1 })),
-
-  "the holder stops in time if its clock is slow and the server's clock is fast": _isDone((rho) => ({
+  "the holder stops in time if its clock is up to 20 % slow": _isDone((rho) => ({
     holder: 1 - rho,
-    server: 1 + rho,
+    server: 1,
   })),
+
+  "the holder stops in time if its clock is slow and the server's is fast, each by up to 20 %": _isDone(
+    (rho) => ({
+      holder: 1 - rho,
+      server: 1 + rho,
+    }),
+  ),
 
   "the holder stops at most a thousandth, or a millisecond, earlier than necessary": () => {
     const isWasteful = ({ leaseMs, rho }: (typeof _cases)[number]) => {

@@ -91,7 +91,7 @@ judge({
     );
   },
 
-  "if B crashes, A suspects it permanently within 200 ms + 3δ": () => {
+  "if B crashes, A suspects it permanently within 200 ms + 3δ, for δ = 5, 50, 200 and 500 ms": () => {
     const late = _runs.find(({ deltaMs, run }) => {
       const last = suspicionsOf(run).suspicions.findLast(({ by }) => by === "A");
       return !last || last.toMs !== null || last.fromMs > 4201 + 3 * deltaMs;
@@ -107,7 +107,7 @@ judge({
     );
   },
 
-  "this also holds for every other δ up to 500 ms": () => {
+  "the timeout stays short enough for that deadline, for every δ up to 500 ms": () => {
     const tooLong = Array.from({ length: 500 }, (_, i) => i + 1).find(
       (deltaMs) => _learned(deltaMs) > 200 + 2 * deltaMs,
     );

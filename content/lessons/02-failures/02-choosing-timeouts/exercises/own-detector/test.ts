@@ -162,7 +162,7 @@ judge(
   {
     "without faults, nobody is suspected and the traffic stays within the limit": () =>
       _check(_clusters.map((nodes) => ({ nodes, faults: [] }))),
-    "a crashed node is suspected within 1,000 ms": () => _crashes(1210),
+    "a node that crashes at 1,210 ms is suspected within 1,000 ms": () => _crashes(1210),
     "a node that crashes at the very start is suspected too": () => _crashes(0),
     "a broken link causes no suspicion": () =>
       _check(

@@ -1,4 +1,4 @@
-/** The node is reachable again. Do the others still listen for it, and what takes it off their lists? */
+/** The node is reachable again. Do nodes still send to a suspect and listen for it, and what takes it off their lists? */
 import { defineProtocol, effects, type NodeId } from "lightcone/simulation";
 
 type Signal = { type: "Alive"; node: NodeId };

@@ -30,7 +30,7 @@ const _placesWritten = () => {
 };
 
 judge({
-  "a payment first writes one place only": () => {
+  "a payment first writes at most one place": () => {
     const places = _placesWritten();
     const reason = places.includes("log") ? "log and accounts" : "accounts";
     return (
@@ -40,12 +40,12 @@ judge({
       })
     );
   },
-  "the balances are eventually copied from the log": () =>
+  "a payment includes the effect that copies the log to the balances": () =>
     (pay({ alice: 30, bob: 0, log: null }) as readonly unknown[]).includes(applyLog) ||
     fails("The bank never copies the log to the balances.", {
       reason: _placesWritten().length === 0 ? "nothing written" : "not applied",
     }),
-  "no money appears or disappears, even if the bank crashes during a write": () =>
+  "no money appears or disappears, even if the bank crashes once during a write": () =>
     explore(_only(noMoneyLost), tearing),
   "no money appears or disappears if the bank crashes again during its recovery": () =>
     explore(_only(noMoneyLost), _twice),

@@ -42,7 +42,7 @@ judge({
     );
   },
 
-  "this happens within 15 events": () => {
+  "if you get two leaders in term 1, it takes at most 15 events": () => {
     const events = (_run.violations[0]?.event ?? 0) + 1;
     return events <= 15 || `It takes ${events} events.`;
   },

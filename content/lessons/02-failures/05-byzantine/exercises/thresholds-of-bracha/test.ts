@@ -71,11 +71,10 @@ judge({
       { count: 150, vary: _anyTraitor },
     ),
 
-  "all correct nodes of 7 deliver the same value or none does, although two traitors send different values":
-    () =>
-      overSeeds(
-        _broadcast(2),
-        { nodes: 7, model: noClocks(2), until: _until, byzantine: { A: _twoStories, B: _twoStories } },
-        { count: 10 },
-      ),
+  "all correct nodes of 7 deliver the same value or none does, in 10 runs with two traitors": () =>
+    overSeeds(
+      _broadcast(2),
+      { nodes: 7, model: noClocks(2), until: _until, byzantine: { A: _twoStories, B: _twoStories } },
+      { count: 10 },
+    ),
 });

@@ -15,7 +15,7 @@ judge({
     );
   },
 
-  "no message waits for more than 10 steps": () => {
+  "no message that you deliver has waited for more than 10 steps": () => {
     const longest = Math.max(..._played.map(({ waited }) => waited));
     return longest <= 10 || `One message waits for ${longest} steps.`;
   },

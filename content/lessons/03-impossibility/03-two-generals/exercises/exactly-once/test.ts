@@ -86,9 +86,9 @@ judge({
       })
     );
   },
-  "the bank recognizes a repeated call that arrives very late": () =>
+  "a copy of a call that arrives nine payments later is not charged": () =>
     _late.charged <= 10 ||
-    "After nine other payments, the bank has forgotten the first one and charges it again.",
+    "After nine other payments, the bank gets the first call again and charges it a second time.",
   "in 1,000 executions, every payment is charged": () => {
     const wrong = _runs.find(({ charged }) => charged < _total);
     return (

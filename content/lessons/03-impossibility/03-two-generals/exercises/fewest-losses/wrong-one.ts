@@ -1,5 +1,5 @@
 /**
- * A letter arrives unless you catch both of its messengers. Each general's messengers are counted separately, from 1.
+ * Catching one messenger of a letter isn't enough, because the other delivers it. Each general's messengers are counted from 1.
  * Which two carry the same letter?
  */
 import { drop, type Fault } from "lightcone/simulation";

@@ -115,7 +115,7 @@ function _check(network: _Network, withinMs: number) {
 
 judge(
   {
-    "the channel works within 100 ms if nothing is lost": () => _check({}, 100),
+    "if nothing is lost, the channel works within 100 ms and later falls silent": () => _check({}, 100),
     "it works if messages are duplicated": () => _check({ duplication: 0.3 }, 100),
     "it works if three messages in ten are lost": () => _check({ loss: 0.3 }, 5000),
     "it works after an outage of two seconds": () =>

@@ -19,7 +19,7 @@ function _countOf(ids: number[]) {
 }
 
 judge({
-  "the worker recognizes jobs by their ids, in any order": () => {
+  "right after job 7, the worker counts job 3 or job 9, but not job 7 again": () => {
     if (_countAfter(7) !== 1) return fails("Job 7 was counted, and is counted again.", { reason: "again" });
     const missed = [3, 9].find((id) => _countAfter(id) !== 2);
     return (
@@ -27,10 +27,10 @@ judge({
     );
   },
 
-  "every finished job is counted, wherever the worker crashes, if no job is repeated": () =>
+  "in short runs, every finished job is counted, wherever the worker crashes, if no job is repeated": () =>
     explore(_queue, { ...anyCrash, bounds: { ...anyCrash.bounds, timeouts: 0 } }),
 
-  "every job is counted once, wherever the worker crashes, even if jobs are repeated": () =>
+  "in short runs, every job is counted once, wherever the worker crashes, even if jobs are repeated": () =>
     explore(_queue, anyCrash),
 
   "in 50 executions with lost messages, all jobs are eventually finished": () =>

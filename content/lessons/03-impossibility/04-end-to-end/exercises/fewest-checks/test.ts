@@ -35,6 +35,6 @@ judge({
     return average <= 10 || fails(`They carry it ${average.toFixed(1)} times.`, { reason: "expensive" });
   },
 
-  "there are no unnecessary checks": () =>
+  "your list has at most two checks": () =>
     checks.length <= 2 || "Two checks are enough, but your list has more.",
 });
