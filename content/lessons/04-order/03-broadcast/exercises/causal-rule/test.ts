@@ -59,7 +59,7 @@ judge({
     _expect(false, (lacks, sender) => lacks.includes(sender)),
 
   "a post waits for the posts of others that its sender had seen": () =>
-    _expect(false, (lacks) => lacks.length > 0),
+    _expect(false, (lacks, sender) => lacks.length > 0 && !lacks.includes(sender)),
 
   "a post waits for nothing else": () => _expect(true, (lacks) => lacks.length === 0),
 

@@ -1,6 +1,6 @@
 /**
- * A copy can arrive after any number of other messages. When is it safe to remove a number from `above`, and how do you
- * recognize its copies afterward?
+ * A copy can arrive at once, or after any number of other messages. Does your memory cover every message that you have
+ * delivered, and do you check both `upTo` and `above`?
  */
 type Memory = { upTo: number; above: readonly number[] };
 

@@ -104,6 +104,10 @@ testService<_Phone, never, never>(
     specification: null,
     progress: false,
     seeds: 0,
+    advice: {
+      missing:
+        "Follow this post from the phone that it was written on. Which step should add it to each screen?",
+    },
     model: systemModel({
       timing: asynchronous(),
       links: links({ latency: uniform({ betweenMs: [2, 40] }) }),

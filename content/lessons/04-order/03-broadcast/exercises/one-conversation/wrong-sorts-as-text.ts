@@ -1,4 +1,4 @@
-/** More than ten posts can be waiting here. Does your queue keep them all, and compare their numbers as numbers? */
+/** More than ten posts may have to wait. Does your queue keep them all, and compare their numbers as numbers? */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type Inbox = { next: number; texts: Record<number, string> };

@@ -98,6 +98,8 @@ function _isInTime(run: _Run, { crashed, withinMs = 3000 }: _Case) {
     !waiting ||
     fails(`${waiting.client} asks for the lock, and doesn't get it within the ${withinMs} ms allowed.`, {
       reason: "waits",
+      advice:
+        "Follow the request from the worker to the server and back. Which step is missing, or comes too late?",
       ..._shownAt(run, waiting.client.replace("'s client", ""), waiting.at + 1000 * withinMs),
     })
   );

@@ -1,4 +1,7 @@
-/** How late can a worker still act on a message? Does the server wait for that long, and for the work too? */
+/**
+ * A grant can arrive late, however long the lease is. How does a worker recognize one that's too old to use? Does the
+ * server wait that long, plus the 100 ms of work?
+ */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type ServiceMessage = { type: "Ask"; attempt: number } | { type: "Grant"; attempt: number; token: number };

@@ -97,7 +97,7 @@ function _flawIn({ run, payments }: _Played) {
     const expected = isAnswered ? "the receipt" : "an error";
     if (reached.length > 1)
       return flaw(
-        `reaches ${reached[0]} and is then sent to ${reached[1]} too, so the customer may pay twice`,
+        `reaches ${reached[0]} and is then sent again, to ${reached[1]}, so the customer may pay twice`,
         "twice",
       );
     if (reached.length === 0 && untried)

@@ -1,4 +1,4 @@
-/** When does your balancer give a server that has refused its next chance? */
+/** After a refusal, when does your balancer give that server another chance? */
 function isRefusal(error: unknown) {
   const { cause } = error as { cause?: { code?: string } };
   return cause?.code === "ECONNREFUSED";

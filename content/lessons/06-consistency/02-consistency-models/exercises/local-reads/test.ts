@@ -53,6 +53,12 @@ testService(scoreboard as never, {
   specification: register,
   progress: false,
   seeds: 0,
+  advice: {
+    "unanswered read":
+      "Every read needs a reply, even before the first write. Which handler should send this one?",
+    "unanswered write":
+      "A write needs a reply too. Which handler should send it, and what has to arrive first?",
+  },
   scenarios: {
     "every node returns the last value that was written": _scenario(_three, 3, 1_020, (seed) => ({
       lines: [

@@ -1,4 +1,4 @@
-/** Eight reads reach one node while a write is held up. Does the node remember every one of them? */
+/** Many reads can reach a node while a write is held up. Does the node remember every one of them? */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type ScoreOperation = { f: "write"; value: number } | { f: "read" };

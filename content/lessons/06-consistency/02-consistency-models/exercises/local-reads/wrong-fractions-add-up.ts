@@ -1,5 +1,5 @@
 /**
- * All four nodes write here, and one hears late from two others. Are your versions still unique, and ordered the same
+ * Any node may write before it has heard of the others' writes. Are your versions still unique, and ordered the same
  * way everywhere?
  */
 import { defineProtocol, effects } from "lightcone/simulation";

@@ -1,6 +1,6 @@
 /**
- * Messages about overlapping writes arrive late and out of order here. Can a node answer a read without knowing of the
- * newest write, or forget it when an older one arrives?
+ * Messages about overlapping writes can arrive in any order. Can a node answer a read without knowing of the newest
+ * write, or forget it when an older one arrives?
  */
 import { defineProtocol, effects } from "lightcone/simulation";
 

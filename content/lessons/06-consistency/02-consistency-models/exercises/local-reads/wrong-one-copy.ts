@@ -1,6 +1,4 @@
-/**
- * The links between the nodes are cut here. What would a node have to know to be sure that its own copy is current?
- */
+/** A node that's cut off can't ask anybody. What would it have to know to be sure that its own copy is current? */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type ScoreOperation = { f: "write"; value: number } | { f: "read" };

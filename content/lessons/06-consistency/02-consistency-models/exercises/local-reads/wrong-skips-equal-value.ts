@@ -1,7 +1,4 @@
-/**
- * This run has a dozen writes, and some repeat a value. Does each one release the waiting reads, even with an unchanged
- * value or a two-digit version?
- */
+/** Does every write release the waiting reads, even if it repeats a value or has a two-digit version? */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type ScoreOperation = { f: "write"; value: number } | { f: "read" };

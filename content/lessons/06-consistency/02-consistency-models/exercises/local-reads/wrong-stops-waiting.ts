@@ -1,6 +1,6 @@
 /**
- * One of four nodes gets some messages five seconds late. Does a write wait for every node, and a read for that write,
- * however long it takes?
+ * A message can be several seconds late. Does a write wait for every node, and a read for that write, however long it
+ * takes?
  */
 import { defineProtocol, effects } from "lightcone/simulation";
 

@@ -9,11 +9,21 @@ const _overlaps = (intervals: readonly Interval[]) =>
       .some(({ from, to }) => from <= (one.to ?? Infinity) && one.from <= (to ?? Infinity)),
   );
 
+/** What it means that a history breaks the model that it should satisfy. */
+const _objections = {
+  sequential:
+    "Your history isn't sequentially consistent: no order that keeps each client's steps in sequence explains what is read.",
+  causal:
+    "Your history isn't even causally consistent: for some client, no order that puts causes first explains what it reads.",
+  "eventual convergence":
+    "Your history isn't eventually consistent: after all writes, the last reads don't settle on one written value.",
+};
+
 /** The mistake in a history that should satisfy one model and not the other; true if there is none. */
 const _between = (
   intervals: readonly Interval[],
   most: number,
-  kept: ConsistencyModel,
+  kept: keyof typeof _objections,
   broken: ConsistencyModel,
 ) => {
   if (intervals.length > most)
@@ -27,8 +37,7 @@ const _between = (
   const unknown = [good, bad].find(({ kind }) => kind === "unknown");
   if (unknown?.kind === "unknown")
     return fails(`The checker cannot judge it: ${unknown.why}.`, { reason: "unknown", shows });
-  if (good.kind !== "holds")
-    return fails(`“${kept}” ${good.kind}: ${good.why}`, { reason: `not ${kept}`, shows });
+  if (good.kind !== "holds") return fails(_objections[kept], { reason: `not ${kept}`, shows });
   const reason = broken === "linearizable" && !_overlaps(intervals) ? "nobody is late" : `still ${broken}`;
   return (
     bad.kind === "fails" ||

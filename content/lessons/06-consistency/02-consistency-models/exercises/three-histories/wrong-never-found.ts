@@ -1,7 +1,4 @@
-/**
- * In `forgetful`, the last reads after all writes differ from each other, or return a value that nobody wrote. What
- * must the last read return?
- */
+/** In `forgetful`, the write has to show up in the end. What must the last read return? */
 const late = [write("Ann", 1, 0, 10), read("Ben", null, 20, 30)];
 const twoOrders = [
   write("Ann", 1, 0, 10),

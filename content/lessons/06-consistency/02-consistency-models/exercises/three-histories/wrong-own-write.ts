@@ -1,7 +1,4 @@
-/**
- * No order of the two operations in `late` explains the read, because each client's own operations must stay in their
- * order. Which client could miss the write without contradicting its own operations?
- */
+/** In `late`, which client could miss the write without contradicting its own operations? */
 const late = [write("Ann", 1, 0, 10), read("Ann", null, 20, 30)];
 const twoOrders = [
   write("Ann", 1, 0, 10),
