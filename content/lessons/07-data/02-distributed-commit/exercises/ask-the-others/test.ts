@@ -17,7 +17,9 @@ const _after =
     refuses = "",
   ) =>
   () => {
-    const run = simulate(askingPeers(terminationRule, { refuses }), {
+    // A run with a violation would be shrunk, and could lose the faults that the sentence relies on.
+    const protocol = { ...askingPeers(terminationRule, { refuses }), always: {} };
+    const run = simulate(protocol, {
       ...trip,
       faults: [crash("tm", moment), ...more],
     }).drawn({

@@ -10,8 +10,8 @@ const _lateHandover = {
 };
 
 /** The run up to this time, and the clients that have no seat yet. */
-const _until = (timeMs: number) => {
-  const run = simulate(_protocol, { ..._lateHandover, until: { timeMs } });
+const _until = (timeMs: number, protocol = _protocol) => {
+  const run = simulate(protocol, { ..._lateHandover, until: { timeMs } });
   const { nodes } = run.worldAt(run.metrics.events - 1);
   return {
     run,
@@ -36,7 +36,8 @@ judge({
       shows: _until(400).run,
     }),
   "every client gets a seat": () => {
-    const { run, waiting } = _until(400);
+    // A run with a violation would be shrunk to that, and no longer show who is left waiting.
+    const { run, waiting } = _until(400, { ..._protocol, always: {} });
     return (
       waiting.length === 0 ||
       fails(`The shard has moved to New, but there is still no seat for ${waiting.join(" or ")}.`, {

@@ -69,28 +69,34 @@ function _eventOfReply(run: Run, id: string) {
   });
 }
 
+/** A request that overlaps another one of its client counts as that of a further client, such as "reader 2". */
+function _withoutOverlaps({ history }: Run) {
+  const waiting = new Map<string, string>();
+  return history.map((event) => {
+    if (event.kind === "invoke") {
+      const taken = new Set(waiting.values());
+      let name = event.client;
+      for (let number = 2; taken.has(name); number++) name = `${event.client} ${number}`;
+      waiting.set(event.id, name);
+    }
+    const client = waiting.get(event.id)!;
+    if (event.kind === "ok") waiting.delete(event.id);
+    return { ...event, client };
+  });
+}
+
 function _mistakeIn(run: Run) {
-  // The requests of a script overlap, so each counts as a client of its own.
-  const history = run.history.map((event) => ({ ...event, client: event.id }));
+  const history = _withoutOverlaps(run);
   const verdict = checkLinearizability(_register, history);
   const failure = (sentence: string, reason: string) => fails(sentence, { reason, shows: run });
   const isLate = (client: string) => _waitsMs(run, client).some((ms) => ms > 300);
-  if (verdict.kind === "illegal") {
-    const { blocking, allowed = [] } = verdict.evidence;
-    const why =
-      allowed.length > 0
-        ? `the other reads and writes allow only ${allowed.toSorted().join(" or ")}`
-        : "no order of the reads and writes explains that";
-    const answer =
-      Object(blocking.operation).f === "read"
-        ? `A cache answers a read with ${JSON.stringify(blocking.result)}`
-        : "The database confirms a write";
-    return fails(`${answer}, although ${why}.`, {
+  if (verdict.kind === "illegal")
+    return fails(`The history is not linearizable. ${verdict.evidence.why}`, {
       reason: "stale",
       shows: run,
-      event: _eventOfReply(run, blocking.id),
+      checked: { history, verdict },
+      event: _eventOfReply(run, verdict.evidence.blocking.id),
     });
-  }
   if (isLate("writer"))
     return failure(
       "The database keeps the writer waiting for more than the 300 ms that a write may take.",
@@ -132,7 +138,7 @@ function _mostlyHits(cache: string, value: number) {
     _mistakeIn(run) ??
     (hits >= 30 ||
       fails(
-        `The value stays ${value}, but ${cache} answers only ${hits} of 60 reads immediately. It must manage at least half.`,
+        `The value stays ${value}, but ${cache} answers ${hits} of 60 reads immediately. It must manage at least half.`,
         {
           reason: "misses",
           shows: run,

@@ -30,6 +30,8 @@ function _wrongAnswerIn({ past }: SceneEvent<State>) {
     : `Client ${first} is told that x is saved, but when ${node} then reads from ${from}, it doesn't get x.`;
 }
 
+const _view = (state: State) => ({ role: state.role, term: state.term, log: logOf(state) });
+
 const _picture: PictureOptions = {
   label(message, about) {
     const isRequest = message.type === "Request";
@@ -48,13 +50,11 @@ const _inSceneOf = (mistake: string, rule: keyof typeof promiseRules) => () => {
     ...protocol.explain,
     [linearizable]: (_, event) => _wrongAnswerIn(event),
   };
-  const found = explore(
-    { ...protocol, explain, picture: _picture },
-    {
-      ...options,
-      ...(killedBy === linearizable ? { history: _history } : {}),
-    },
-  );
+  const drawn = { ...protocol, explain, picture: _picture };
+  const found =
+    killedBy === linearizable
+      ? explore({ ...drawn, view: _view }, { ...options, history: _history })
+      : explore(drawn, options);
   return found.verdict.kind === "ok" || found;
 };
 

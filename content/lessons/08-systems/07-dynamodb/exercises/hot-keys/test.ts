@@ -14,6 +14,11 @@ const _partition = (seed: number): Readonly<Record<string, number>> => {
   }
 };
 
+const _inWords = (load: Readonly<Record<string, number>>) =>
+  Object.entries(load)
+    .map(([key, requests]) => `${key} ${requests}`)
+    .join(", ");
+
 const _halves = Array.from({ length: 100 }, (_, i) => {
   const load = _partition(i + 1);
   const first = Object.keys(load).indexOf(splitAt(load));
@@ -25,18 +30,19 @@ const _isServed = (half: 0 | 1) => () => {
   const hot = _hot(half);
   return (
     !hot ||
-    fails(`With the load ${JSON.stringify(hot.load)}, it gets ${hot.asked[half]} requests per second.`, {
-      reason: _hot(half === 0 ? 1 : 0) ? "either half" : "one half",
-    })
+    fails(
+      `The load is ${_inWords(hot.load)}. You split at ${_keys[hot.first]}, so this half gets ${hot.asked[half]} requests per second.`,
+      {
+        reason: _hot(half === 0 ? 1 : 0) ? "either half" : "one half",
+      },
+    )
   );
 };
 
 judge({
   "the result is a key of the partition": () => {
     const odd = _halves.find(({ first }) => first < 0);
-    return (
-      !odd || `With the load ${JSON.stringify(odd.load)}, the result is ${JSON.stringify(splitAt(odd.load))}.`
-    );
+    return !odd || `The load is ${_inWords(odd.load)}. You return ${JSON.stringify(splitAt(odd.load))}.`;
   },
   "the first half gets at most 1,000 requests per second, in 100 partitions": _isServed(0),
   "the second half gets at most 1,000 requests per second, in 100 partitions": _isServed(1),

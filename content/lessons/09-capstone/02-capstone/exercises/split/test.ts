@@ -15,7 +15,7 @@ judge({
       `The theater sells ${_seats.length} of its seats, each only once, but you were to make it sell one twice.`,
       {
         reason: _b!.state?.sells ? "one sells" : "B waits",
-        shows: drawnTheater(_run),
+        shows: _run.history,
       },
     ),
 });

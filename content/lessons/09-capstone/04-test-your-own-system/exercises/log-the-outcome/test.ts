@@ -41,7 +41,7 @@ function _logs(lists: readonly _Attempts[], reasonOf = (_: Outcome) => "other") 
   if (wrong === undefined) return true;
   const logged = outcomeOf(wrong);
   return fails(
-    `After the attempts ${JSON.stringify(wrong)}, you log ${JSON.stringify(logged)}. ${_truths[_truthOf(wrong)]}`,
+    `The client sees “${wrong.join("”, then “")}”, and you log “${String(logged)}”. ${_truths[_truthOf(wrong)]}`,
     { reason: reasonOf(logged) },
   );
 }
