@@ -2,7 +2,7 @@ import { checkLinearizability, register } from "@lightcone/checkers";
 import { drop, effects, executionOf, scripted, simulate } from "@lightcone/simulation";
 import { expect, test } from "vitest";
 import { eager, model } from "../../test/scenes.ts";
-import { floorOf, focusedOn, momentAt, sizeOf, stagingOf, storyOf } from "../scene.ts";
+import { floorOf, focusedOn, momentAt, momentWords, sizeOf, stagingOf, storyOf } from "../scene.ts";
 
 const { broadcast, reply, send, setTimer } = effects();
 
@@ -18,6 +18,7 @@ function opened(run, failure = {}) {
   const floor = floorOf(staging, sizeOf([staging], 820));
   return {
     caption: step.words(),
+    description: momentWords(staging, moment),
     changes: step.changes?.(),
     red: moment.members.filter(({ fails, isToldWrong }) => fails || isToldWrong).map(({ name }) => name),
     flights: moment.flights.map(({ from, to }) => execution.nodes[from] + execution.nodes[to]),
@@ -59,6 +60,12 @@ test("the last answer of a run is wrong only if the check or its headline says s
   expect(opened(run, { headline: "The nodes send too many messages." }).red).toEqual([]);
   expect(opened(run, { headline: "Bob reads too much." }).red).toEqual(["Bob"]);
   expect(opened(run, { isChosen: true }).red).toEqual(["Bob"]);
+});
+
+test("screen readers are not told that a late answer is wrong", () => {
+  const { description } = opened(runOf({}, [write, read]), { headline: "Bob waits too long." });
+  expect(description).toContain("Bob: read");
+  expect(description).not.toContain("wrong");
 });
 
 test("the answer that contradicts a wrong one stays in its bubble", () => {

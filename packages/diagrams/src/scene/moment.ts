@@ -187,7 +187,8 @@ function describeMoment(staging: Staging, { members, flights, links }: Moment): 
   const { t } = staging;
   function bubble({ mood, text, answer }: Speech, isWrong: boolean): string {
     if (mood === "waits") return t("waitsFor", { request: text });
-    if (isWrong) return t("whichIsWrong", { answer: text });
+    // A check also fails at an answer that is only late, so its headline has to say what is wrong.
+    if (isWrong && staging.focus === null) return t("whichIsWrong", { answer: text });
     const saysRefusal = answer !== undefined && text.endsWith(answer);
     return mood === "refused" && !saysRefusal ? t("whichIsError", { answer: text }) : text;
   }
