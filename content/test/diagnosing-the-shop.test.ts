@@ -26,12 +26,12 @@ test.each([
       reason: "latency is zero",
     }),
   ],
-  [
-    "zero",
-    "“zero” fits both “latency is zero” and “transport cost is zero”. Use a word that only one fallacy has.",
-  ],
-  ["cure", "“cure” doesn't name a fallacy. Copy a whole word from the list in the task."],
-  ["?", "“?” doesn't name a fallacy. Copy a whole word from the list in the task."],
+  ["zero", "“zero” fits more than one fallacy. Use a word that only one of them has."],
+  ["security", "“security” isn't in the task's list. Did you mean “secure”?"],
+  ["unreliable", "“unreliable” isn't in the task's list. Did you mean “reliable”?"],
+  ["bandwith", "“bandwith” isn't in the task's list. Did you mean “bandwidth”?"],
+  ["cure", "“cure” isn't in the task's list. Copy a word from there."],
+  ["?", "“?” isn't in the task's list. Copy a word from there."],
   [undefined, "Give A the name of a fallacy, in quotes."],
 ])("the answer %j to the first complaint gets its verdict", (answer, verdict) => {
   vi.stubGlobal("blame", { A: answer });

@@ -17,15 +17,23 @@ function _matching(answer: string) {
   });
 }
 
+/** Recognizes other forms and spellings of a word, such as "security", by its first letters. */
+function _suggestion(answer: string) {
+  const similar = fallacies
+    .flatMap((fallacy) => fallacy.split(" "))
+    .filter((word) => word.length > 3 && _matching(word).length === 1)
+    .find((word) => _letters(answer).includes(word.slice(0, 5)));
+  return similar === undefined ? "Copy a word from there." : `Did you mean “${similar}”?`;
+}
+
 function _check(name: (typeof _names)[number]) {
   const answer: unknown = blame[name];
   if (typeof answer !== "string" || answer.trim() === "")
     return `Give ${name} the name of a fallacy, in quotes.`;
   const [named, another] = _matching(answer);
-  if (named === undefined)
-    return `“${answer}” doesn't name a fallacy. Copy a whole word from the list in the task.`;
+  if (named === undefined) return `“${answer}” isn't in the task's list. ${_suggestion(answer)}`;
   if (another !== undefined)
-    return `“${answer}” fits both “${named}” and “${another}”. Use a word that only one fallacy has.`;
+    return `“${answer}” fits more than one fallacy. Use a word that only one of them has.`;
   return (
     named === incidents[name].fallacy ||
     fails(`You blame “${named}”, but that doesn't explain this complaint.`, { reason: named })

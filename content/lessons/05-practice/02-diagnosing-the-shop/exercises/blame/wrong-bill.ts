@@ -1,4 +1,7 @@
-/** This customer is complaining about time, not money. All photos share one link. What is each of them waiting for? */
+/**
+ * Look at complaint F. This customer is complaining about time, not money. All photos share one link. What is each of
+ * them waiting for?
+ */
 import { type Fallacy, type incidents } from "lightcone/protocols/shop";
 
 const blame: Record<keyof typeof incidents, Fallacy> = {

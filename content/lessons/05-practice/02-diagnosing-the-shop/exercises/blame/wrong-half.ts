@@ -1,4 +1,7 @@
-/** The payment machine understands these orders perfectly well. But who told it to expect a different key? */
+/**
+ * Look at complaint C. The payment machine understands these orders perfectly well. But who told it to expect a
+ * different key?
+ */
 import { type Fallacy, type incidents } from "lightcone/protocols/shop";
 
 const blame: Record<keyof typeof incidents, Fallacy> = {

@@ -1,6 +1,6 @@
 /**
- * No machine has moved. Both payment machines get their charges, but one has been ignoring them since last night. What
- * might somebody have changed there?
+ * Look at complaint C. No machine has moved. Both payment machines get their charges, but one has been ignoring them
+ * since last night. What might somebody have changed there?
  */
 import { type Fallacy, type incidents } from "lightcone/protocols/shop";
 

@@ -1,5 +1,6 @@
 /**
- * Nothing gets lost, but one payment machine has started to ignore charges. What might somebody have changed there?
+ * Look at complaint C. Nothing gets lost, but one payment machine has started to ignore charges. What might somebody
+ * have changed there?
  */
 import { type Fallacy, type incidents } from "lightcone/protocols/shop";
 

@@ -1,4 +1,7 @@
-/** The inventory hasn't moved: a later message reaches it at the same address. So what happened to the first one? */
+/**
+ * Look at complaint D. The inventory hasn't moved: a later message reaches it at the same address. So what happened
+ * to the first one?
+ */
 import { type Fallacy, type incidents } from "lightcone/protocols/shop";
 
 const blame: Record<keyof typeof incidents, Fallacy> = {

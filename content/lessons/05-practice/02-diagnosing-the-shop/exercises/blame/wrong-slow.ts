@@ -1,4 +1,7 @@
-/** The browser waits for each photo before it asks for the next. Would a wider link shorten that wait? */
+/**
+ * Look at complaint B. The browser waits for each photo before it asks for the next. Would a wider link shorten that
+ * wait?
+ */
 import { type Fallacy, type incidents } from "lightcone/protocols/shop";
 
 const blame: Record<keyof typeof incidents, Fallacy> = {

@@ -1,6 +1,6 @@
 /**
- * An unreliable network can deliver a message twice, but payment recognizes such a copy for several seconds. This
- * copy arrived ten seconds later. Could somebody have recorded the message and sent it again?
+ * Look at complaint A. An unreliable network can deliver a message twice, but payment recognizes such a copy for
+ * several seconds. This copy arrived ten seconds later. Could somebody have recorded the message and sent it again?
  */
 import { type Fallacy, type incidents } from "lightcone/protocols/shop";
 

@@ -72,7 +72,7 @@ judge({
   "every order is sold if the inventory also moves": () =>
     _sellsAll(_bad, settings.looksUpAgain === false ? "not found" : "not sold"),
 
-  "95 of 100 orders take at most 400 ms": () => {
+  "95 of 100 completed orders take at most 400 ms": () => {
     const times = _bad.flatMap((day) => report(day).timesMs).sort((a, b) => a - b);
     const slow = times[Math.floor(0.95 * times.length)] ?? Infinity;
     const says =
