@@ -1,4 +1,4 @@
-/** Some handler has to sell, even if a crashed bidder never answers. What can make A act when no message arrives? */
+/** Which of your handlers sells once all the bids are in? And which one sells if a bid never comes? */
 type Auction = { bids: Bid[]; isOverdue: boolean; isSold: boolean };
 
 const auctioneer: Auctioneer<Auction> = {

@@ -47,7 +47,7 @@ type _Flaw = { says: string; reason: string; at: number };
 function _wrongDecision(run: _Run, day: BankDay): _Flaw | undefined {
   const atBank = day.bob.reduce(balanceAfter, day.balance);
   for (const { f, dollars, isAccepted, change, at } of _answersIn(run as Run, day)) {
-    const paid = `The machine pays Ann ${asMoney(dollars)}, which leaves the account at ${asMoney(atBank + change)}`;
+    const paid = `The machine accepts Ann's latest withdrawal of ${asMoney(dollars)}, which leaves the account at ${asMoney(atBank + change)}`;
     if (isAccepted && day.bob.length === 0 && atBank + change < 0)
       return { says: `${paid}, although Bob has done nothing.`, reason: "overdrawn", at };
     if (isAccepted && atBank + change < -day.limit)

@@ -40,7 +40,7 @@ judge({
     );
   },
 
-  "every offset in the range is possible": () => {
+  "the range is no wider than necessary": () => {
     const wide = _exchanges.find(({ least, most, out, back }) => most - least > out + back + 1e-9);
     if (!wide) return true;
     return fails(`${wide.text} At one of its ends, a message would arrive before it was sent.`, {

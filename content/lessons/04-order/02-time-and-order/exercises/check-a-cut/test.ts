@@ -81,7 +81,7 @@ function _longCut(pick: Picker) {
 }
 
 judge({
-  "every consistent cut is accepted": () => {
+  "in short runs, every consistent cut is accepted": () => {
     const rejected = _cuts.filter(({ isRight, isAccepted }) => isRight && !isAccepted);
     const [first] = rejected;
     if (!first) return true;
@@ -96,7 +96,7 @@ judge({
     );
   },
 
-  "every inconsistent cut is rejected": () => {
+  "in short runs, every inconsistent cut is rejected": () => {
     const wrong = _cuts.find(({ isRight, isAccepted }) => !isRight && isAccepted);
     if (!wrong) return true;
     return fails(`You accept ${wrong.name}, but ${wrong.flaw}.`, _pictureOf(wrong));

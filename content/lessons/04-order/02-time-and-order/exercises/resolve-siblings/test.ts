@@ -55,7 +55,7 @@ judge({
     return true;
   },
 
-  "the new version is different from all earlier ones": () => {
+  "the new vector is more than a merge of the siblings' vectors": () => {
     const wrong = _cases.find(({ seen, version }) => isWithin(version.vector, seen));
     return !wrong || fails(`${wrong.text} It counts no new edit.`);
   },

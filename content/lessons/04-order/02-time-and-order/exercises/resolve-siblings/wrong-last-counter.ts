@@ -1,4 +1,4 @@
-/** If the siblings have different counters for one replica, which counter includes the edits of all of them? */
+/** Does your code look at every sibling? If their counters for a replica differ, which one includes all the edits? */
 function resolve(siblings: Version[], replica: string, place: string): Version {
   const vector: Record<string, number> = {};
   for (const sibling of siblings)

@@ -55,13 +55,14 @@ function _anyGroup(pick: Picker) {
 }
 
 judge({
-  "a post waits for earlier posts of its sender": () =>
+  "in a short conversation, a post waits for earlier posts of its sender": () =>
     _expect(false, (lacks, sender) => lacks.includes(sender)),
 
-  "a post waits for the posts of others that its sender had seen": () =>
-    _expect(false, (lacks, sender) => lacks.length > 0 && !lacks.includes(sender)),
+  "in a short conversation, a post waits for all posts that its sender had seen": () =>
+    _expect(false, (lacks) => lacks.length > 0),
 
-  "a post waits for nothing else": () => _expect(true, (lacks) => lacks.length === 0),
+  "in a short conversation, a post waits for nothing else": () =>
+    _expect(true, (lacks) => lacks.length === 0),
 
   "the rule works for any sender, in large groups and long conversations": () =>
     overInputs(causal, _anyGroup),

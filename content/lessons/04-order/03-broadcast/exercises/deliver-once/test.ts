@@ -33,9 +33,9 @@ judge({
     return !lost || `${lost.when}, the first copy of message ${lost.n} is not delivered.`;
   },
 
-  "no message is delivered twice": () => {
+  "no later copy of a message is delivered": () => {
     const again = _copies().find(({ isFirst, delivers }) => !isFirst && delivers);
-    return !again || `${again.when}, message ${again.n} is delivered again.`;
+    return !again || `${again.when}, message ${again.n} arrives again, and this copy is delivered.`;
   },
 
   "the memory is small when no message is missing": () => {
@@ -46,7 +46,7 @@ judge({
     );
   },
 
-  "exactly the first copies are delivered if there are many gaps at once": () =>
+  "in short runs with many gaps, exactly the first copies are delivered": () =>
     overInputs(_play, (pick) => {
       const arrivals = pick.list(1, 60, () => pick.integer(1, 25));
       return {

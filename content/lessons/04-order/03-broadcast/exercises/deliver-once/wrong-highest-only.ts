@@ -1,6 +1,6 @@
 /**
- * A later message can overtake an earlier one, and the sender may not send either again. How can the memory describe a
- * gap?
+ * The first copy may be the only one, and messages can arrive in any order. When does your code treat a number as new,
+ * and how can the memory describe a gap?
  */
 type Memory = { upTo: number; above: readonly number[] };
 

@@ -72,7 +72,7 @@ function _disagreement(phone: number, screens: Texts[]) {
 }
 
 judge({
-  "each post is delivered at most once, and nothing else is": () =>
+  "in a short conversation, each post is delivered at most once, and nothing else is": () =>
     _keeps("each post is delivered at most once, and nothing else is", _extraPost),
 
   "a phone only adds posts at the end of its screen": () =>

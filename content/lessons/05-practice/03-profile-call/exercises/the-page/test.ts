@@ -78,7 +78,7 @@ const _whyNone = () => {
 };
 
 judge({
-  "every page shows its user": () => required.includes("user") || "Some pages do not show the user.",
+  "no page is shown without its user": () => required.includes("user") || "Some pages do not show the user.",
 
   "99 of 100 pages take less than 200 ms": () => {
     const ms = _times[Math.floor(0.99 * _times.length)]!;

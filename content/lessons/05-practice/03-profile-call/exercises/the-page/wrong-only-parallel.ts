@@ -1,6 +1,6 @@
 /**
- * If one call is slow, the whole page waits for it. What can end the waiting, and what can the page show instead
- * of the missing part?
+ * If one call is slow, the whole page waits for it. Does the waiting end early enough for a second try, and does the
+ * page have something to show instead of a missing part?
  */
 import type { Options } from "lightcone/protocols/profile-call";
 

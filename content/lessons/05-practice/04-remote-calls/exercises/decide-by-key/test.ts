@@ -41,11 +41,11 @@ const _rough = {
 };
 
 judge({
-  "a payment with a new key is executed, even if another one had the same amount": () =>
+  "the shop's payment with a new key is executed, even if another one had the same amount": () =>
     _every(
       ...["order 5", "Order 1", "order1", "refund 1", "012"].map((key) => _gets("shop", key, 900, "execute")),
     ),
-  "a slow payment is executed only once": () =>
+  "a slow payment is not executed twice": () =>
     simulate(keyedBank(decide, 150), { nodes: ["shop", "bank"], model: network(), until: { timeMs: 400 } }),
   "a copy of a running request is told to wait": () => _gets("shop", "order 3", 700, "wait"),
   "a copy of a finished request gets the stored result": () =>
@@ -55,7 +55,7 @@ judge({
       _gets("shop", "12", 0, { replay: "receipt 44" }),
       _gets("shop", "order 169", 900, { replay: "receipt 219" }),
     ),
-  "a known key with another amount is neither executed nor replayed": () =>
+  "a known key with another amount is treated as the client's mistake": () =>
     _every(
       _gets("shop", "order 1", 100, "reject"),
       _gets("shop", "order 3", 100, "reject", "wait"),
@@ -64,7 +64,7 @@ judge({
       _gets("shop", "order 2", 100, "reject"),
       _gets("shop", "12", 100, "reject"),
     ),
-  "the keys of different clients are independent": () =>
+  "clients with the same or similar keys each get the right answer": () =>
     _every(
       _gets("kiosk", "order 1", 900, "execute"),
       _gets("kiosk", "order 3", 100, "execute"),

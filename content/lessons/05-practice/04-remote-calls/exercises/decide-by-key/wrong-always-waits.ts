@@ -1,2 +1,2 @@
-/** This payment is new to the bank. Which entries of the table, if any, does your code take for a match? */
+/** This payment is new to the bank. What keeps your code from executing it? */
 const decide: Decide = () => "wait";

@@ -68,12 +68,13 @@ const _explored = (setting: _Setting) => {
 };
 
 judge({
-  "without failures, each row is published once, oldest first": () =>
+  "without failures, three rows that commit in order are then published once each, oldest first": () =>
     _explored({ ids: [1, 2, 3], crashes: 0, inOrder: true }),
-  "no row is lost if the relay crashes": () => _explored({ ids: [1, 2], crashes: 2, inOrder: true }),
-  "no row is lost if transactions commit in another order than their ids": () =>
+  "two rows that commit in order are published correctly, even if the relay crashes": () =>
+    _explored({ ids: [1, 2], crashes: 2, inOrder: true }),
+  "the broker gets just the rows it should if rows 1 to 3 commit in any order and the relay may crash": () =>
     _explored({ ids: [1, 2, 3], crashes: 1, inOrder: false }),
-  "no row is lost if other transactions abort, so that their ids never appear": () =>
+  "the same holds for rows 1, 3 and 8, if the transactions in between abort": () =>
     _explored({ ids: [1, 3, 8], crashes: 1, inOrder: false }),
 
   "rows that stay in the outbox keep their ids": () => {
@@ -85,13 +86,13 @@ judge({
     );
   },
 
-  "all this also holds for large ids that are far apart": () => {
+  "rows 9, 10, 11 and 20000 are published correctly": () => {
     const setting = { ids: [9, 10, 11, 20_000], crashes: 2 };
     const inOrder = _explored({ ...setting, inOrder: true });
     return inOrder === true ? _explored({ ...setting, crashes: 1, inOrder: false }) : inOrder;
   },
 
-  "a row that commits late is published before newer ones": () => {
+  "if rows 1 and 3 commit after row 2 is confirmed, row 1 comes next": () => {
     const outbox = afterConfirmation(beforePublishing({ rows: [{ id: 2, sent: false }], cursor: 0 }, 2), 2);
     const id = nextId({ ...outbox, rows: [{ id: 1, sent: false }, ...outbox.rows, { id: 3, sent: false }] });
     return (
@@ -99,7 +100,7 @@ judge({
     );
   },
 
-  "the relay goes on after many rows": () => {
+  "a backlog of 30 rows is published completely, oldest first": () => {
     const rows = Array.from({ length: 30 }, (_, i) => ({ id: i + 1, sent: false }));
     let outbox: _World["outbox"] = { rows, cursor: 0 };
     for (const { id } of rows) {

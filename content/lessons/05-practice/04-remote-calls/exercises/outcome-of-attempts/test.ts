@@ -37,10 +37,11 @@ judge({
       _open.filter((list) => list.length === 1),
       "unknown",
     ),
-  "a refused connection does not settle the outcome of other attempts": () =>
+  "an uncertain attempt leaves the outcome unknown, with or without refused connections": () =>
     _all(
       _open.filter((list) => !list.includes("invalid")),
       "unknown",
     ),
-  "a rejected request does not settle the outcome of other attempts": () => _all(_open, "unknown"),
+  "an uncertain attempt leaves the outcome unknown, with or without rejected requests": () =>
+    _all(_open, "unknown"),
 });

@@ -38,8 +38,9 @@ const _usual = { capacity: 100, timeoutMs: 1_000 };
 
 judge({
   "a short burst is not refused": () => _burst(_usual),
-  "the goodput stays high at three times the capacity": () => _goodput(_usual, 0.2),
-  "critical requests are answered in time": () => _critical(_usual),
+  "the goodput stays high at three times the capacity, if most requests are ordinary": () =>
+    _goodput(_usual, 0.2),
+  "critical requests are answered in time, if most requests are ordinary": () => _critical(_usual),
   "the goodput stays high if all requests are critical": () => _goodput(_usual, 1),
 
   "all this also holds for other capacities and timeouts": () => {

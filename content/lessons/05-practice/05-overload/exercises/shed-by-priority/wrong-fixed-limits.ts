@@ -1,6 +1,6 @@
 /**
- * Your rule fits one server, but not one with another capacity or timeout. Can you
- * express the limits as waiting times?
+ * Your rule fits one server, but not one with another capacity or timeout. Which fixed
+ * number in your rule should depend on the server?
  */
 type _Server = { waiting: number; capacity: number; timeoutMs: number };
 

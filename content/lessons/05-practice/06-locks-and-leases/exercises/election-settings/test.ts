@@ -3,7 +3,7 @@ import { crash, partition } from "@lightcone/simulation";
 
 const { leaseDuration: _lease, renewDeadline: _deadline, retryPeriod: _retry } = settings;
 const _isUsable = _retry >= 2 && _lease > _deadline && _deadline > 1.2 * _retry;
-const _unusable = "Repair the settings first.";
+const _unusable = "This can't be tested until the first two checks pass.";
 
 /** A renews for the second time at about this moment, in ms. */
 const _renewalMs = 2_000 * _retry + 70;

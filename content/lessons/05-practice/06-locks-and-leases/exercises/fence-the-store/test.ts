@@ -30,7 +30,7 @@ function _manyHolders(pick: Picker) {
 }
 
 judge({
-  "a holder that is alone can read and write": () => {
+  "a holder that is alone can read once and then write its value": () => {
     for (const token of [1, 34]) {
       const { store, isAccepted } = _after(_read(token), _write(token, 7));
       if (!_after(_read(token)).isAccepted || !isAccepted)
@@ -41,7 +41,7 @@ judge({
     return true;
   },
 
-  "every saved sale is counted, in every order of events": () =>
+  "with two workers, every saved sale is counted, in every order of events": () =>
     explore(tickets(serve), { nodes: ticketNodes, model: systemModel({ timing: asynchronous() }) }),
 
   "the worker with the highest token is never refused": () => {
@@ -60,7 +60,7 @@ judge({
     );
   },
 
-  "an earlier holder cannot write after a later one has read": () =>
+  "token 34 cannot write after tokens 33, 35 and 34 have read": () =>
     !_after(_read(33), _read(35), _read(34), _write(34, 1)).isAccepted ||
     "Tokens 33, 35 and 34 read, in this order. Then the store accepts a write with token 34.",
 

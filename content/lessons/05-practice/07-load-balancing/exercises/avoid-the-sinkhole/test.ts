@@ -149,8 +149,8 @@ judge({
   "a very slow server gets less than 25% of the requests": () =>
     _eachGets("slow", "less than 25%", (percent) => percent < 25),
 
-  "a server that fails at once gets at most 15% of the requests, and none is sent twice": () =>
-    _eachGets("broken", "at most 15%", (percent) => percent <= 15),
+  "a server that fails at once gets at most 15% of the requests, and its errors go straight to the caller":
+    () => _eachGets("broken", "at most 15%", (percent) => percent <= 15),
 
   "a server gets its share again three seconds after it has recovered": () =>
     _recovers(["C"], [_short, _long, _longer]),

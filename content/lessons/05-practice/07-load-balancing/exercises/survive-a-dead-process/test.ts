@@ -138,7 +138,7 @@ function _recovers(dead: readonly string[], toMs: number, earlier?: _Outage) {
 }
 
 judge({
-  "payments find a running server while one or two are dead": () =>
+  "while one or two servers are dead, payments rarely try them, and find a running one": () =>
     _avoids(["B"]) ?? _avoids(["A", "C"]) ?? _avoids(["A", "B"]) ?? true,
 
   "the rules hold when servers die during payments and restart soon": () => {

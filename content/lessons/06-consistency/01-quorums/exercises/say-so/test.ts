@@ -90,7 +90,7 @@ judge({
       wrong: (run) => _lateIn(run as Run),
     }),
 
-  "a read is labeled or refused if a later read may still return an older value": () =>
+  "a read without a majority never returns an unlabeled value": () =>
     (["query", "store"] as const).every((phase) => rule(_pending("read", phase)) !== "guess") ||
     "A read without a majority returns a value without a label.",
 
@@ -103,7 +103,7 @@ judge({
       },
     ),
 
-  "the node claims nothing about a write that may still take effect": () => {
+  "a write that may still take effect gets an answer that says so": () => {
     const action = rule(_pending("write", "store"));
     return action === "label" || `For a write in the phase "store", your rule returns "${action}".`;
   },

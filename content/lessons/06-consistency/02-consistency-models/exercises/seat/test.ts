@@ -74,7 +74,7 @@ judge({
     );
   },
 
-  "the checker finds a seat that two people have": () => {
+  "the checker objects if Ben gets the seat right after Ann": () => {
     const twice = historyOf([_one("reserve", "Ann", true, 0), _one("reserve", "Ben", true, 10)]);
     return (
       !_accepts(twice) ||
@@ -101,7 +101,7 @@ judge({
     return found > 100 || `It finds only ${found} of 200 such shops.`;
   },
 
-  "the checker finds every single wrong answer in a short history": () => {
+  "the checker finds the wrong last answer in eight short histories": () => {
     for (const short of [
       ...Object.values(_honest),
       [_one("reserve", "Ann", true, 0), _one("cancel", "Ann", true, 10)],
@@ -110,7 +110,7 @@ judge({
       const lie = historyOf([...short.slice(0, -1), { ...last, result: !last.result }]);
       if (_accepts(lie))
         return fails(
-          `The last \`${last.operation.f}\` must return ${last.result}, but your specification also accepts ${!last.result}. A step without a \`result\` allows every answer.`,
+          `The last \`${last.operation.f}\` must return ${last.result}, but your specification accepts ${!last.result}. Does every step return both the right \`state\` and the right \`result\`?`,
           { shows: lie },
         );
     }

@@ -1,5 +1,5 @@
 /**
- * In `forgetful`, every client reads its own writes. Which client has to read an old value?
+ * In `forgetful`, no client misses its own write. Which client has to read an old value?
  */
 const late = [write("Ann", 1, 0, 10), read("Ben", null, 20, 30)];
 const twoOrders = [

@@ -1,5 +1,5 @@
 /**
- * One order explains everything that the clients of `twoOrders` have read. You need one client that has certainly
+ * One order explains all the operations in `twoOrders`. You need one client that has certainly
  * seen 1 before 2, and another one that has certainly seen 2 before 1. What did each of them write or read first?
  */
 const late = [write("Ann", 1, 0, 10), read("Ben", null, 20, 30)];

@@ -207,7 +207,7 @@ function _survivesEverything() {
 
 judge(
   {
-    "chains of two, three and four servers copy and confirm every append": () =>
+    "without faults, chains of two, three and four servers copy and confirm four appends": () =>
       _check(["AB", "ABC", "ABCD"], [[]]),
     "a message may be lost": () => _onEachLink((from, to) => [1, 4].map((nth) => [drop(from, to, { nth })])),
     "a link may be down for half a second": () =>
@@ -218,7 +218,7 @@ judge(
         [duplicate(from, to, { nth: 1, againAfterMs: 300 })],
         [duplicate(from, to, { nth: 1, againAfterMs: 65 }), drop(to, from, { nth: 2 })],
       ]),
-    "an unacknowledged message is repeated at least every 100 ms": _repeatsInTime,
+    "in a short outage, an unacknowledged message is repeated at least every 100 ms": _repeatsInTime,
     "an unacknowledged message is repeated at most every 20 ms": () => {
       const run = _run(
         { nodes: ["A", "B"], gapMs: 0, values: ["x"], faults: [clog("A", "B", { atMs: 0 })] },

@@ -1,4 +1,4 @@
-/** @evidence */
+/** An outage can last a long time, and can strike again. Does a server keep repeating each entry until it has arrived? */
 import { type Context, defineProtocol, effects, type Step } from "lightcone/simulation";
 
 type Operation = { f: "append"; value: string } | { f: "read" };

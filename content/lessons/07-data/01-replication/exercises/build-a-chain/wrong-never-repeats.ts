@@ -1,4 +1,4 @@
-/** Find the lost message. Who notices that it is missing, and what happens then? */
+/** Find the lost message. Is each entry repeated until it has really arrived, and does its sender find out? */
 import { type Context, defineProtocol, effects, type Step } from "lightcone/simulation";
 
 type Operation = { f: "append"; value: string } | { f: "read" };

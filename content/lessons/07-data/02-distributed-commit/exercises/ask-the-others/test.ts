@@ -49,19 +49,19 @@ const _phasesBefore: Record<string, readonly Phase[]> = {
 };
 
 judge({
-  "if flight was told to commit, all commit": _after(
+  "if flight was told to commit and nobody is cut off, all commit": _after(
     { inStep: 4, keeping: 1 },
     "committed committed committed",
     "flight has committed",
   ),
-  "if car voted no, all abort": _after(
+  "if car voted no and nobody is cut off, all abort": _after(
     { inStep: 4, keeping: 0 },
     "aborted aborted aborted",
     "car has voted no",
     [],
     "car",
   ),
-  "if car was never asked to vote, all abort": _after(
+  "if car was never asked to vote and nobody is cut off, all abort": _after(
     { inStep: 2, keeping: 1 },
     "aborted aborted aborted",
     "car has not voted and never will",

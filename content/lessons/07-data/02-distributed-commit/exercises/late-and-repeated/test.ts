@@ -26,12 +26,14 @@ const _deliver = (rooms: number, messages: readonly string[], story = messages.j
 
 judge({
   "a new saga gets a free room": () => _deliver(1, ["Book Ann"]),
-  "a room is not booked twice": () => _deliver(1, ["Book Ann", "Book Ben"]),
-  "Cancel frees the room": () => _deliver(1, ["Book Ann", "Cancel Ann"]),
-  "a repeated Book takes no second room": () => _deliver(2, ["Book Ann", "Book Ann"]),
-  "a repeated Cancel frees no second room": () => _deliver(1, ["Book Ann", "Cancel Ann", "Cancel Ann"]),
-  "a Book that arrives after its Cancel takes no room": () => _deliver(1, ["Cancel Ann", "Book Ann"]),
-  "a refused saga gets no room later": () => _deliver(1, ["Book Ann", "Book Ben", "Cancel Ann", "Book Ben"]),
+  "only the first of two sagas gets the last room": () => _deliver(1, ["Book Ann", "Book Ben"]),
+  "the room is free after Book and Cancel": () => _deliver(1, ["Book Ann", "Cancel Ann"]),
+  "a Book that arrives twice takes exactly one room": () => _deliver(2, ["Book Ann", "Book Ann"]),
+  "exactly one room is free after a repeated Cancel": () =>
+    _deliver(1, ["Book Ann", "Cancel Ann", "Cancel Ann"]),
+  "a Cancel followed by its Book leaves exactly one room free": () => _deliver(1, ["Cancel Ann", "Book Ann"]),
+  "the room is free after Cancel, even if a saga that came too late asks again": () =>
+    _deliver(1, ["Book Ann", "Book Ben", "Cancel Ann", "Book Ben"]),
   "the service is right after any four messages of three sagas": () => {
     let orders: string[][] = [[]];
     for (let length = 1; length <= 4; length++) {
@@ -44,7 +46,7 @@ judge({
     }
     return true;
   },
-  "the service remembers a saga while many others come and go": () => {
+  "the count is right if many sagas come and go between Ann's two messages": () => {
     for (const length of [3, 12, 120]) {
       const others = Array.from({ length }, (_, i) => [
         `Book s${length - i}`,

@@ -54,6 +54,6 @@ judge({
     vote === "prepared" && voted !== "prepared" ? "invented" : null,
   ),
   "the first new leader keeps a chosen vote": _search([1], _changes),
-  "all later leaders keep a chosen vote": _search([1, 2, 3], _changes),
+  "the leaders of ballots 1, 2 and 3 keep a chosen vote": _search([1, 2, 3], _changes),
   "leaders keep a chosen vote if their ballots are far apart": _search([9, 10, 200], _changes),
 });

@@ -58,16 +58,17 @@ function _randomRun(): true | string {
 const _milk = addTo(_empty, "milk", "A");
 
 judge({
-  "an addition reaches a replica that has never seen it": () => _has(_merge(_empty, _milk), ["milk@A1"]),
+  "an addition reaches a brand-new replica": () => _has(_merge(_empty, _milk), ["milk@A1"]),
 
   "a tag that both replicas have stays": () => _has(_merge(_milk, _milk), ["milk@A1"]),
 
-  "an older copy does not undo a removal": () => _has(_merge(removeFrom(_milk, "milk"), _milk), []),
+  "an emptied set stays empty when it merges an older copy": () =>
+    _has(_merge(removeFrom(_milk, "milk"), _milk), []),
 
-  "a removed tag stays removed if the element is added again": () =>
+  "if milk is removed and added again, a merge keeps exactly the new tag": () =>
     _has(_merge(addTo(removeFrom(_milk, "milk"), "milk", "A"), _milk), ["milk@A2"]),
 
-  "a removal does not delete concurrent additions at A and at B": () => {
+  "a removal and concurrent additions at A and at B leave exactly the two new tags": () => {
     const again = _merge(removeFrom(_milk, "milk"), addTo(_milk, "milk", "A"));
     return _has(_merge(again, addTo(_empty, "milk", "B")), ["milk@A2", "milk@B1"]);
   },
@@ -75,7 +76,7 @@ judge({
   "the set has the same tags as the set with tombstones, in 200 random runs": () =>
     Array.from({ length: 200 }, _randomRun).find((verdict) => verdict !== true) ?? true,
 
-  "a merge keeps exactly the elements that nobody removed, after many additions": () =>
+  "a merge keeps exactly the elements that nobody removed, after many additions at A": () =>
     overInputs(_merge, (pick) => {
       const fates = pick.list(1, 25, () => pick.oneOf(["kept", "removed"]));
       const copied = pick.integer(0, fates.length);

@@ -19,16 +19,16 @@ judge({
     return !wrong || `${_text(wrong[0])} and ${_text(wrong[1])} give different results in the two orders.`;
   },
 
-  "a suspicion spreads to nodes that believe the member is alive": () =>
+  "a node keeps a suspicion that the member has not refuted": () =>
     _firstWins((a, b) => a.status === "suspect" && b.status === "alive" && a.incarnation === b.incarnation),
 
-  "the member can refute a suspicion": () =>
+  "a node that has stored a refutation does not go back to the suspicion": () =>
     _firstWins((a, b) => a.status === "alive" && b.status === "suspect" && a.incarnation > b.incarnation),
 
-  "a member that does not refute a suspicion can be declared dead": () =>
+  "a node that has declared a silent member dead keeps that report": () =>
     _firstWins((a, b) => a.status === "dead" && a.incarnation === b.incarnation),
 
-  "a member that was declared dead can return": () =>
+  "a node that has stored a member's return ignores the old report of its death": () =>
     _firstWins((a, b) => a.status === "alive" && b.status === "dead" && a.incarnation > b.incarnation),
 
   "a report from an earlier incarnation changes nothing": () =>

@@ -61,7 +61,8 @@ judge({
   "a copy with two likes that arrives twice still gives 2": () =>
     _shows(_merge(_merge(_empty, _twoAtA()), _twoAtA()), 2),
 
-  "an older copy does not undo an unlike": () => _shows(_merge(_unlike(_twoAtA(), "A"), _twoAtA()), 1),
+  "two likes and one unlike give 1 after an older copy arrives": () =>
+    _shows(_merge(_unlike(_twoAtA(), "A"), _twoAtA()), 1),
 
   "after two likes, an unlike at B and a concurrent unlike at C give 0": () => {
     const both = _merge(_empty, _twoAtA());

@@ -117,7 +117,7 @@ function _mistakeIn(run: Run) {
 
 judge(
   {
-    "one replica behaves like an ordinary editor": () => {
+    "one replica edits a short word like an ordinary editor": () => {
       const script = [
         ..._type("A", 0, 0, "tot"),
         ..._type("A", 50, 0, "s"),
@@ -186,7 +186,7 @@ judge(
         9_000,
       );
     },
-    "many edits of two users may overtake the first character": () =>
+    "twelve deletions and many insertions all stay in effect, even if the first character arrives late": () =>
       _endsWith(
         ["abc!"],
         [
@@ -196,7 +196,7 @@ judge(
         ],
         [delay("A", "C", { nth: 1, forMs: 1_600 })],
       ),
-    "a hundred characters fit between two others": () => {
+    "an insertion lands in the right place after a hundred characters were typed between two others": () => {
       const line = "0123456789".repeat(10);
       return _endsWith(
         [`[ab${line.slice(0, 90)}!${line.slice(90)}]`],

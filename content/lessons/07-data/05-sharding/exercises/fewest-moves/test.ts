@@ -34,12 +34,12 @@ const _all = (...cases: [string, string][]) =>
   cases.map(([before, names]) => _check(before, names)).find((result) => result !== true) ?? true;
 
 judge({
-  "nodes that join get their share, and nothing else moves": () =>
+  "in three small examples, nodes that join get their share, and nothing else moves": () =>
     _all(["AAAABBBBCCCC", "ABCD"], ["ABABABABABABABAB", "ABCD"], ["AAAAAA", "ABC"]),
-  "the shards of a node that leaves go to the others": () =>
+  "in three small examples, the shards of nodes that leave are spread evenly, and nothing else moves": () =>
     _all(["ABCDABCDABCD", "ABD"], ["AAABBBCCC", "ACE"], ["AABBCC", "B"]),
-  "a balanced map stays as it is": () => _all(["CABBCA", "ABC"]),
-  "the fewest shards move if they cannot be divided equally": () =>
+  "a map with two shards on every node stays as it is": () => _all(["CABBCA", "ABC"]),
+  "the fewest shards move in five small examples that cannot be divided equally": () =>
     _all(
       ["AABBCCC", "ABC"],
       ["AAABBBCCCC", "DABC"],

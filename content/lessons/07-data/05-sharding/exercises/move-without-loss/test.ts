@@ -20,7 +20,7 @@ const _until = (timeMs: number, protocol = _protocol) => {
 };
 
 judge({
-  "Handover carries the names that the copy lacks, and no others": () => {
+  "in three examples, Handover carries the names that the copy lacks, and no others": () => {
     const seats = ["Zoe", "Max", "Ida", "Tom"];
     for (const copied of [2, 1, 4]) {
       const sent = handover([...seats], copied);
@@ -30,7 +30,7 @@ judge({
     }
     return true;
   },
-  "Old sells no seat that New will not hear of": () =>
+  "Old sells no seat after it has sent Handover": () =>
     onBooking("gone") !== "book" ||
     fails("Your rule lets Old book a seat after it has sent Handover, so New never hears of that booking.", {
       shows: _until(400).run,

@@ -27,7 +27,7 @@ const _counts = (times: number, hot = _hot, others = ["lunch", "rain"]) => {
 };
 
 judge({
-  "a read counts every like of its post, and no others": () => _counts(1),
+  "five posts with unrelated names each count exactly their own likes": () => _counts(1),
   "a like that is sent twice counts once": () => _counts(2),
   "no node gets more than 1,000 of a hot post's 3,000 likes": () => {
     for (const post of _hot) {
@@ -50,6 +50,6 @@ judge({
     const { length } = readKeys("lunch", false);
     return length === 1 || fails(`It uses ${length} keys.`, { reason: "several" });
   },
-  "the posts post1, post11 and post12 do not share their likes": () =>
+  "the posts post1, post11 and post12 each count exactly their own likes": () =>
     _counts(1, ["post1", "post11"], ["post12"]),
 });

@@ -99,10 +99,10 @@ judge(
   {
     "one node joins a ring of two": () => _closes([20, 38], [29]),
     "four nodes join in the same gap, across position 0": () => _closes([12, 47], [55, 60, 0, 4]),
-    "a ring grows from a single node": () => _closes([30], [7, 18, 41]),
-    "the ring closes although messages are lost": () =>
+    "three nodes join a single node right away": () => _closes([30], [7, 18, 41]),
+    "a ring of five closes although messages are lost": () =>
       _closes([9, 33], [15, 21, 50], lossy({ probability: 0.1 })),
-    "a newcomer joins after being cut off for a second": () =>
+    "a newcomer joins a ring of two after being cut off for a second": () =>
       _closes([20, 38], [29], lossy({ probability: 0 }), [isolate("N29", { atMs: 0, forMs: 1_000 })]),
     "the ring closes if all messages take equally long": () =>
       _closes([20, 38], [5, 29, 50], links({ latency: constant({ ms: 5 }) })),

@@ -83,10 +83,10 @@ const _firstFailure = (results: ReturnType<typeof _isFresh>[]) => results.find((
 const _slowAnswer = (nth: number, forMs: number) => delay("db", "api", { nth, forMs });
 
 judge({
-  "a read after a write returns the new price": () =>
+  "if no requests overlap, a read after a write returns the new price": () =>
     _isFresh([_read("Ann", 0), _write("Bob", 100, 12), _read("Ann", 200)]),
 
-  "only the first read, and the first one after a write, reach the database": () => {
+  "seven reads and a price change to 12 cause at most two database queries": () => {
     const reads = [0, 100, 1_000, 4_000, 4_200, 4_300, 8_000].map((atMs) => _read("Ann", atMs));
     const run = _run([...reads.slice(0, 4), _write("Bob", 4_100, 12), ...reads.slice(4)]);
     const queries = _queriesIn(run);
@@ -98,20 +98,20 @@ judge({
     );
   },
 
-  "a slow query does not bring the old price back": () =>
+  "a slow read that spans one write gets a valid price, and so does the read after it": () =>
     _firstFailure(
       [60, 200, 900].map((forMs) =>
         _isFresh([_read("Ann", 0), _write("Bob", 20, 12), _read("Cleo", forMs + 21)], _slowAnswer(1, forMs)),
       ),
     ),
 
-  "a read does not get the result of a query from before the last write": () =>
+  "prices are valid if a read starts after a single write, while an older query is under way": () =>
     _isFresh(
       [_read("Ann", 0), _write("Bob", 20, 12), _read("Cleo", 80), _read("Cleo", 221)],
       _slowAnswer(1, 200),
     ),
 
-  "a query that overtakes a write does not leave the old price": () =>
+  "a read that overtakes a write gets a valid price, and so does the read after it": () =>
     _firstFailure(
       [10, 150].map((forMs) =>
         _isFresh(
@@ -142,7 +142,7 @@ judge({
         );
       }),
     ),
-  "every price is cached again after a race": () =>
+  "after a race, a repeated read causes no query, whatever the price is": () =>
     _firstFailure(
       [12, 10, 0].map((price) => {
         const script = [_read("Ann", 0), _write("Bob", 20, price), _read("Cleo", 500)];

@@ -1,5 +1,5 @@
 /**
- * This read began after the write had begun, but its query reached the database first. At which moment of a
+ * Ann's read began after Bob's write had begun, but its query reached the database first. At which moment of a
  * write do you know that all later queries will see the new price?
  */
 import { type Service } from "lightcone/services";

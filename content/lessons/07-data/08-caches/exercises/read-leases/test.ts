@@ -167,11 +167,11 @@ function _hasNoHerd(before: _Script, atMs: number) {
 
 judge(
   {
-    "a read returns 0 at first, and later the value of a write": () =>
+    "a read returns 0, a write after it finishes in time, and a later read returns the new value": () =>
       _check([..._reads("B", 0, 2, 700), _write(350, 7)]),
-    "a busy cache answers at least half of its reads immediately": () => _mostlyHits("B", 7),
-    "twenty simultaneous reads cost the database no more than one": () => _hasNoHerd([], 0),
-    "writes finish while reads keep coming, and no read is stale": () =>
+    "a busy cache with the value 7 answers at least half of its reads immediately": () => _mostlyHits("B", 7),
+    "twenty simultaneous reads at a new cache cost the database no more than one": () => _hasNoHerd([], 0),
+    "on a healthy network, two writes finish while reads keep coming, and no read is stale": () =>
       _check([..._reads("B", 0, 30, 15), ..._reads("C", 50, 30, 15), _write(60, 1), _write(70, 2)]),
     "requests finish while writes keep coming": () =>
       _check([
@@ -186,7 +186,7 @@ judge(
           partition({ from: ["B"], to: ["db"] }, { atMs: 30, forMs: 400 }),
         ],
       ),
-    "reads are answered after a slow message has arrived": () => {
+    "reads are answered after a message has arrived 390 ms late": () => {
       const run = simulate(
         leasedCache,
         _setup(_reads("B", 0, 2, 400), [delay("db", "B", { nth: 1, forMs: 390 })]),
@@ -201,7 +201,7 @@ judge(
           ))
       );
     },
-    "no read is stale if messages are slow": () =>
+    "with writes of 1 and 2, no read is stale if messages are slow": () =>
       overSeeds(leasedCache, _slowLinks(1), {
         count: 30,
         vary: _slowLinks,

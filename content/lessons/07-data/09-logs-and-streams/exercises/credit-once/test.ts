@@ -121,12 +121,12 @@ function _atEveryMoment(check: (atMs: number) => ReturnType<typeof _hasBalance>)
 judge({
   "payments of 10, 10 and 25 add up to 45": () => _hasBalance(_play([]), 45, "Nothing fails."),
 
-  "the balance is right wherever A crashes": () =>
+  "three payments add up wherever A crashes": () =>
     _atEveryMoment((atMs) =>
       _hasBalance(_play([crash("A", { atMs })]), 45, `A crashes at ${atMs} ms, and B takes over.`),
     ),
 
-  "the balance is right wherever A freezes": () =>
+  "three payments add up wherever A freezes": () =>
     _atEveryMoment((atMs) =>
       _hasBalance(
         _play([pause("A", { atMs, forMs: 1200 })]),
@@ -135,7 +135,7 @@ judge({
       ),
     ),
 
-  "neither a payment nor the interest gets lost": () =>
+  "the balance is right if the bank pays interest once": () =>
     _atEveryMoment((atMs) =>
       _hasBalance(_play([], [atMs]), 46, `The bank adds 1 in interest at ${atMs} ms.`),
     ),
@@ -143,7 +143,7 @@ judge({
   "the account keeps its other fields": () =>
     _play([]).holder === "Ann" || "After the payments, the account no longer has the name of its holder.",
 
-  "a payment is credited however often the bank pays interest": () => {
+  "the balance is right however often the bank pays interest": () => {
     for (const length of [10, 40, 150]) {
       const interestMs = Array.from({ length }, (_, i) => 5 + 15 * i);
       const story = `B is down, and the bank adds 1 in interest every 15 ms, ${length} times.`;

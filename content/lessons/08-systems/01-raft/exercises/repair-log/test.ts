@@ -137,24 +137,22 @@ const _ends = [1, 2, 3].flatMap((term) => [1, 2, 3].map((index) => ({ term, inde
 
 judge({
   "mayVote: each term has at most one leader": _inSceneOf("a server votes twice", "mayVote"),
-  "isUpToDate: a new leader has all committed entries": _inSceneOf(
-    "the longer log wins, whatever its terms",
-    "isUpToDate",
-  ),
+  "isUpToDate: a new leader has all committed entries, in one scenario with logs that end in different terms":
+    _inSceneOf("the longer log wins, whatever its terms", "isUpToDate"),
   "stepsDown: a leader stops when there is a later term": _inSceneOf(
     "a leader does not step down",
     "stepsDown",
   ),
-  "merge: entries that conflict with the leader's log are deleted": _inSceneOf(
+  "merge: the first entry that conflicts with the leader's log is deleted": _inSceneOf(
     "conflicting entries are kept",
     "merge",
   ),
   "merge: an old message deletes nothing": _inSceneOf("an old message truncates the log", "merge"),
-  "toCommit: a follower commits no entry that may differ from the leader's": _inSceneOf(
+  "toCommit: with short logs, a follower commits no entry that may differ from the leader's": _inSceneOf(
     "a follower commits more than the leader has shown it",
     "toCommit",
   ),
-  "toCommit: a follower commits nothing before the leader has committed it": _inSceneOf(
+  "toCommit: with short logs, a follower commits nothing before the leader has committed it": _inSceneOf(
     "a follower applies what is not committed",
     "toCommit",
   ),
@@ -162,7 +160,7 @@ judge({
     "an old entry is committed by counting (Figure 8)",
     "mayCommit",
   ),
-  "isUpToDate: the answer is correct for any two logs": () => {
+  "isUpToDate: the answer is correct for logs up to index 3 and term 3": () => {
     const pairs = _ends.flatMap((candidate) => _ends.map((own) => ({ candidate, own })));
     const wrong = pairs.find(
       ({ candidate, own }) => logRules.isUpToDate(candidate, own) !== raftsRules.isUpToDate(candidate, own),
@@ -190,7 +188,7 @@ judge({
       })
     );
   },
-  "isUpToDate: the answer is correct for long logs and late terms": () =>
+  "isUpToDate: the answer is correct for logs of any length, in any term": () =>
     overInputs(logRules.isUpToDate, (pick) => {
       const place = (term: number) => ({ term, index: pick.integer(1, 10_000_000) });
       const own = place(pick.integer(1, 200));
@@ -211,7 +209,7 @@ judge({
       };
     }),
 
-  "merge: the result is correct for long logs": () =>
+  "merge: the result is correct for logs of any length": () =>
     overInputs(logRules.merge, (pick) => {
       const term = pick.integer(2, 12);
       const shared = pick.list(0, 15, () => term - 1);
@@ -250,7 +248,7 @@ judge({
       };
     }),
 
-  "mayCommit: the answer is correct in late terms, too": () =>
+  "mayCommit: the answer is correct in any term": () =>
     overInputs(logRules.mayCommit, (pick) => {
       const entryTerm = pick.integer(1, 200);
       // For consecutive terms, either answer is safe.

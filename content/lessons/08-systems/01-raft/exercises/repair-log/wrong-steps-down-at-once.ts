@@ -1,6 +1,6 @@
 /**
- * Your leader steps down for any message from its own term, including its followers' answers. In which terms can
- * another server be the leader?
+ * Your servers step down for any message from their own term, even for an answer to their own request. Which terms
+ * show that a server is out of date?
  */
 import { append, type Rules, termAt, truncate } from "lightcone/protocols/raft";
 

@@ -87,17 +87,17 @@ const _sessionsAt = (numbers: number[]) =>
   Object.fromEntries(numbers.map((number, i) => [`c${i + 1}`, { id: `c${i + 1}-${number}`, result: i }]));
 
 judge({
-  "keeps: each term has at most one leader, even if a server restarts": _inSceneOf(
+  "keeps: each term has at most one leader, in one scenario where a server restarts": _inSceneOf(
     "a vote is not kept on disk",
     "keeps",
   ),
   "waitsForDisk: each term has at most one leader, even if a server crashes while it writes to its disk":
     _inSceneOf("answers do not wait for the disk", "waitsForDisk"),
-  "isDone: a repeated request is executed only once": _inSceneOf(
+  "isDone: a request that c1 repeats right away is executed only once": _inSceneOf(
     "a request that is repeated is performed again",
     "isDone",
   ),
-  "isDone: a new request is executed": () => {
+  "isDone: a new request from c1 is executed": () => {
     if (promiseRules.isDone({}, "c1", "c1-1") || _isDoneAfter("c1-1", "c1-2"))
       return fails("A new request counts as already executed.", { reason: "new" });
     return (
@@ -105,19 +105,17 @@ judge({
       fails("After c1-9, the new request c1-10 counts as already executed.", { reason: "tenth" })
     );
   },
-  "snapshot: a repeated request is executed only once, even after a restart from a snapshot": _inSceneOf(
-    "a snapshot forgets who was answered",
-    "snapshot",
-  ),
+  "snapshot: with one client, a repeated request is executed only once, even after a restart from a snapshot":
+    _inSceneOf("a snapshot forgets who was answered", "snapshot"),
   "readsWait: a leader that was replaced answers no reads": _inSceneOf(
     "a leader reads without asking whether it still is one",
     "readsWait",
   ),
-  "readIndex: a new leader's answers include all confirmed writes": _inSceneOf(
+  "readIndex: with a short log, a new leader's first answer includes all confirmed writes": _inSceneOf(
     "a new leader reads before an entry of its term is committed",
     "readIndex",
   ),
-  "mayReconfigure: no committed entry is lost if members change": _inSceneOf(
+  "mayReconfigure: no committed entry is lost if two leaders each start one change": _inSceneOf(
     "membership changes before an entry of the term is committed (2015)",
     "mayReconfigure",
   ),
@@ -126,13 +124,13 @@ judge({
   "mayReconfigure: the leader first commits an entry of its own term": () =>
     !promiseRules.mayReconfigure(_newLeader as never) ||
     "Only an entry of an earlier term is committed, and the leader changes the members.",
-  "mayReconfigure: the leader can change the members": () =>
+  "mayReconfigure: the leader can change the members early in its term": () =>
     _mayChange(_noop) ||
     "Your rule refuses, although the leader has committed an entry of its term, and no other change is in progress.",
   "mayReconfigure: there is only one change at a time": () =>
     !_mayChange(_noop, { type: "Configuration", configuration: configurationOf(["A", "B"]), id: null }) ||
     "Another change starts before the last one is committed.",
-  "isDone: a late copy of a request is not executed again": () => {
+  "isDone: a late copy of a request from c1 is not executed again": () => {
     const [last, copy] = [
       ["c1-2", "c1-1"],
       ["c1-10", "c1-9"],
@@ -141,7 +139,7 @@ judge({
       last === null || `${last} has been executed. Then a copy of ${copy} arrives, and is executed again.`
     );
   },
-  "readIndex: a read waits for all committed entries": () =>
+  "readIndex: if five entries are committed, a read waits for all of them": () =>
     promiseRules.readIndex(5, 3) >= 5 ||
     "Five entries are committed, and a read does not wait for all of them.",
   "keeps: the disk has everything that a server needs after a restart": () => {
@@ -184,7 +182,7 @@ judge({
       };
     }),
 
-  "readIndex: the answer is correct for long logs": () =>
+  "readIndex: the answer is correct for logs of any length": () =>
     overInputs(promiseRules.readIndex, (pick) => {
       const commitIndex = pick.integer(0, 2_000);
       const first = pick.integer(1, 2_000);

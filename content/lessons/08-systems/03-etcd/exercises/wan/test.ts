@@ -36,7 +36,7 @@ const _within = (failed: number, limitMs: number) => () => {
   );
 };
 judge({
-  "the leader sends at most 50 heartbeats per second": () => {
+  "the leader sends heartbeats, but at most 50 per second": () => {
     if (!(heartbeatMs > 0))
       return fails(`The interval is ${heartbeatMs} ms, but must be positive.`, { reason: "no interval" });
     const aSecond = (4 * 1_000) / heartbeatMs;

@@ -1,4 +1,2 @@
-/**
- * When B starts, A is already done. B finds x and helps it. When must B's first ballot arrive to interrupt A?
- */
+/** When B starts, a majority has already accepted x. When must B's first ballot arrive to interrupt A? */
 const duel = { headStartMs: 60, pauseMs: 5 };

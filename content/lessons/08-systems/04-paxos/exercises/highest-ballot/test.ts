@@ -9,7 +9,7 @@ judge({
     choose([_nothing, { ..._nothing, from: "C" }], "z") === "z" ||
     "Two nodes report nothing, and your function does not return its own value, z.",
 
-  "if one value is reported, the proposer proposes it": () =>
+  "if only x is reported, the proposer proposes x": () =>
     choose([_old, _nothing], "z") === "x" ||
     fails(
       "A node reports that it has accepted x, and perhaps a majority has, too. Your function does not return x.",
@@ -22,7 +22,7 @@ judge({
     choose([_old, _young], "z") === choose([_young, _old], "z") ||
     "The reports of x in ballot 1 and y in ballot 2 lead to different values in the two orders.",
 
-  "only the highest ballot counts": () => {
+  "if one node reports x and one reports y, the higher ballot wins": () => {
     for (const [x, y] of [
       [9, 10],
       [3, 2],

@@ -30,7 +30,7 @@ judge({
   "a new leader can be elected while one node is down": () =>
     sizes.toPrepare <= 3 || "Only three nodes are left to promise, and your leader needs more.",
 
-  "a command waits for two nodes, including the leader": () =>
+  "a command waits for at most two nodes, including the leader": () =>
     sizes.toAccept <= 2 ||
     fails(`It waits for ${sizes.toAccept} nodes.`, {
       reason: sizes.toPrepare < sizes.toAccept ? "reversed" : "too many",

@@ -198,7 +198,7 @@ judge(
         },
       })),
 
-    "an answer may arrive during a later ballot": () =>
+    "clients agree if only two of five nodes accept a ballot, and an answer arrives during a later one": () =>
       _check(4, (n) => {
         const given = _inBallots(5, [
           ["ABC", "AB"],
@@ -213,7 +213,8 @@ judge(
           story: `${given.story}The second message from B to A takes ${forMs} ms. `,
         };
       }),
-    "many ballots in a row may each reach only some nodes": () => _check(120, _unluckyBallots),
+    "clients agree if many ballots each reach only some nodes, even with large ballot numbers or an empty value":
+      () => _check(120, _unluckyBallots),
     "clients agree after a long outage in which nodes crash": () =>
       _check(6, (n) => ({
         nodes: 5,

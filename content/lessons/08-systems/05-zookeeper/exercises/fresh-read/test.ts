@@ -18,7 +18,7 @@ judge({
 
   "no operation changes the tree": () => _onlyReads || "One of the operations writes to the tree.",
 
-  "the read is never outdated, no matter how long the messages are delayed": () => {
+  "if the last operation is a read, it is never outdated, however long the messages are delayed": () => {
     if (fresh.at(-1)?.f !== "get") return true; // reported by the first check
     const shows = _histories.find((history) => judged(history).verdict.kind !== "ok");
     if (!shows) return true;

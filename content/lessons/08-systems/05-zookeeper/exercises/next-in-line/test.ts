@@ -21,7 +21,7 @@ judge({
     _shared.hadTheLock === _clients ||
     fails(`Only ${_shared.hadTheLock} of ${_clients} clients got it.`, { reason: _whyNot() }),
 
-  "no two clients hold the lock at the same time": () =>
+  "in a run with six clients, no two hold the lock at the same time": () =>
     _shared.counter === _shared.hadTheLock ||
     fails(`${_shared.hadTheLock} clients added one to the counter, but the counter is ${_shared.counter}.`, {
       reason: _shared.counter === 1 ? "all at once" : "some at once",
@@ -32,11 +32,11 @@ judge({
     return !gone || `The znodes are ${_line.join(", ")}, but a client waits for ${gone}.`;
   },
 
-  "each release notifies at most one client": () =>
+  "in a line of six without gaps, each release notifies at most one client": () =>
     _shared.woken < _clients ||
     `Six clients were notified ${_shared.woken} times, but five handovers need only five notifications.`,
 
-  "the lock works for long lines with gaps": () =>
+  "the lock works for lines of any length, with or without gaps": () =>
     overInputs(_watchedIn, (pick) => {
       let number = -1;
       const line = pick.list(1, 15, () => _znode((number += pick.integer(1, 200))));

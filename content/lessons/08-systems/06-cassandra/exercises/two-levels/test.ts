@@ -9,7 +9,7 @@ const _read = { f: "read", key: "list", consistency: levels.read };
 const _late = ["B", "C"].slice(0, { ONE: 2, ALL: 0 }[levels.write as string] ?? 1);
 
 judge({
-  "both levels exist": () => {
+  "each level is allowed for its kind of request": () => {
     const known = ["ONE", "QUORUM", "LOCAL_QUORUM", "ALL"];
     if (!known.includes(levels.write))
       return `A write cannot have the level ${levels.write}. Choose ${known.join(", ")}.`;

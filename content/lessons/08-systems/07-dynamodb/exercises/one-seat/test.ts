@@ -20,7 +20,7 @@ const _winners = _run.history.filter(({ kind, result }) => kind === "ok" && resu
 const _bookings = ["c1", "c2"].map((client) => ({ client, ...book(client) }));
 
 judge({
-  "the write stores the client's name as the value of seat 12": () => {
+  "the write is a put of the client's name under the key “seat 12”": () => {
     const odd = _bookings.find(
       ({ client, f, key, value }) => f !== "put" || key !== "seat 12" || value !== client,
     );
@@ -28,9 +28,9 @@ judge({
       !odd || `For the client ${odd.client}, your write is not a put of its name under the key "seat 12".`
     );
   },
-  "at least one client gets the seat": () =>
+  "at least one client's write succeeds": () =>
     _winners.length > 0 ||
-    fails("Neither client gets it.", { reason: "if" in book("c1") ? "nobody" : "no put" }),
-  "no more than one client gets the seat": () =>
-    _winners.length < 2 || fails("Both clients get it.", { reason: "both" }),
+    fails("Neither client gets the seat.", { reason: "if" in book("c1") ? "nobody" : "no put" }),
+  "no more than one client's write succeeds": () =>
+    _winners.length < 2 || fails("Both clients are told that their booking succeeded.", { reason: "both" }),
 });

@@ -5,10 +5,10 @@ import { simulate } from "@lightcone/simulation";
 judge({
   "the timestamp is not earlier than the latest time at which the request arrived": () =>
     assign(10, 5, []) >= 10 || "The request may have arrived at 10, but its timestamp is earlier.",
-  "it is greater than all earlier timestamps of this leader": () =>
+  "without other participants, it is greater than all earlier timestamps of this leader": () =>
     assign(10, 10, []) > 10.0009 ||
     "The last timestamp of this leader was 10, so the next one must be at least 10.001.",
-  "it is not earlier than any prepare timestamp": () =>
+  "it is not earlier than the prepare timestamps 8 and 12": () =>
     assign(10, 5, [8, 12]) >= 12 ||
     "A participant has sent the prepare timestamp 12, but the commit is earlier.",
   "it is not later than necessary": () => {

@@ -61,7 +61,7 @@ judge({
     [1, 2, 3].every((seed) => _conspiracy(seed).violations.length === 0) ||
     "The two faulty replicas make the others execute different requests.",
 
-  "clients get correct answers during each of the fifteen attacks": () => {
+  "with four replicas, clients get correct answers during each of the fifteen attacks": () => {
     const results = against(careful, 1);
     const wrong = results.find(({ isRight }) => !isRight);
     if (wrong)

@@ -51,7 +51,7 @@ judge({
   },
 
   "later-view": {
-    sentence: "the request that was prepared in the latest view is taken over",
+    sentence: "a request from view 1 is taken over instead of one from view 0",
     check() {
       const taken = JSON.stringify(takesOver([_prepared(0, "x"), _prepared(1, "y")]));
       return (

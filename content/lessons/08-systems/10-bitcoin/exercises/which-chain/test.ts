@@ -65,11 +65,11 @@ const _explored = ({ protocol, options }: typeof _equal) => {
 };
 
 judge({
-  "with equal chains, nodes stay with the one that they saw first, in every order of events": () =>
-    _explored(_equal),
-  "if some blocks need more work than others, nodes follow the most work, in every order of events": () =>
-    _explored(_dear),
-  "only the amount of work counts": () => {
+  "with chains of equal length and work, nodes stay with the one that they saw first, in every order of events":
+    () => _explored(_equal),
+  "if two miners each find two blocks of varying difficulty, nodes follow the most work, in every order of events":
+    () => _explored(_dear),
+  "for chains of up to three blocks, only the amount of work counts": () => {
     const pairs = _chains.flatMap((tip) => _chains.map((candidate) => ({ tip, candidate })));
     const wrong = pairs.filter(
       ({ tip, candidate }) => isBetter(candidate, tip) !== candidate.work > tip.work,

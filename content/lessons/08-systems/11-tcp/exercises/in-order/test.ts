@@ -52,7 +52,7 @@ judge({
     );
   },
 
-  "a part may begin with letters that B already has": () => {
+  "a part may begin with letters that B already has when it arrives": () => {
     const text = _after([0, "Hello "], [3, "lo there"]);
     return text === "Hello there" || `After “Hello ” and “lo there” B has “${text}”.`;
   },

@@ -49,7 +49,7 @@ function _needlessRepeat(run: Run) {
 }
 
 judge({
-  "after one round trip, and after ten, the timeout is that of RFC 6298": () => {
+  "after each of ten slow round trips, the timeout is that of RFC 6298": () => {
     const roundTripsMs = [2000, 2400, 1900, 3000, 2100, 2050, 5000, 2000, 1800, 2200];
     const found = _firstDifference(roundTripsMs);
     return (
@@ -63,12 +63,12 @@ judge({
     );
   },
 
-  "the timeout is at least one second": () => {
+  "after the first round trip, the timeout is at least one second": () => {
     const { rtoMs } = timer.measured(_unknown, 10);
     return rtoMs >= 1000 || `After a round trip of 10 ms, it is ${Math.round(rtoMs)} ms.`;
   },
 
-  "the timeout doubles after the timer has expired": () => {
+  "when a timeout of four seconds expires, it doubles, and nothing else changes": () => {
     const { srttMs, rttvarMs, rtoMs } = timer.backedOff({ srttMs: 2000, rttvarMs: 500, rtoMs: 4000 });
     if (!_isNear(rtoMs, 8000)) return `After a timeout of 4,000 ms, the next one is ${Math.round(rtoMs)} ms.`;
     return (

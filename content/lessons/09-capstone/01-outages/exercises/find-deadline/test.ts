@@ -18,11 +18,12 @@ const _worksAt =
 
 judge({
   "it finds the deadline at GitHub": () => _expect(github, [10, 30, 54, 57, 70], 54),
-  "it returns the last moment if all moments work": () => _expect(github, [10, 20, 30], 30),
+  "it returns the last of the moments 10, 20 and 30 if all of them work": () =>
+    _expect(github, [10, 20, 30], 30),
   "it returns null if the first moment is too late": () => _expect(github, [60, 70], null),
   "it finds the deadline at Cloudflare with CheckQuorum": () =>
     _expect((s) => cloudflare(s, "CheckQuorum"), [4, 5, 9], 4),
-  "it notices a single failure among many successes": () =>
+  "it returns the first moment if the second fails, although later ones work": () =>
     _expect(_worksAt(0, 2, 3, 4, 5, 6), [0, 1, 2, 3, 4, 5, 6, 7], 0),
   "it finds the deadline in lists of any length": () =>
     overInputs(deadline, (pick) => {

@@ -17,16 +17,16 @@ const _all = (...results: (true | string)[]) => results.find((result) => result 
 judge({
   "East may be the primary if West is only behind": () =>
     _all(_afterReplay(55, "East"), _expect("xy", "", "East")),
-  "West may be the primary if East is only behind": () =>
+  "West may be the primary if it is only ahead by one new write": () =>
     _all(_expect("ab", "abc", "West"), _expect("", "x", "West")),
   "East is preferred if the logs are equal": () => _all(_expect("ab", "ab", "East"), _expect("", "", "East")),
-  "neither may be the primary after the logs have diverged": () =>
-    _all(_afterReplay(70, "neither"), _afterReplay(56, "neither"), _expect("abcef", "abd", "neither")),
+  "neither may be the primary if one log continues with c and the other with d, and their last writes differ":
+    () => _all(_afterReplay(70, "neither"), _afterReplay(56, "neither"), _expect("abcef", "abd", "neither")),
   "a user who repeats a write on the other side does not repair the logs": () =>
     _expect("abce", "abde", "neither"),
-  "the order of the writes matters": () =>
+  "neither may be the primary if East has [a, b, c], and West has [a, c, b] or [a, c]": () =>
     _all(_expect("abc", "acb", "neither"), _expect("abc", "ac", "neither")),
-  "the answer is right for long logs with similar writes": () =>
+  "the answer is right for logs of any length with similar writes": () =>
     overInputs(
       safePrimary,
       (pick) => {

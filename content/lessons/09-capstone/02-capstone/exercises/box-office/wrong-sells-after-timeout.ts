@@ -1,4 +1,4 @@
-/** Remember Ben's design. What did each seller know about the other servers, and what did it only assume? */
+/** Two servers each believed that they could sell. How many different servers had really agreed to each sale? */
 import { defineProtocol, effects } from "lightcone/simulation";
 
 type Order = { seat: number; votes: Record<string, boolean> };

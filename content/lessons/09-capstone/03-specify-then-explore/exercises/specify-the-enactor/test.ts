@@ -55,14 +55,14 @@ judge({
   "an idle enactor takes the newest plan if it is newer than the active one": () =>
     _matches("idle", (s) => (s.newest > s.active ? [{ phase: "checked", plan: s.newest }, {}] : null)),
 
-  "an enactor that has checked makes its plan the active one": () =>
+  "an enactor that has checked makes its plan the active one, and deletes nothing yet": () =>
     _matches(
       "checked",
       (_, plan) => [{ phase: "applied", plan }, { active: plan }],
       (before, after) => (after.oldestKept > before.oldestKept ? "deletes" : "differs"),
     ),
 
-  "an enactor that has applied its plan deletes the older ones": () =>
+  "an enactor that has applied its plan deletes the older ones, and leaves all other plans as they are": () =>
     _matches(
       "applied",
       (s, plan) => [{ phase: "idle", plan }, { oldestKept: Math.max(s.oldestKept, plan) }],

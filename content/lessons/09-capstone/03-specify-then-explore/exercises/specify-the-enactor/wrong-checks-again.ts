@@ -1,7 +1,7 @@
 /**
- * Your second step differs from the description. An enactor that has checked can always apply its own plan,
- * even if a newer one exists or is active by now. The step changes only `active` and the phase. Have you
- * repaired the design, or left the step out?
+ * Your second step is missing or differs from the description. An enactor that has checked can always apply its own
+ * plan, whatever the other enactor does, and even if a newer plan exists or is active. The step changes only `active`
+ * and the phase.
  */
 function enactorSteps(s: Dns, i: number) {
   const { phase, plan } = s.enactors[i]!;

@@ -1,7 +1,7 @@
 /**
- * Your third step differs from the description. It is always possible after the second one, it deletes the
- * plans before the enactor's own plan, whichever plan is active, and it makes the enactor idle. Which of
- * these is missing?
+ * Your third step is missing or differs from the description. It should always be possible after the second one,
+ * delete exactly the plans before the enactor's own, whichever plan is active, and make the enactor idle. Where does
+ * yours differ?
  */
 function enactorSteps(s: Dns, i: number) {
   const { phase, plan } = s.enactors[i]!;

@@ -30,7 +30,7 @@ judge({
     return !bad || `It allows this state: ${_words(bad)}.`;
   },
 
-  "every step preserves the statement": () => {
+  "with small prices, every step preserves the statement": () => {
     for (const before of _shops.filter((s) => invariant(s))) {
       const step = smallShop.next(before).find(({ state }) => !invariant(state));
       if (step) return `It allows the state ${_words(before)}. After the step "${step.label}", it is false.`;

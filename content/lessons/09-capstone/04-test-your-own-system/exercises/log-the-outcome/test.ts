@@ -47,19 +47,19 @@ function _logs(lists: readonly _Attempts[], reasonOf = (_: Outcome) => "other") 
 }
 
 judge({
-  "a confirmed write is logged correctly": () => _logs([["done"]]),
+  "a write that is confirmed at the first attempt is logged correctly": () => _logs([["done"]]),
 
-  "a timeout causes no false alarm": () =>
+  "with a single attempt, a timeout causes no false alarm": () =>
     _logs([["timeout"]], (logged) => (logged === "ok" ? "ok" : "fail")),
 
-  "a broken connection causes no false alarm": () => _logs([["connection reset"]]),
+  "with a single attempt, a broken connection causes no false alarm": () => _logs([["connection reset"]]),
 
-  "a timeout of the proxy causes no false alarm": () => _logs([["gateway timeout"]]),
+  "with a single attempt, a timeout of the proxy causes no false alarm": () => _logs([["gateway timeout"]]),
 
   "the log says so if a write certainly did not happen": () =>
     _logs([..._singles, ..._lists].filter((attempts) => _truthOf(attempts) === "fail")),
 
-  "several attempts without a confirmation cause no false alarm": () =>
+  "two or three attempts without a confirmation cause no false alarm": () =>
     _logs(_lists.filter((attempts) => _truthOf(attempts) === "info")),
 
   "a write that is confirmed after errors is logged correctly": () =>
