@@ -63,7 +63,7 @@ export const electionRules: Readonly<Record<string, Rule>> = {
       const kept = votersFor(votes, leader);
       const lost = votersFor(lostVotes, leader).filter((voter) => !kept.includes(voter));
       if (kept.length < majority && kept.length + lost.length >= majority)
-        return `${lost[0]} voted for ${leader} in term ${term} and restarted without that vote, which ${leader} needed to become leader. The term and the vote must be on disk before any message depends on them.`;
+        return `${lost[0]} voted for ${leader} in term ${term} and restarted without that vote, and too few of the votes that made ${leader} leader survive. The term and the vote must be on disk before any message depends on them.`;
     }
     return null;
   },

@@ -9,7 +9,7 @@ const advice = {
   latePing:
     "A ping from an earlier incarnation can arrive late. Does the view service mistake it for another restart?",
   noCopyLeft:
-    "If every copy of the data is lost, the service must stop answering. Can a restarted server become or stay the primary?",
+    "If every copy of the data is lost, the service must stop answering. Does a server check that its role was given to this incarnation? Can the view service promote a restarted backup?",
 };
 
 /** Each message arrives in time, and many arrive again a little later. */

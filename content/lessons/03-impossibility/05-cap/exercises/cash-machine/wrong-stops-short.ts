@@ -1,6 +1,6 @@
 /**
- * How far could this withdrawal overdraw the account at worst? Count only the cash that has really moved, in both
- * directions. Reaching a limit exactly is allowed.
+ * When does your machine accept a withdrawal, and how far could this one overdraw the account at worst? Count only the
+ * cash that has really moved, in both directions. Reaching a limit exactly is allowed.
  */
 type Memory = { balance: number; paidOut: number };
 

@@ -43,7 +43,7 @@ judge({
   "the range is no wider than necessary": () => {
     const wide = _exchanges.find(({ least, most, out, back }) => most - least > out + back + 1e-9);
     if (!wide) return true;
-    return fails(`${wide.text} At one of its ends, a message would arrive before it was sent.`, {
+    return fails(`${wide.text} At one or both of its ends, a message would arrive before it was sent.`, {
       reason: wide.work > 0 ? "work" : "wide",
     });
   },

@@ -7,6 +7,7 @@ import {
   links,
   lossy,
   type Protocol,
+  Mistake,
   simulate,
   synchronous,
   systemModel,
@@ -25,7 +26,7 @@ const _withoutDirectory = <Handlers extends object>(handlers: Handlers) =>
           new Proxy(given.at(-1)!, {
             get(context, key) {
               if (key === "peers" || key === "cluster" || key === "neighbors")
-                throw new Error(
+                throw new Mistake(
                   `There is no directory, so a member can't use ${key}. It starts out knowing only first.`,
                 );
               return Reflect.get(context, key);

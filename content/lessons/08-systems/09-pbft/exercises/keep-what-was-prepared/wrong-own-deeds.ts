@@ -1,6 +1,6 @@
 /**
- * Follow the committed request's certificate through both rules. Which replicas have it, and does `tells` report it?
- * Does `takesOver` choose it among all the reports?
+ * Follow the committed request's certificate through both rules. Does `tells` report it both before and after a replica
+ * has executed the request? Does `takesOver` choose it among all the reports?
  */
 import { type Certificate, type Request, type State, viewOf } from "lightcone/protocols/pbft";
 
