@@ -47,6 +47,14 @@ test.each([
   expect(opened(runOf({ always, view }))).toMatchObject({ caption: `B got “Copy” from A${outcome}.`, red });
 });
 
+test.each([
+  [{ path: "/price" }, "nothing"],
+  [{ method: "PUT", path: "/price" }, "done"],
+])("the empty answer to %j is told as %j", (operation, answer) => {
+  const onRequest = (value, { id }) => [value, reply(id, null)];
+  expect(opened(runOf({ onRequest }, [{ ...read, operation }])).caption).toContain(`: ${answer}.`);
+});
+
 test("only screen readers hear the fields of an answer", () => {
   const onRequest = (value, { id }) => [value, reply(id, { data: 1, version: 2 })];
   expect(opened(runOf({ onRequest }, [read]))).toMatchObject({

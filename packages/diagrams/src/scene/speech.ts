@@ -82,6 +82,13 @@ export function speechOf(execution: Execution, client: number, t = english): rea
 
 type Asked = { readonly words: () => string; readonly isRead: boolean; readonly server: number };
 
+/** The operation of an async service has a path instead of a name, and its default method is GET. */
+function isRead(operation: Value | undefined): boolean {
+  const { f, path, method = "GET" } = fieldsOf(operation);
+  if (f === undefined && path !== undefined) return method === "GET";
+  return /^(read|get)/.test(operationWords(operation));
+}
+
 function listen(execution: Execution, client: number, t: Wording): Speech[] {
   const { events, envelopes, messages, appearance } = execution;
   const { byNode, sent } = linksOf(execution);
@@ -131,7 +138,7 @@ function listen(execution: Execution, client: number, t: Wording): Speech[] {
         ? operationWords(operation, t)
         : labelOf(execution, message);
     const isRepeat = isStandard && open.has(id);
-    if (isStandard) open.set(id, { words, server, isRead: /^(read|get)/.test(operationWords(operation)) });
+    if (isStandard) open.set(id, { words, server, isRead: isRead(operation) });
     const caption = isRepeat
       ? null
       : () => t("asked", { client: name, server: nodeName(execution, server), text: words() });
