@@ -57,7 +57,7 @@ judge({
 
   "the new vector is more than a merge of the siblings' vectors": () => {
     const wrong = _cases.find(({ seen, version }) => isWithin(version.vector, seen));
-    return !wrong || fails(`${wrong.text} It counts no new edit.`);
+    return !wrong || fails(`${wrong.text} None of its counters goes beyond what the user has seen.`);
   },
 
   "a replica that receives the new version keeps only the chosen place": () => {

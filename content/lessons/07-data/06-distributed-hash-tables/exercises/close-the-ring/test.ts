@@ -27,7 +27,7 @@ const _withoutDirectory = <Handlers extends object>(handlers: Handlers) =>
             get(context, key) {
               if (key === "peers" || key === "cluster" || key === "neighbors")
                 throw new Mistake(
-                  `There is no directory, so a member can't use ${key}. It starts out knowing only first.`,
+                  `There is no directory, so a member can't use ${key}. It starts out knowing only the node in the argument “first”.`,
                 );
               return Reflect.get(context, key);
             },

@@ -204,7 +204,8 @@ judge({
       return !promiseRules.mayReconfigure({ ...leader, commitIndex: length, lastApplied: length } as never);
     });
     return (
-      !refused || `The leader has committed all ${refused} entries of its term, and may not start a change.`
+      !refused ||
+      `The leader has committed all ${refused} entries of its term, but your rule doesn't let it start a change.`
     );
   },
 });
