@@ -38,10 +38,9 @@ test.each([
 
 test.each([
   ["“one leads” is violated.", "A and B lead."],
-  ["In 3 of 9 executions: “one leads” is violated.", "In 3 of 9 executions:"],
+  ["In 3 of 9 executions: “one leads” is violated.", "In 3 of 9 executions: “one leads” is violated."],
 ])("the protocol's explanation replaces only the bare name of a property: %s", (says, listed) => {
   const account = { violation: { property: "one leads" }, explanation: "A and B lead." };
   const judgment = readJudgment({ findings: [{ says, account }] })!;
-  const list = <Checklist judgment={judgment} result={null} cell="answer" verdict="Not yet." />;
-  expect(renderToString(list)).toContain(listed);
+  expect(judgment.findings[0].says).toBe(listed);
 });
