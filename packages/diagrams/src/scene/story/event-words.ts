@@ -36,11 +36,12 @@ function captionOfEvents(staging: Staging, events: readonly number[]): string {
   const names = [...new Set(events.map((one) => nodeName(execution, execution.events[one]!.node)))];
   const count = names.length;
   const outcomes = new Set(events.map((one) => outcomeOf(staging, viewsAround(staging, one), count)));
-  const [first, second, third] = [
+  const deeds = [
     causeOf(staging, event, count),
     ...(outcomes.size === 1 ? outcomes : []),
     staysSilent(staging, event) ? t("deedSentNothing", { count }) : sendsOf(staging, event, count),
   ].filter((deed) => deed !== null);
+  const [first, second, third] = deeds;
   const sentence = (deed: string) => t("event", { nodes: namesOrCount(names, 4, t), deed });
   if (first === undefined) return sentence(t("deedWrote", { count }));
   if (second === undefined) return sentence(first);
