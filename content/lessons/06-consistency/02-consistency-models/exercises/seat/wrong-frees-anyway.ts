@@ -1,4 +1,4 @@
-/** Ben tries to cancel Ann's reservation, and is told `false`. Who has the seat afterward in your specification? */
+/** Ben tries to cancel Ann's reservation, and is told `false`. Does your specification let Ann keep the seat? */
 import type { Specification } from "lightcone/checkers";
 
 type Booking = { readonly f: "reserve" | "cancel"; readonly who: string };
