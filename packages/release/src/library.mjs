@@ -53,30 +53,30 @@ function replaceModules(build) {
 }
 
 /**
- * A source map keeps the text of a source only if a user may debug it and the package has no file for it. A module without any of our
- * code loses its map.
+ * A source map keeps the text of a source only if a user may debug it and the package has no file for it. A map that then leads to no
+ * source at all is removed.
  * @param {string} file
  */
 async function shortenMap(file) {
   /** @type {{ sources: string[], sourcesContent: (string | null)[] }} */
   const map = JSON.parse(await readFile(file, "utf8"));
-  if (map.sources.every(isThirdParty)) {
-    const module = file.replace(/\.map$/, "");
-    await writeFile(module, (await readFile(module, "utf8")).replace(/\/\/# sourceMappingURL=.*\n$/, ""));
-    return rm(file);
-  }
+  let leadsToSource = false;
   for (const [i, source] of map.sources.entries()) {
     const copy = join(made.sources, relative(join(root, "packages"), resolve(dirname(file), source)));
     const isShipped = !isThirdParty(source) && existsSync(copy);
     if (isShipped) map.sources[i] = relative(dirname(file), copy).replaceAll(sep, "/");
     if (isShipped || isThirdParty(source) || isOfCommand(source)) map.sourcesContent[i] = null;
+    leadsToSource ||= isShipped || map.sourcesContent[i] !== null;
   }
-  await writeFile(file, JSON.stringify(map));
+  if (leadsToSource) return writeFile(file, JSON.stringify(map));
+  const module = file.replace(/\.map$/, "");
+  await writeFile(module, (await readFile(module, "utf8")).replace(/\/\/# sourceMappingURL=.*\n$/, ""));
+  await rm(file);
 }
 
 const isThirdParty = (/** @type {string} */ source) => source.includes("node_modules/");
 
-/** A program that simulates or checks something does not run this code. Stack traces still name its lines. */
+/** A program that simulates or checks something does not run this code. */
 const isOfCommand = (/** @type {string} */ source) =>
   /\/packages\/(?:authoring|cli|lessons|processes|site-builder)\//.test(source);
 
