@@ -9,12 +9,13 @@ export type Frame = {
 
 /**
  * Loads the sandbox document in a frame with an opaque origin and sends it one port. `hear` receives its messages
- * unchecked, and `undefined` for a message that could not be deserialized.
+ * unchecked, and `undefined` for a message that could not be deserialized. A document that has loaded but does not answer
+ * is requested again. Post only after its first message.
  */
 export function openFrame(url: string, hear: (received: unknown) => void): Frame {
-  const { port1: port, port2: theirs } = new MessageChannel();
-  port.onmessage = (event) => hear(event.data);
-  port.onmessageerror = () => hear(undefined);
+  let port: MessagePort | null = null;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let attempts = 0;
 
   const load = (isolation: Isolation): HTMLIFrameElement => {
     const frame = document.createElement("iframe");
@@ -33,20 +34,44 @@ export function openFrame(url: string, hear: (received: unknown) => void): Frame
       return;
     }
     isolate(element); // a header applies to one document, the attribute also to every later one in this frame
+    const channel = new MessageChannel();
+    port = channel.port1;
+    port.onmessage = (event) => receive(event.data);
+    port.onmessageerror = () => receive(undefined);
     // An opaque origin cannot be specified as the target. Any document there receives only the reader's own cells.
-    element.contentWindow?.postMessage(hello, "*", [theirs]);
+    element.contentWindow?.postMessage(hello, "*", [channel.port2]);
+    attempts += 1;
+    awaitAnswer(attempts * answerParts);
   };
-  let element = load(hasServiceWorker() ? "header" : "attribute");
+  const receive = (received: unknown) => {
+    clearTimeout(timer);
+    hear(received);
+  };
+  const awaitAnswer = (parts: number) => {
+    timer = setTimeout(() => (parts > 1 ? awaitAnswer(parts - 1) : reopen()), partMs);
+  };
+  const open = () => load(hasServiceWorker() ? "header" : "attribute");
+  const reopen = () => {
+    close();
+    element = open();
+  };
+  const close = () => {
+    clearTimeout(timer);
+    if (port !== null) port.onmessage = null; // ignores messages that are already queued
+    port?.close();
+    element.remove();
+  };
+  let element = open();
 
-  return {
-    post: (message) => port.postMessage(message),
-    close() {
-      port.onmessage = null; // ignores messages that are already queued
-      port.close();
-      element.remove();
-    },
-  };
+  return { post: (message) => port?.postMessage(message), close };
 }
+
+/**
+ * A frame does not report a failed download: it loads an error page, which never answers. A real document answers within
+ * milliseconds. The wait is counted in parts, so that a busy page loses only one, and it grows with each attempt.
+ */
+const answerParts = 4;
+const partMs = 500;
 
 /**
  * The source of the frame's opaque origin. Browsers do not let a service worker serve a frame with the attribute `sandbox`,

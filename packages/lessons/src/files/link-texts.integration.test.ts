@@ -52,6 +52,25 @@ test.each([
   }
 });
 
+test("video and sound load nothing before they are played, however the author writes them", async () => {
+  const written = [
+    "![Talk](a.mp4)",
+    "![Bell][bell]\n\n[bell]: a.mp3",
+    "![Talk](https://example.com/a.webm)",
+    '<img src="a.mp4" alt="Talk" />',
+    '<video src="a.mp4" preload="auto" autoplay muted></video>',
+    '<audio preload="auto"><source src="a.mp3" /></audio>',
+  ];
+  const text = written.join("\n\n");
+  for (const own of [{ "a.md": text }, { "a.mdx": mdx + text }]) {
+    const html = await rendered(
+      await first(courseWith(own, ["a.mp4", "a.mp3"], { allowedHosts: ["example.com"] })),
+    );
+    expect(html.match(/<(?:video|audio) [^>]*preload="none"/g)).toHaveLength(written.length);
+    expect(html).not.toMatch(/autoplay/i);
+  }
+});
+
 test("frames and videos of a note load only from the course and from allowed hosts", async () => {
   const frames = ["org", "com"].map((end) => `<iframe src="https://example.${end}/v" title="Talk"></iframe>`);
   const text = `${frames.join("")}\n\n<video><source src="a.mp4"><track src="a.vtt"></video>`;

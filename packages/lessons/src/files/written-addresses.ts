@@ -2,6 +2,7 @@
 import { visit } from "unist-util-visit";
 import { startOf } from "../diagnostics/problem.ts";
 import type { Tree, TreeNode } from "../text/tree.ts";
+import { elementFor } from "./media-element.ts";
 import { targetKey, type Linked, type Target, type WrittenAddress } from "./types.ts";
 
 type Image = Extract<TreeNode, { type: "image" }>;
@@ -104,11 +105,11 @@ type Medium = Pick<Image, "alt" | "data">;
 
 function elementOf({ data }: Medium, url: string): string {
   if (data?.hName !== undefined && data.hName !== "img") return data.hName;
-  if (/\.(?:m4v|mov|mp4|ogv|webm)(?:[?#]|$)/i.test(url)) return "video";
-  return /\.(?:flac|m4a|mp3|oga|ogg|opus|wav)(?:[?#]|$)/i.test(url) ? "audio" : "img";
+  return elementFor(url);
 }
 
-const player = { controls: true, preload: "metadata" };
+/** With "metadata", browsers would download megabytes of a file that nobody plays. */
+const player = { controls: true, preload: "none" };
 const frame = {
   loading: "lazy",
   allowFullScreen: true,

@@ -1,5 +1,6 @@
 import { underBasePath } from "./base-path.ts";
 import { withControlsNotRestored } from "./disabled-controls.ts";
+import { withFirstFilesRetried } from "./first-files.ts";
 import { changePage } from "./page-data.ts";
 import { withScriptsAfterPaint } from "./paint-first.ts";
 import { pagePolicy, withPolicy } from "./policy.ts";
@@ -9,7 +10,7 @@ import { pagePolicy, withPolicy } from "./policy.ts";
  */
 export function finishPage(rendered: string, basePath: string) {
   const moved = changePage(rendered, (text) => underBasePath(text, basePath));
-  const page = withScriptsAfterPaint(withControlsNotRestored(moved));
+  const page = withScriptsAfterPaint(withFirstFilesRetried(withControlsNotRestored(moved)));
   const policy = pagePolicy(page);
   return { html: withPolicy(page, policy), policy };
 }

@@ -108,6 +108,16 @@ test("a lesson needs its lazy scripts, its pictures, the sandbox and its modules
   });
 });
 
+test("video and sound are in no list, and are not even read", async () => {
+  const played = ["talk.mp4", "TALK.MOV", "bell.opus", "no-ending"].map((name) => `/lessons/raft/${name}`);
+  const unread = played.map((path) => [path, () => Promise.reject(new Error(`${path} was read.`))]);
+  const body = `${lesson}<video src="/course/lessons/raft/no-ending#t=5"></video>`;
+  const { manifest } = await exported("/lessons/raft/", body, {}, { files: new Map([...files, ...unread]) });
+  expect(filesOf(manifest).filter((path) => path.startsWith("lessons/"))).toEqual([
+    `lessons/raft/log.svg?${hashOf("log")}`,
+  ]);
+});
+
 test("a lesson needs the opponent and the modules behind `lightcone`, which no cell names", async () => {
   const modules = unnamed.map((name, place) => [name, { code: `${place}.js`, sources: "", needs: [] }]);
   const { manifest } = await exported("/lessons/raft/", lesson, {

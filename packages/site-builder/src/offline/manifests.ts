@@ -1,6 +1,7 @@
 /** Makes an export work offline: each page gets a manifest of its files, and the script that reports its visit. */
 import { mkdir, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { elementFor } from "@lightcone/lessons/media-element";
 import { underBasePath } from "../html/base-path.ts";
 import { readChunks } from "./chunks.ts";
 import { offlinePage } from "./offline-page.ts";
@@ -116,9 +117,11 @@ function cellFiles(html: string, { sandbox, index, exports, entryPoints: modules
   };
 }
 
-/** The pictures of a page, the icon, and the files of the theme and of components. */
+/** The pictures of a page, the icon, and the files of the theme and of components. Video and sound stay on the host. */
 async function courseFiles({ html, path, files }: Page) {
   const pictures = html.match(/<img src="[^"]*"/g)?.join() ?? "";
+  const players = html.match(/<(?:video|audio) src="[^"#?]*/g) ?? [];
+  const isPlayed = (file: string) => elementFor(file) !== "img" || players.some((tag) => tag.endsWith(file));
   const shown = [...files.keys()].filter(
     (file) =>
       (path.startsWith("/lessons/") && file.startsWith(path)) ||
@@ -131,7 +134,7 @@ async function courseFiles({ html, path, files }: Page) {
   const fonts = [...files.keys()].filter(
     (file) => file.startsWith("/assets/") && styles.includes(file.slice("/assets/".length)),
   );
-  return [...new Set([...shown, ...fonts])];
+  return [...new Set([...shown, ...fonts])].filter((file) => !isPlayed(file));
 }
 
 /** The paths of files in a manifest. Only assets have a hash in their names. */

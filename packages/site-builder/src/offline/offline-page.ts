@@ -1,8 +1,6 @@
-import { offlineMessages, translator, type Translation } from "@lightcone/base";
 import { stylesOf } from "../html/front-page.ts";
 import { pagePolicy, withPolicy } from "../html/policy.ts";
-
-type Key = keyof typeof offlineMessages.english;
+import { type MessageKey, messagesIn } from "./page-messages.ts";
 
 /**
  * The page that a reader without a connection gets for an address that is not stored. The service worker replaces the comment
@@ -10,14 +8,9 @@ type Key = keyof typeof offlineMessages.english;
  * @param html A page of the course, whose styles and language this page uses.
  */
 export function offlinePage(html: string) {
-  const encoded = /<meta name="offline-messages" content="([\w+/=]+)"/.exec(html)?.[1];
-  const translation = encoded
-    ? (JSON.parse(Buffer.from(encoded, "base64").toString()) as Translation)
-    : undefined;
-  const t = translator(offlineMessages, translation);
-  const mark = (key?: Key) => (translation ? ` lang="${t.mark(key).lang}" dir="${t.mark(key).dir}"` : "");
-  const text = (key: Key) => t(key).replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;");
-  const forWorker = (key: Key) => (translation ? `<!--${key} <p${mark(key)}>${text(key)}</p>-->` : "");
+  const { isTranslated, mark, text } = messagesIn(html);
+  const forWorker = (key: MessageKey) =>
+    isTranslated ? `<!--${key} <p${mark(key)}>${text(key)}</p>-->` : "";
   const page = `<!doctype html><html${mark() || ' lang="en"'}><head><meta charset="utf-8"/>
 <meta name="viewport" content="width=device-width, initial-scale=1"/><title>${text("title")}</title>
 ${stylesOf(html)}</head>

@@ -1,17 +1,6 @@
-import { files, headersOf, isHtml } from "./stores.ts";
+import { fetchWhole, type WholeResponse } from "./requests.ts";
+import { copyOf, files, isHtml } from "./stores.ts";
 import { home } from "./worker.ts";
-
-/** Lets calls with the same key share their work while it lasts. */
-function shared<Value>() {
-  const running = new Map<string, Promise<Value>>();
-  return (key: string, work: () => Promise<Value>): Promise<Value> => {
-    const result = running.get(key) ?? work().finally(() => running.delete(key));
-    running.set(key, result);
-    return result;
-  };
-}
-
-const downloads = shared<{ body: ArrayBuffer; headers: Headers; isStored: boolean }>();
 
 const pageDownloads = new Set<Promise<unknown>>();
 
@@ -26,25 +15,25 @@ export function pauseStoring(loading: Promise<unknown>): void {
 export async function downloadForPage(path: string): Promise<Response> {
   const loading = download(path, "auto");
   pauseStoring(loading);
-  return (await loading).response;
+  return copyOf((await loading).response);
 }
 
-/** Loads a file of a manifest and tries to store it. Rejects if the host does not send the file. */
+/** Calls that share a download also store it only once. */
+const writes = new WeakMap<WholeResponse, Promise<void>>();
+
+/** Loads a file of a manifest and tries to store it. Rejects if the host does not send the whole file. */
 async function download(path: string, priority: RequestPriority) {
-  const { body, headers, isStored } = await downloads(path, async () => {
-    const response = await fetch(home + path, { priority });
-    // Some hosts, and the login pages of public networks, answer every address with a page.
-    if (!response.ok || (isHtml(response) && !path.endsWith(".html")))
-      throw new Error(`The host did not send ${path}.`);
-    const body = await response.arrayBuffer();
-    const headers = headersOf(response);
-    const isStored = await files.put(path, new Response(body, { headers })).then(
-      () => true,
-      () => false,
-    );
-    return { body, headers, isStored };
-  });
-  return { response: new Response(body, { headers }), isStored };
+  const response = await fetchWhole(home + path, { priority });
+  // Some hosts, and the login pages of public networks, answer every address with a page.
+  if (response.status !== 200 || (isHtml(response) && !path.endsWith(".html")))
+    throw new Error(`The host did not send ${path}.`);
+  const write = writes.get(response) ?? files.put(path, copyOf(response));
+  writes.set(response, write);
+  const isStored = await write.then(
+    () => true,
+    () => false,
+  );
+  return { response, isStored };
 }
 
 export async function missingOf(paths: readonly string[]): Promise<string[]> {
@@ -71,14 +60,12 @@ export async function storeAll(paths: readonly string[]): Promise<boolean> {
   return isComplete;
 }
 
-const checks = shared<boolean>();
-
 /** Whether the host can be reached and still has all these files. The browser's own cache is not asked. */
-export const isOnHost = (paths: readonly string[]): Promise<boolean> =>
-  checks(paths.join(), async () => (await Promise.all(paths.map(exists))).every(Boolean));
+export const isOnHost = async (paths: readonly string[]): Promise<boolean> =>
+  (await Promise.all(paths.map(exists))).every(Boolean);
 
 const exists = (path: string) =>
-  fetch(home + path, { method: "HEAD", cache: "no-store" }).then(
-    ({ ok, status }) => ok || status === 405, // a host may not know HEAD
+  fetchWhole(home + path, { method: "HEAD", cache: "no-store" }).then(
+    ({ status }) => status === 200 || status === 405, // a host may not know HEAD
     () => false,
   );

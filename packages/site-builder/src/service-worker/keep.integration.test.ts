@@ -16,6 +16,8 @@ const { outputFiles } = await build({
   globalName: "bundle",
 });
 
+const builtIns = { AbortController, Headers, Response, TextDecoder, URL, setTimeout, clearTimeout };
+
 const manifestPath = (page: string, version: string) => `${page}${version}.json`;
 const neededBy = (page: string, version: string) => [`shared-${version}.js`, `${page}${version}.js`];
 
@@ -86,7 +88,7 @@ function openBrowser() {
         },
       })),
   };
-  const globals = { registration: { scope: home }, clients, fetch, caches, Headers, Response, URL };
+  const globals = { registration: { scope: home }, clients, fetch, caches, ...builtIns };
   const { keepVisit } = runInNewContext(`${outputFiles[0]!.text}; bundle`, globals) as typeof Keep;
   return {
     state,

@@ -1,6 +1,7 @@
 /** Stores the pages that a reader opens, and removes the files that no page needs any more. */
 import { missingOf, storeAll } from "./download.ts";
 import { filesOf, type Manifest, manifestIn, type Visit } from "./manifest.ts";
+import { fetchWhole } from "./requests.ts";
 import { files, headersOf, manifestHeader, manifestOf, noteTab, pages, tabs } from "./stores.ts";
 import { home, pagePathOf, pathOf, type Tab, worker } from "./worker.ts";
 
@@ -64,10 +65,10 @@ async function hasExtras(): Promise<boolean> {
 
 /** Stores the host's current version of a page, and returns its manifest. If a needed file is missing, the old version stays. */
 async function keepPage(page: string): Promise<Manifest | null> {
-  const response = await fetch(home + page, { cache: "no-cache", priority: "low" });
+  const response = await fetchWhole(home + page, { cache: "no-cache", priority: "low" });
   if (response.status === 404) await pages.remove(page);
-  const html = await response.text();
-  const path = response.ok ? manifestIn(html) : null;
+  const html = new TextDecoder().decode(response.body);
+  const path = response.status === 200 ? manifestIn(html) : null;
   if (path === null || !(await storeAll([path]))) return null;
   const manifest = (await (await files.get(path))!.json()) as Manifest;
   if (!(await storeAll(manifest.needed))) return null;

@@ -1,5 +1,6 @@
 /** The three caches of a course. A cache that the browser refuses counts as empty, except in `pathsOrFail`. */
 import type { Manifest } from "./manifest.ts";
+import type { WholeResponse } from "./requests.ts";
 import { home } from "./worker.ts";
 
 function storeNamed(name: string) {
@@ -50,14 +51,14 @@ export async function manifestOf(store: Store, key: string): Promise<(Manifest &
  * The headers for a copy of a response. The copy has no address of its own: browsers refuse a redirected response for a
  * document, and a worker would lose the parameters in its address.
  */
-export function headersOf(response: Response): Headers {
+export function headersOf(response: Response | WholeResponse): Headers {
   const headers = new Headers(response.headers);
   for (const name of ["Content-Encoding", "Content-Length", "Vary"]) headers.delete(name);
   return headers;
 }
 
-export const copyOf = (response: Response): Response =>
+export const copyOf = (response: Response | WholeResponse): Response =>
   new Response(response.body, { status: response.status, headers: headersOf(response) });
 
-export const isHtml = ({ headers }: Response): boolean =>
+export const isHtml = ({ headers }: Response | WholeResponse): boolean =>
   headers.get("Content-Type")?.startsWith("text/html") ?? false;
