@@ -54,7 +54,7 @@ test("a reader who has only read three lessons can read, edit, run and play them
     await course.cell("timeouts").run(/^failed/);
     await expect(course.cell("timeouts").locator).toContainText("Check your connection");
     await page.getByRole("button", { name: "Search" }).click();
-    await expect(page.getByRole("dialog")).toContainText("The search could not be loaded.");
+    await expect(page.getByRole("dialog")).toContainText("This could not be loaded.");
   });
 
   await test.step("a game shows its solution", async () => {

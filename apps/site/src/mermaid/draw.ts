@@ -1,21 +1,14 @@
 import type { Mermaid } from "mermaid";
 
-let loading: Promise<Mermaid> | undefined;
+/** The script of Mermaid defines this. */
+declare const mermaid: Mermaid;
+
 let count = 0;
 /** Mermaid has one theme for all diagrams, so they take turns. */
 let queue = Promise.resolve();
 
-/** The build of Mermaid for bundlers would add a hundred files to every site, so a script element loads the one-file build. */
-const load = (src: string) =>
-  new Promise<Mermaid>((resolve, reject) => {
-    const script = Object.assign(document.createElement("script"), { src });
-    script.onload = () => resolve((window as unknown as { mermaid: Mermaid }).mermaid);
-    script.onerror = () => reject(new Error("Mermaid could not be loaded. Reload the page."));
-    document.head.append(script);
-  });
-
 /** Draws a diagram into an element, and again when the page's colors change. Returns a function that stops this. */
-export function keepDrawn(element: HTMLElement, source: string, script: string): () => void {
+export function keepDrawn(element: HTMLElement, source: string): () => void {
   const page = document.documentElement;
   // Authors choose colors for white paper, and the dark theme's text is invisible on them.
   const hasOwnColors = /\bfill\s*:|^\s*(?:rect|box)\s|\btheme["']?\s*:(?!\s*["']?dark)|themeVariables/m.test(
@@ -24,7 +17,7 @@ export function keepDrawn(element: HTMLElement, source: string, script: string):
   element.classList.toggle("on-white", hasOwnColors);
   async function draw() {
     try {
-      const [mermaid] = await Promise.all([(loading ??= load(script)), document.fonts.ready]);
+      await document.fonts.ready;
       mermaid.initialize({
         startOnLoad: false,
         securityLevel: "strict",

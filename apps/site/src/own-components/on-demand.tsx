@@ -1,8 +1,19 @@
 "use client";
 /** Every lesson loads this module, so it contains nothing else. */
-import { type ComponentProps, lazy } from "react";
+import { NotLoaded, onDemand } from "@lightcone/components/loading";
+import { type ComponentProps } from "react";
+import type OwnComponent from "./own-component.tsx";
+import { useAwaited } from "./use-awaited.ts";
 
-const Own = lazy(() => import("./own-component.tsx"));
+const ownComponent = onDemand(async () => (await import("./own-component.tsx")).default);
 
-/** The browser gets each export of a client module as a lazy component, and React rejects one that is lazy twice. */
-export const OnDemand = (props: ComponentProps<typeof Own>) => <Own {...props} />;
+export function OnDemand(props: ComponentProps<typeof OwnComponent>) {
+  const Own = useAwaited(ownComponent);
+  if (Own !== null) return <Own {...props} />;
+  return (
+    <>
+      <NotLoaded />
+      {props.children}
+    </>
+  );
+}

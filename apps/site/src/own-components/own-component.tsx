@@ -1,10 +1,12 @@
 /** Shows a component of the course as a part of the page's own React tree, so that it can contain text, cells and other components. */
+import { loadModule, NotLoaded, onDemand, type OnDemand } from "@lightcone/components/loading";
 import type { OwnDrawingProps } from "@lightcone/components/own-drawing";
 import type { Bundle } from "@lightcone/lessons/load";
 import * as React from "react";
 import * as ReactDOM from "react-dom";
 import * as runtime from "react/jsx-runtime";
 import { bundlesOnServer } from "./on-server.ts";
+import { useAwaited } from "./use-awaited.ts";
 
 const modules: Readonly<Record<string, object>> = {
   react: React,
@@ -14,29 +16,38 @@ const modules: Readonly<Record<string, object>> = {
 
 type Components = Readonly<Record<string, React.ComponentType<React.PropsWithChildren>>>;
 
-async function load(script: string): Promise<Components | null> {
+/** A bundle that throws has no components, and another download would not help. */
+async function componentsIn(script: string): Promise<Components> {
   // A copy has no mark of an ES module, so `import React from "react"` gets all of it.
   const run = (evaluate: Bundle["evaluate"]) => evaluate((name) => ({ ...modules[name] })) as Components;
   if (typeof window === "undefined") return run(bundlesOnServer().get(script)!);
+  const bundle = await loadModule<{ default: Bundle["evaluate"] }>(script);
   try {
-    return run((await import(/* turbopackIgnore: true */ script)).default);
+    return run(bundle.default);
   } catch (error) {
     reportError(error);
-    return null;
+    return {};
   }
 }
 
-const loading = new Map<string, Promise<Components | null>>();
+const bundles = new Map<string, OnDemand<Components>>();
 
-function loadOnce(script: string) {
-  if (!loading.has(script)) loading.set(script, load(script));
-  return loading.get(script)!;
+function bundleAt(script: string) {
+  if (!bundles.has(script))
+    bundles.set(
+      script,
+      onDemand(() => componentsIn(script)),
+    );
+  return bundles.get(script)!;
 }
 
 /** Only pages that read data load this code. */
-const OwnDrawing = React.lazy(async () => ({
-  default: (await import("@lightcone/components/own-drawing")).OwnDrawing,
-}));
+const drawingCode = onDemand(() => import("@lightcone/components/own-drawing"));
+
+function OwnDrawing(props: OwnDrawingProps) {
+  const code = useAwaited(drawingCode);
+  return code === null ? <NotLoaded /> : <code.OwnDrawing {...props} />;
+}
 
 type Source = { readonly script: string; readonly name: string };
 
@@ -67,16 +78,21 @@ const areSame = (some: readonly unknown[], others: readonly unknown[]) =>
  * confines the repair to this component if the browser renders other markup than the server did.
  */
 function Guarded({ lightcone: { script, name, values = [] }, ...props }: GuardedProps) {
-  const Own = React.use(loadOnce(script))?.[name];
+  const components = useAwaited(bundleAt(script));
+  const Own = components?.[name];
   const advice =
     Own && values.length > 0
       ? "cannot show this data. It tries again when you change the inputs or the code."
       : "does not work. Reload the page to try again.";
   const instead = (
     <>
-      <span role="alert" style={{ display: "block", color: "var(--danger)" }}>
-        This part of the page ({name.replace(/\$\d+$/, "")}) {advice}
-      </span>
+      {components === null ? (
+        <NotLoaded />
+      ) : (
+        <span role="alert" style={{ display: "block", color: "var(--danger)" }}>
+          This part of the page ({name.replace(/\$\d+$/, "")}) {advice}
+        </span>
+      )}
       {props.children}
     </>
   );

@@ -1,6 +1,7 @@
 import { navigationMessages } from "@lightcone/base";
 import type { Messages } from "@lightcone/components/messages";
 import { useMessages } from "@lightcone/components/language";
+import { isLoaded, loadJson, NotLoaded, useLoaded } from "@lightcone/components/loading";
 import type { ReferenceNames } from "@lightcone/components/reference";
 import { useDeferredValue, useEffect, useId, useMemo, useRef, useState, type KeyboardEvent } from "react";
 import { createDocsSearch, withDocs } from "./docs-search.ts";
@@ -90,6 +91,7 @@ export function SearchDialog({ base, onClose }: SearchDialogProps) {
       <p className="search-status" role="status">
         {messageOf(search, asked, found.length, t)}
       </p>
+      {search === "failed" && <NotLoaded />}
       <div id={list} className="search-results" role="listbox" {...t.label("results")}>
         {shown.map((each, place) => (
           <Result
@@ -144,24 +146,14 @@ function Result({ id, found, isChosen, onPoint, onOpen }: ResultProps) {
 
 /** The search, as soon as the texts of the course are loaded. The names of the docs follow, so that they delay nothing. */
 function useIndex(base: string): Search | "loading" | "failed" {
-  const [search, setSearch] = useState<{ readonly is: Search | "loading" | "failed" }>({ is: "loading" });
-  useEffect(() => {
-    const read = async (path: string): Promise<unknown> => {
-      const response = await fetch(base + path);
-      if (!response.ok) throw new Error(`${path}: ${response.status}`);
-      return response.json();
-    };
-    const load = async () => {
-      const inCourse = createSearch((await read("/search.json")) as Entry[]);
-      setSearch({ is: inCourse });
-      const names = await read("/docs/names.json").catch(() => null);
-      if (names === null) return; // the course can still be searched
-      const inDocs = createDocsSearch(names as ReferenceNames, base);
-      setSearch({ is: (question) => withDocs(inCourse(question), inDocs(question), most) });
-    };
-    load().catch(() => setSearch({ is: "failed" }));
-  }, [base]);
-  return search.is;
+  const inCourse = useLoaded(true, async () => createSearch(await loadJson<Entry[]>(`${base}/search.json`)));
+  const inDocs = useLoaded(isLoaded(inCourse), async () =>
+    createDocsSearch(await loadJson<ReferenceNames>(`${base}/docs/names.json`), base),
+  );
+  return useMemo(() => {
+    if (!isLoaded(inCourse) || !isLoaded(inDocs)) return inCourse ?? "loading";
+    return (question: string) => withDocs(inCourse(question), inDocs(question), most);
+  }, [inCourse, inDocs]);
 }
 
 function messageOf(
@@ -170,8 +162,7 @@ function messageOf(
   count: number,
   t: Messages<typeof navigationMessages>,
 ) {
-  if (search === "failed") return t.node("searchFailed");
-  if (words.trim() === "") return "";
+  if (search === "failed" || words.trim() === "") return "";
   if (search === "loading") return t.node("searching");
   if (count === 0) return t.node("noResults", { words });
   return count > most ? t.node("firstResults", { count, shown: most }) : t.node("resultCount", { count });

@@ -1,21 +1,16 @@
 "use client";
 import { navigationMessages } from "@lightcone/base";
 import { useMessages } from "@lightcone/components/language";
+import { isLoaded, NotLoadedDialog, useLoaded } from "@lightcone/components/loading";
 import { areSingleKeysOn, isTyping } from "@lightcone/components";
-import { type ComponentType, useDeferredValue, useEffect, useState } from "react";
-import type { SearchDialogProps } from "./search-dialog.tsx";
+import { useDeferredValue, useEffect, useState } from "react";
 
 /** The button for the search. The search itself is loaded on the first use. */
 export function Search({ base }: { base: string }) {
   const t = useMessages(navigationMessages);
   const isAlive = useDeferredValue(true, false); // false until the scripts run, because a click would have no effect
   const [isOpen, setOpen] = useState(false);
-  const [loaded, setLoaded] = useState<{ Dialog: ComponentType<SearchDialogProps> } | null>(null);
-
-  useEffect(() => {
-    if (!isOpen || loaded) return;
-    void import("./search-dialog.tsx").then(({ SearchDialog }) => setLoaded({ Dialog: SearchDialog }));
-  }, [isOpen, loaded]);
+  const dialog = useLoaded(isOpen, () => import("./search-dialog.tsx"));
 
   useEffect(() => {
     const listen = (event: KeyboardEvent) => {
@@ -40,7 +35,8 @@ export function Search({ base }: { base: string }) {
       >
         {t.node("search")}
       </button>
-      {isOpen && loaded && <loaded.Dialog base={base} onClose={() => setOpen(false)} />}
+      {dialog === "failed" && <NotLoadedDialog onClose={() => setOpen(false)} />}
+      {isLoaded(dialog) && <dialog.SearchDialog base={base} onClose={() => setOpen(false)} />}
     </>
   );
 }

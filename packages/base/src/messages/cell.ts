@@ -7,8 +7,7 @@ export const cellMessages = {
     notLoaded:
       "This could not be loaded. Check your connection and try again. If that does not help, reload the page. Your work is not lost.",
     cannotDraw: "This page cannot draw this output.",
-    drawingNotLoaded:
-      "The code that draws this picture could not be loaded. Check your connection and run the cell again. If that does not help, reload the page.",
+    tryAgain: "Try again",
     quoted: "“{title}”",
     edited: "edited",
     stale: { one: "stale: {names} changed", other: "stale: {names} changed" },

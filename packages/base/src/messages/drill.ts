@@ -12,7 +12,6 @@ export const drillMessages = {
     another: "Try another like it",
     loading: "Loading…",
     failed: "Variant {number} of this drill did not run.",
-    notLoaded: "Its code could not be loaded. Check your connection.",
     chooseAny: "(choose all that apply)",
     chooseInOrder: "(choose them from first to last)",
     noneOfThese: "None of these",

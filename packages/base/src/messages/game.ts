@@ -63,7 +63,7 @@ export const gameMessages = {
     whyHeld: "No attack was found, and your code still works in the game’s test run.",
     noAttack: "The opponent found no attack.",
     notARepair: "This does not count as a repair.",
-    checkNotLoaded: "The page could not load the last check. Reload it, and try again.",
+    checkNotLoaded: "The page could not load the last check. Check your connection and try again.",
     editedRules: "You have edited the rules of the game in “{cell}”. Undo that change, and try again.",
     impossibleAttack:
       "One of its attacks needs the move “{move}”, which was not possible. Keep the game’s model, and the names of its nodes and messages.",

@@ -31,7 +31,6 @@ export const navigationMessages = {
     searchCourse: "Search the course",
     searchPlaceholder: "Search lessons, terms, code and docs",
     results: "Results",
-    searchFailed: "The search could not be loaded. Check your connection and open it again.",
     searching: "Searching …",
     noResults: "No results for “{words}”. Try another word.",
     resultCount: { one: "{count} result", other: "{count} results" },

@@ -45,7 +45,6 @@ export const reviewMessages = {
     keyPoints: "Key points, to print",
     problems: "Written problems",
     staysHere: "Your answers stay in this browser.",
-    notLoaded: "This question could not be loaded. Check your connection, and reload the page.",
     lead: "What the lesson says before this",
     seeItRun: "See it run in the lesson",
   },

@@ -50,7 +50,6 @@ export const verdictMessages = {
       "Step through the attack with Back and Next. At which step does a node rely on something that it cannot know?",
     tryFirst:
       "Change the code, and press “Attack my code”. If your idea fails, come back here for the answer.",
-    hintsNotLoaded: "The hints could not be loaded. Check your connection, and open them again.",
     noRepair: "See why no repair exists",
     output: "Output of your code:",
     possibleCause: "One possible explanation:",

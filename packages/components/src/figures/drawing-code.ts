@@ -1,28 +1,17 @@
 import { startTransition, useEffect, useState } from "react";
 import { firstMove } from "../ui/first-move.ts";
-
-/** Code that is loaded once, when first needed. */
-export type Lazily<Code> = {
-  /** The code if it is loaded, otherwise null. */
-  readonly now: () => Code | null;
-  readonly load: () => Promise<Code>;
-};
-
-export function lazily<Code>(load: () => Promise<Code>): Lazily<Code> {
-  let loaded: Code | null = null;
-  return { now: () => loaded, load: async () => (loaded ??= await load()) };
-}
+import { keepLoading, onDemand, type OnDemand } from "../session/loading/loader.ts";
 
 /** The code of scenes, of Inspect, and of all other views. */
-export const scenes = lazily(() => import("./player/live-scene.tsx"));
-export const inspection = lazily(() => import("./inspect/viewer.tsx"));
-export const views = lazily(() => import("./shown/views.tsx"));
+export const scenes = onDemand(() => import("./player/live-scene.tsx"));
+export const inspection = onDemand(() => import("./inspect/viewer.tsx"));
+export const views = onDemand(() => import("./shown/views.tsx"));
 
 /**
  * Drawing code: null until loaded, "failed" if it could not be loaded. A picture from the served page waits until the
  * reader uses the page; any other needs the code at once.
  */
-export function useLive<Code>(code: Lazily<Code>, wasServed: boolean): Code | "failed" | null {
+export function useLive<Code>(code: OnDemand<Code>, wasServed: boolean): Code | "failed" | null {
   const [live, setLive] = useState<{ readonly code: Code | "failed" | null }>({
     code: wasServed ? null : code.now(),
   });
@@ -30,13 +19,14 @@ export function useLive<Code>(code: Lazily<Code>, wasServed: boolean): Code | "f
   if (!wasServed && live.code === null && code.now() !== null) setLive({ code: code.now() });
   useEffect(() => {
     let isGone = false;
-    const settle = (value: Code | "failed") => {
-      if (!isGone) startTransition(() => setLive({ code: value }));
-    };
+    let stop = () => {};
     const wanted = wasServed ? firstMove() : Promise.resolve();
-    void wanted.then(() => code.load().then(settle, () => settle("failed")));
+    void wanted.then(() => {
+      if (!isGone) stop = keepLoading(code, (outcome) => startTransition(() => setLive({ code: outcome })));
+    });
     return () => {
       isGone = true;
+      stop();
     };
   }, [code, wasServed]);
   return live.code;
@@ -48,13 +38,10 @@ const makes = {
   view: /\b(explore|sweep|check\w*|classify|history)\b/,
 };
 
-export const prefetchScenes = (): void => void scenes.load().catch(ignoreFailure);
+export const prefetchScenes = scenes.prefetch;
 
 /** Loads the code for a cell's output in advance, because the reader seems about to run the cell. */
 export function prefetchDrawing(source: string): void {
   if (makes.picture.test(source)) prefetchScenes();
-  if (makes.view.test(source)) views.load().catch(ignoreFailure);
+  if (makes.view.test(source)) views.prefetch();
 }
-
-/** The component that needs the code tries again and reports a failure. */
-const ignoreFailure = () => {};

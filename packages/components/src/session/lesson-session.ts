@@ -18,6 +18,7 @@ import { createSavedWork, storageTrouble } from "./saved-work.ts";
 import type { LessonSession, SessionParts } from "./session.ts";
 import { createStore } from "./store.ts";
 import { parseInSteps } from "./written-order.ts";
+import { keepLoading } from "./loading/loader.ts";
 
 /** Everything that a reader can do in a lesson, and the resulting state. */
 export function createLessonSession(given: Lesson, parts: SessionParts): LessonSession {
@@ -64,17 +65,15 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
 
   /** Without the recordings, the cells run as usual. */
   function followRecordedChoices() {
-    let isEnded = false;
     const unsubscribe = store.subscribe(showRecordedChoice);
-    const use = (loaded: readonly RecordedChoice[]) => {
-      if (isEnded) return;
-      choices = loaded;
+    const use = (loaded: readonly RecordedChoice[] | "failed") => {
+      choices = loaded === "failed" ? [] : loaded;
       showRecordedChoice();
       autoRun.wake();
     };
-    parts.recordedChoices?.().then(use, () => use([]));
+    const stopLoading = parts.recordedChoices && keepLoading(parts.recordedChoices, use);
     return () => {
-      isEnded = true;
+      stopLoading?.();
       unsubscribe();
     };
   }

@@ -11,6 +11,7 @@ import { runIn } from "./lesson-state.ts";
 import { gatherProgress } from "./progress.ts";
 import type { Store } from "./store.ts";
 import { createTimeLimits } from "./time-limits.ts";
+import { tryLoad } from "./loading/loader.ts";
 
 /** A question about one of the pictures that a cell shows; see `RunRequest` of the sandbox. */
 export type Ask = NonNullable<RunRequest["ask"]>;
@@ -308,7 +309,7 @@ export const failure = (cell: string, error: CellError): CellResult => ({
 export async function explain(...about: Parameters<typeof explained>): Promise<CellResult> {
   const [result] = about;
   if (!isExplained(result)) return result;
-  const code = await import("./explain-error.ts").catch(() => null);
+  const code = await tryLoad(() => import("./explain-error.ts"));
   return code === null ? result : code.explained(...about);
 }
 

@@ -3,7 +3,14 @@
 /** Each entry is "AREA.KEY", or "AREA" for a whole area. No message may get one of these names again. */
 export type Retired = readonly string[];
 
-export const retiredMessages: Retired = ["site.studyTimeRule"];
+export const retiredMessages: Retired = [
+  "cell.drawingNotLoaded",
+  "drill.notLoaded",
+  "review.notLoaded",
+  "verdict.hintsNotLoaded",
+  "navigation.searchFailed",
+  "site.studyTimeRule",
+];
 
 export const isRetired = (retired: Retired, area: string, key: string): boolean =>
   retired.includes(area) || retired.includes(`${area}.${key}`);

@@ -1,3 +1,4 @@
+import { cellMessages } from "@lightcone/base";
 import { type FaultCode, faultCode } from "@lightcone/diagrams/executions";
 import { useContext, useRef, useSyncExternalStore } from "react";
 import { NotebookContext } from "../../ui/page/context.ts";
@@ -6,6 +7,7 @@ import { runsCells } from "../../session/session.ts";
 import { PictureIndexContext, ShownByContext } from "../context.ts";
 import { perPicture } from "./per-picture.ts";
 import type { PlayProps } from "../player/use-play.ts";
+import { tryLoad } from "../../session/loading/loader.ts";
 
 /** What the page says after "Turn into code". */
 type CodeNote = {
@@ -52,8 +54,8 @@ export function useIntoCode({ play, player }: PlayProps): IntoCode {
     if (session === undefined || cell === undefined) return offer("This picture belongs to no cell.");
     if (!runsCells(session)) return offer("The page cannot find the line that shows this run.");
     tell({ text: "Writing the code…" });
-    const writer = await import("./into-code.ts").catch(() => null);
-    if (writer === null) return offer("The code that changes cells could not be loaded.");
+    const writer = await tryLoad(() => import("./into-code.ts"));
+    if (writer === null) return offer(cellMessages.english.notLoaded);
     const place = { session, cell, picture };
     const rewrite = await writer.rewritten(place, code);
     if (typeof rewrite === "string") return offer(rewrite);

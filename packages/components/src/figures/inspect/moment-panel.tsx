@@ -11,7 +11,7 @@ import { describeEvent, type Instant } from "@lightcone/diagrams/scene";
 import { type ReactNode, useContext, useLayoutEffect, useMemo, useRef } from "react";
 import { withFormulas } from "../../ui/page/formulas.tsx";
 import { showLine } from "../../ui/page/show-line.ts";
-import { useLoaded } from "../../ui/use-loaded.ts";
+import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 import { ShownByContext } from "../context.ts";
 import { Console } from "../prints/console.tsx";
 import { linesOf, PrintedLinesContext } from "../prints/event-links.tsx";
@@ -132,10 +132,9 @@ const Row = ({ name, children }: { readonly name: string; readonly children: Rea
 
 function HandlerLink({ handler }: { readonly handler: Handler | null }) {
   const shownBy = useContext(ShownByContext);
-  const code = useLoaded(shownBy !== null, loadJump);
+  const code = useLoaded(shownBy !== null, () => import("../jump.ts"));
   const jump = useMemo(
-    () =>
-      shownBy && code && code !== "failed" ? code.jumpAmong(shownBy.cells, shownBy.cell, showLine) : null,
+    () => (shownBy && isLoaded(code) ? code.jumpAmong(shownBy.cells, shownBy.cell, showLine) : null),
     [shownBy, code],
   );
   if (handler === null) return null;
@@ -160,8 +159,6 @@ function HandlerLink({ handler }: { readonly handler: Handler | null }) {
     </p>
   );
 }
-
-const loadJump = () => import("../jump.ts");
 
 /** A box that grows with its content but never shrinks, so that the tools below do not jump. */
 function useGrowingHeight() {

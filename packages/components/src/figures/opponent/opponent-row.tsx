@@ -15,7 +15,7 @@ import type { Verdict } from "../../session/play/verdict.ts";
 import type { PlayProps } from "../player/use-play.ts";
 import { startSearch } from "./in-view.ts";
 import { useMessages } from "../../ui/page/language.tsx";
-import { TroubleText } from "../trouble-text.tsx";
+import { NotLoaded } from "../../ui/not-loaded.tsx";
 
 type RowProps = PlayProps &
   Pick<DOMAttributes<HTMLElement>, "onFocusCapture"> & {
@@ -114,9 +114,7 @@ export function OpponentRow(props: RowProps) {
         {hasHelp && <StuckButton isOpen={isStuck} setOpen={setStuck} />}
       </div>
       {help === "failed" ? (
-        <p className="lc-scene-note" role="alert">
-          <TroubleText kind="notLoaded" />
-        </p>
+        <NotLoaded />
       ) : (
         help && <help.RoundHelp game={game} hasTried={play.hasTriedRepair} />
       )}

@@ -22,7 +22,7 @@ import {
   toldStory,
 } from "../../session/play/scene.ts";
 import { runsCells } from "../../session/session.ts";
-import { useLoaded } from "../../ui/use-loaded.ts";
+import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 import { inspection } from "../drawing-code.ts";
 import { ErrorBoundary } from "../error-boundary.tsx";
 import { nodeOf } from "../nodes.tsx";
@@ -43,6 +43,7 @@ import { usePlay } from "./use-play.ts";
 import { RefusalText } from "./refusal-text.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
 import { TroubleText } from "../trouble-text.tsx";
+import { NotLoaded } from "../../ui/not-loaded.tsx";
 
 export type LiveSceneProps = {
   readonly picture: Picture;
@@ -129,8 +130,8 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
   const buttons = useMemo(() => buttonsOf(play), [play]);
   const goesOn = useMemo(() => canGoOn(play), [play]);
 
-  const loaded = useLoaded(view.isInspecting, inspection.load);
-  const inspector = view.isInspecting ? inspection.now() : null;
+  const loaded = useLoaded(view.isInspecting, inspection);
+  const inspector = isLoaded(loaded) ? loaded : null;
   const [details, setDetails] = useState<HTMLElement | null>(null);
   const weakening = changes && weakeningWords(changes.fork.weakening, play);
   const selection = captionOfSelection(play);
@@ -243,11 +244,7 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
             </p>
           )
         )}
-        {loaded === "failed" && !inspector && (
-          <p className="lc-scene-note">
-            <TroubleText kind="drawingNotLoaded" />
-          </p>
-        )}
+        {loaded === "failed" && <NotLoaded />}
       </div>
       {game && <OpponentRow play={play} player={player} game={game} purpose={searchPurpose} {...keptFocus} />}
       <div ref={setDetails} />

@@ -4,6 +4,7 @@ import { useLoaded } from "../../ui/use-loaded.ts";
 import { ShownByContext } from "../context.ts";
 import { RunPrints } from "../prints/console.tsx";
 import { linesOf } from "../prints/event-links.tsx";
+import { NotLoaded } from "../../ui/not-loaded.tsx";
 
 /** Where the code has thrown after the reader's moves, and what it has printed. The caption has the error's message. */
 export function RunOutput({ fork }: { readonly fork: Fork }) {
@@ -22,6 +23,7 @@ export function RunOutput({ fork }: { readonly fork: Fork }) {
   if (!isLocated && !hasFailures && prints === undefined) return null;
   return (
     <div className="lc-scene-output">
+      {(HandlerFailures === "failed" || Exception === "failed") && <NotLoaded />}
       {hasFailures && typeof HandlerFailures === "function" && (
         <HandlerFailures errors={handlerErrors} cell={cell} />
       )}

@@ -13,7 +13,7 @@ import { useEarlyUse } from "./use-early-use.ts";
 import { useWidth } from "./use-width.ts";
 import { useIsPresenting } from "../../ui/presenting.ts";
 import { useTranslation } from "../../ui/page/language.tsx";
-import { TroubleText } from "../trouble-text.tsx";
+import { NotLoaded } from "../../ui/not-loaded.tsx";
 
 /** What a check has found. `event` is a number in the whole run. */
 type SceneFailure = Pick<Picture, "historyVerdict" | "isChosen"> & {
@@ -115,11 +115,7 @@ export const Scene = memo(function Scene({
       ) : (
         <StillScene picture={picture} />
       )}
-      {live === "failed" && (
-        <p className="lc-scene-note">
-          <TroubleText kind="drawingNotLoaded" />
-        </p>
-      )}
+      {live === "failed" && <NotLoaded />}
       <CellStatus />
     </figure>
   );

@@ -12,7 +12,7 @@ import { Scene } from "../player/scene.tsx";
 import { OpenRunContext, type Parts } from "./parts.ts";
 import type { ViewKind } from "./views.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
-import { TroubleText } from "../trouble-text.tsx";
+import { NotLoaded } from "../../ui/not-loaded.tsx";
 
 export type ShownViewProps = {
   readonly kind: ViewKind;
@@ -68,11 +68,7 @@ export const ShownView = memo(function ShownView({ kind, data, caption }: ShownV
           details={label === undefined ? undefined : { label: t.node(label), content: partOf("details") }}
         >
           {data !== noPicture && partOf("picture")}
-          {live === "failed" && !wasServed && (
-            <p className="lc-inset">
-              <TroubleText kind="drawingNotLoaded" />
-            </p>
-          )}
+          {live === "failed" && !wasServed && <NotLoaded />}
         </Frame>
         {isLive && opening.request && (
           <CellPartsContext value={noCellParts}>{partOf("run")}</CellPartsContext>

@@ -1,6 +1,5 @@
 import { cellMessages } from "@lightcone/base";
 import { useContext, useState, type ReactNode } from "react";
-import { lazily, useLive } from "../../figures/drawing-code.ts";
 import { MenuButton, PendingMenu } from "../../ui/menu-button.tsx";
 import { isLocked } from "../../session/accepted.ts";
 import { AuthoringContext } from "../../ui/page/authoring.ts";
@@ -17,6 +16,8 @@ import { DoneButton, EditButton } from "./edit-button.tsx";
 import { RunButton } from "./run-button.tsx";
 import { Status } from "./status.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
+import { onDemand } from "../../session/loading/loader.ts";
+import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 
 export type BarProps = {
   readonly id: string;
@@ -80,17 +81,16 @@ export function Bar(props: BarProps) {
 export function MoreButton(props: Omit<CellMenuProps, "menu">) {
   const t = useMessages(cellMessages);
   return (
-    <MenuButton text={t.node("menu")} label={t("menuOf", { name: props.name })} onNear={prefetchMenu}>
+    <MenuButton text={t.node("menu")} label={t("menuOf", { name: props.name })} onNear={menuCode.prefetch}>
       {(menu) => <LoadedMenu {...props} menu={menu} />}
     </MenuButton>
   );
 }
 
-const menuCode = lazily(() => import("./cell-menu.tsx"));
-const prefetchMenu = () => void menuCode.load().catch(() => {}); // the menu itself reports a failure when it opens
+const menuCode = onDemand(() => import("./cell-menu.tsx"));
 
 function LoadedMenu(props: CellMenuProps) {
-  const loaded = useLive(menuCode, false);
-  if (loaded !== null && loaded !== "failed") return <loaded.CellMenu {...props} />;
+  const loaded = useLoaded(true, menuCode);
+  if (isLoaded(loaded)) return <loaded.CellMenu {...props} />;
   return <PendingMenu id={props.menu.id} hasFailed={loaded === "failed"} />;
 }

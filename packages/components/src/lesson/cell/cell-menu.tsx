@@ -1,6 +1,7 @@
 /** The items in the menu of a cell. They are loaded when the reader comes near its button. */
-import { cellMessages, editingMessages } from "@lightcone/base";
+import { editingMessages } from "@lightcone/base";
 import type { ReactNode } from "react";
+import { openImported } from "../../ui/sources/open-imported.ts";
 import { courseAround, embedPath } from "./embedding/addresses.ts";
 import { estimatedHeight } from "./embedding/estimated-height.ts";
 import { Note, TextToCopy } from "../../ui/page/note.tsx";
@@ -14,6 +15,8 @@ import { isEdited, setAside } from "../../session/saved-work/cell-work.ts";
 import type { BarProps } from "./bar.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
 import type { Messages } from "../../ui/page/messages.tsx";
+import { LoadError, tryLoad } from "../../session/loading/loader.ts";
+import { NotLoaded } from "../../ui/not-loaded.tsx";
 
 const answerKeys = { compare: "compareWithStarter", reset: "resetToStarter" } as const;
 const cellKeys = { compare: "compare", reset: "reset" } as const;
@@ -31,13 +34,7 @@ export function CellMenu(props: CellMenuProps) {
   const cell = state.cells[id]!;
   const aside = setAside(cell).length;
   const course = courseAround(location, session.slug);
-  const openSources = () => {
-    const own = [{ id, source: cell.source }];
-    import("../../ui/sources/imported-sources.ts").then(
-      ({ importedSources }) => sources.open(importedSources(project.entryPoints, own, project.cells())),
-      () => {}, // like the view itself, which opens only if its code can be loaded
-    );
-  };
+  const openSources = () => openImported(sources, project, { id, source: cell.source });
   const { compare, reset } = isLesson(session) && !(id in state.references) ? cellKeys : answerKeys;
   const versionItems: readonly MenuItem[] = [
     { ...t.item(compare), isDisabled: versions.compare === null, onChoose: () => versions.compare?.() },
@@ -79,11 +76,14 @@ function lessonItems(
     );
   };
 
+  const showNotLoaded = () => show(t.node("notOpened"), <NotLoaded onRetry={openInNotebook} />);
+
   async function openInNotebook() {
     onNote(null);
-    const code = await import("../../pages/own-notebook/from-lesson.ts").catch(() => null);
-    if (code === null) return show(t.node("notOpened"), <NotLoaded />);
+    const code = await tryLoad(() => import("../../pages/own-notebook/from-lesson.ts"));
+    if (code === null) return showNotLoaded();
     await code.openInNotebook(session, id).catch((cause: unknown) => {
+      if (cause instanceof LoadError) return showNotLoaded();
       show(
         t.node("notOpened"),
         <p {...t.english}>{cause instanceof Error ? cause.message : String(cause)}</p>,
@@ -112,5 +112,3 @@ function lessonItems(
     { ...t.item("copyEmbed"), onChoose: () => void copyEmbedCode() },
   ];
 }
-
-const NotLoaded = () => <p>{useMessages(cellMessages).node("notLoaded")}</p>;

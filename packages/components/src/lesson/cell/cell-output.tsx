@@ -21,7 +21,7 @@ import { isLesson, runsCells, type Session } from "../../session/session.ts";
 import { drawnRun, type LessonState } from "../../session/lesson-state.ts";
 import { drawnOutput, shownOutput } from "../../session/shown-output.ts";
 import type { CellResult, Output } from "../../session/result.ts";
-import { useLoaded } from "../../ui/use-loaded.ts";
+import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 import { EventLinks } from "../../figures/prints/event-links.tsx";
 import { loans } from "./borrowed-result.tsx";
 import { CellInputs } from "./cell-inputs.tsx";
@@ -74,19 +74,15 @@ export function CellOutput({ id, recorded, title, inputs, code }: CellOutputProp
   useEffect(() => addGames(session.plays, id, outputs), [session, id, outputs]);
   const hasPictures = outputs.some(({ kind }) => kind === "shown");
   const help = useLoaded(isOwnRun, () => import("./language-help.tsx"));
-  const hints = !isToldAbove &&
-    help !== null &&
-    help !== "failed" &&
-    isOwnRun &&
-    shownOutput(state, id).from === "run" && (
-      <help.ChainHints
-        cell={id}
-        chain={run.chain}
-        edits={run.edits}
-        result={run.result}
-        cellAbove={hasHintsAbove ? borrower : undefined}
-      />
-    );
+  const hints = !isToldAbove && isLoaded(help) && isOwnRun && shownOutput(state, id).from === "run" && (
+    <help.ChainHints
+      cell={id}
+      chain={run.chain}
+      edits={run.edits}
+      result={run.result}
+      cellAbove={hasHintsAbove ? borrower : undefined}
+    />
+  );
   // Below the picture, this note would come after the sentences that it takes back.
   const isStandIn = origin?.kind === "lesson" && origin.mistake !== null;
   const status =

@@ -28,6 +28,7 @@ import { useBeside } from "./use-beside.ts";
 import { useAttack } from "./use-attack.ts";
 import { useFold } from "./use-fold.ts";
 import { Label } from "../../ui/label.tsx";
+import { NotLoadedDialog } from "../../ui/not-loaded.tsx";
 
 export type CellProps = {
   readonly id: string;
@@ -119,7 +120,7 @@ export function Cell({ id, recorded, imports, isFolded, children }: CellProps) {
         onLeave={() => focus(".lc-run")}
       />
       <CellTools {...tools} recorded={recorded} actions={actions} />
-      {workbench.hasFailed && <p role="alert">{t.node("notLoaded")}</p>}
+      {workbench.hasFailed && <NotLoadedDialog onClose={workbench.close} />}
     </div>
   );
   const titleInFrame = hasTitleInFrame && (

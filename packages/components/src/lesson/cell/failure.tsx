@@ -1,7 +1,7 @@
 import { useNotebook } from "../../ui/page/context.ts";
 import { blockingCell } from "../../session/words.ts";
 import type { CellError } from "../../session/result.ts";
-import { useLoaded } from "../../ui/use-loaded.ts";
+import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 import { useNamedCells } from "../../ui/page/named-cells.ts";
 import { cellName } from "../../session/cell-name.ts";
 import { LineLink } from "../../ui/page/line-link.tsx";
@@ -34,10 +34,10 @@ export function Failure({ error, cell }: { readonly error: CellError; readonly c
           <WithLinks text={error.hint} here={cell} />
         </p>
       )}
-      {details !== null && details !== "failed" && blocking === null && (
+      {isLoaded(details) && blocking === null && (
         <details.Exception kind={error.kind} callers={error.callers} during={error.during} cell={cell} />
       )}
-      {links !== null && links !== "failed" && <links.ErrorLinks error={error} />}
+      {isLoaded(links) && <links.ErrorLinks error={error} />}
     </div>
   );
 }

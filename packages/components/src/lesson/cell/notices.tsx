@@ -7,8 +7,9 @@ import { rivals, type CellWork } from "../../session/saved-work/cell-work.ts";
 import type { PanelOf, PanelProps } from "../saved-work/panel.tsx";
 import type { Text } from "../../session/saved-work/versions.ts";
 import { lessonIn } from "../../session/session.ts";
-import { useLoaded } from "../../ui/use-loaded.ts";
+import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 import { useMessages } from "../../ui/page/language.tsx";
+import { NotLoaded, Pending } from "../../ui/not-loaded.tsx";
 
 export type NoticesProps = {
   readonly work: CellWork;
@@ -22,17 +23,16 @@ export type NoticesProps = {
 
 /** Tells the reader when the lesson or another tab has changed the cell, or when names clash. */
 export function Notices(props: NoticesProps) {
-  const t = useMessages(cellMessages);
   const { work, isOutdated, remarks } = props;
   const isNeeded = isOutdated || rivals(work).length > 0 || work.hasArrived || remarks.length > 0;
   const list = useLoaded(isNeeded, () => import("./notice-list.tsx"));
   return (
     <>
-      {list === "failed" && <p>{t.node("notLoaded")}</p>}
-      {list !== null && list !== "failed" && <list.NoticeList {...props} />}
+      {list === "failed" && <NotLoaded />}
+      {isLoaded(list) && <list.NoticeList {...props} />}
       {/* Always in the page: screen readers announce only changes of an existing status. */}
       <p role="status" className="lc-unseen">
-        {list !== null && list !== "failed" && <list.SpokenNotices {...props} />}
+        {isLoaded(list) && <list.SpokenNotices {...props} />}
       </p>
     </>
   );
@@ -40,10 +40,13 @@ export function Notices(props: NoticesProps) {
 
 /** The panel that a menu item or a notice opened. Its code is loaded at the first use. */
 export function CellPanel(props: PanelProps) {
-  const t = useMessages(cellMessages);
   const loaded = useLoaded(true, () => import("../saved-work/panel.tsx"));
-  if (loaded === null || loaded === "failed")
-    return <p className="lc-panel">{loaded === null ? t.node("loading") : t.node("notLoaded")}</p>;
+  if (!isLoaded(loaded))
+    return (
+      <div className="lc-panel">
+        <Pending outcome={loaded} />
+      </div>
+    );
   return <loaded.Panel {...props} />;
 }
 

@@ -15,7 +15,7 @@ import { SketchView } from "../../figures/sketch.tsx";
 import { countOfFailures, readJudgment } from "../../session/judgment.ts";
 import type { AskRun } from "../../session/play/player.ts";
 import type { Output, Shown } from "../../session/result.ts";
-import { useLoaded } from "../../ui/use-loaded.ts";
+import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 import { type Host, hostOf, isSceneKind, isViewKind, withHost } from "./input-host.ts";
 import { Console, omittedText, Printed, RunPrints } from "../../figures/prints/console.tsx";
 import {
@@ -25,6 +25,7 @@ import {
   PrintedLinesContext,
 } from "../../figures/prints/event-links.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
+import { NotLoaded } from "../../ui/not-loaded.tsx";
 
 type OutputsProps = {
   readonly outputs: readonly Output[];
@@ -209,13 +210,12 @@ function JudgmentOutput({ data, caption }: { readonly data: object; readonly cap
   return (
     <Frame caption={caption}>
       <div className="lc-inset">
-        {loaded === null || loaded === "failed" ? (
-          <p className="lc-verdict-line">
-            {t.node(...countOfFailures(judgment))} {loaded === "failed" && t.node("notLoaded")}
-          </p>
+        {!isLoaded(loaded) ? (
+          <p className="lc-verdict-line">{t.node(...countOfFailures(judgment))}</p>
         ) : (
           <loaded.ShownJudgment judgment={judgment} result={data} />
         )}
+        {loaded === "failed" && <NotLoaded />}
       </div>
     </Frame>
   );

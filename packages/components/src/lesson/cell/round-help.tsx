@@ -7,6 +7,8 @@ import { useLoaded } from "../../ui/use-loaded.ts";
 import { Html } from "../exercise/html.tsx";
 import { Solution } from "../exercise/solution.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
+import { loadJson } from "../../session/loading/files.ts";
+import { NotLoaded } from "../../ui/not-loaded.tsx";
 
 /** What "Stuck?" offers in a second round. A proof gives the answer away, so it waits for a real try. */
 export function RoundHelp({ game, hasTried }: { readonly game: Game; readonly hasTried: boolean }) {
@@ -15,12 +17,7 @@ export function RoundHelp({ game, hasTried }: { readonly game: Game; readonly ha
   const address = new Map(Object.entries(session.lesson.repairHelp ?? {})).get(game.address.cell);
   const help = useLoaded(true, () => loadHelp(address));
   if (help === null) return null;
-  if (help === "failed")
-    return (
-      <p className="lc-scene-note" role="alert">
-        {t.node("hintsNotLoaded")}
-      </p>
-    );
+  if (help === "failed") return <NotLoaded />;
   const { hintsHtml, solution, explanationHtml } = help;
   const answer = state.cells[game.repairCell]?.source ?? "";
   const proof = game.goal.repair?.proof;
@@ -53,8 +50,5 @@ export function RoundHelp({ game, hasTried }: { readonly game: Game; readonly ha
 }
 
 async function loadHelp(address: string | undefined): Promise<RepairHelp> {
-  if (address === undefined) return { hintsHtml: [] };
-  const response = await fetch(address);
-  if (!response.ok) throw new Error(`${address} answered with the status ${response.status}.`);
-  return response.json();
+  return address === undefined ? { hintsHtml: [] } : loadJson(address);
 }

@@ -4,24 +4,20 @@ import { useCallback, useContext, useEffect, useState } from "react";
 import { keepEarlyKeys, takeEarlyKeys } from "../../ui/shortcuts/early-keys.ts";
 import { EmbedContext } from "../../ui/page/embed-context.ts";
 import { useIsHydrated } from "../../ui/hydration.ts";
-import type { WorkbenchDialog } from "../workbench/workbench-dialog.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
+import { onDemand } from "../../session/loading/loader.ts";
+import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 
-const loadDialog = () => import("../workbench/workbench-dialog.tsx");
-
-/** The reader seems about to open a workbench. Opening it reports a failure. */
-const prefetchDialog = () => void loadDialog().catch(() => {});
+const dialogCode = onDemand(() => import("../workbench/workbench-dialog.tsx"));
 
 /** Loads the workbench on demand. `Dialog` is null while it is closed. */
 export function useWorkbenchDialog() {
-  const [loaded, setLoaded] = useState<{ WorkbenchDialog: typeof WorkbenchDialog } | "failed" | null>(null);
+  const [isOpen, setOpen] = useState(false);
+  const loaded = useLoaded(isOpen, dialogCode);
   const isEmbedded = useContext(EmbedContext);
   const open = useCallback(() => {
-    keepEarlyKeys();
-    loadDialog().then(setLoaded, () => {
-      takeEarlyKeys();
-      setLoaded("failed");
-    });
+    if (dialogCode.now() === null) keepEarlyKeys();
+    setOpen(true);
   }, []);
   // The editor has taken the keys by now, unless it has no focus.
   useEffect(() => {
@@ -29,11 +25,11 @@ export function useWorkbenchDialog() {
   }, [loaded]);
   useEffect(() => () => void takeEarlyKeys(), []);
   return {
-    Dialog: loaded === null || loaded === "failed" ? null : loaded.WorkbenchDialog,
+    Dialog: isLoaded(loaded) ? loaded.WorkbenchDialog : null,
     hasFailed: loaded === "failed",
     /** Null in an embed, whose window is only as large as its cell. */
     open: isEmbedded ? null : open,
-    close: () => setLoaded(null),
+    close: () => setOpen(false),
   };
 }
 
@@ -47,8 +43,8 @@ export function WorkbenchButton({ onOpen }: { readonly onOpen: () => void }) {
       aria-haspopup="dialog"
       disabled={!useIsHydrated()}
       onClick={onOpen}
-      onPointerEnter={prefetchDialog}
-      onFocus={prefetchDialog}
+      onPointerEnter={dialogCode.prefetch}
+      onFocus={dialogCode.prefetch}
     >
       <svg viewBox="0 0 14 14" aria-hidden="true">
         <path d="M1 5V1h4M9 1h4v4M13 9v4H9M5 13H1V9" />

@@ -1,5 +1,5 @@
 "use client";
-import { drillMessages } from "@lightcone/base";
+import { cellMessages, drillMessages } from "@lightcone/base";
 import type { DrillAnswer, DrillVerdict } from "@lightcone/diagrams/drill";
 import { type KeyboardEvent, type ReactNode, useEffect, useRef } from "react";
 import { savesData } from "../cell/use-preparation.ts";
@@ -33,6 +33,7 @@ export function DrillCard(props: Props) {
 
 function Card({ isGraded = false, onDraft, anchor, head, children, ...options }: Props) {
   const t = useMessages(drillMessages);
+  const common = useMessages(cellMessages);
   const card = useRef<HTMLElement>(null);
   const work = useDrill(options, card);
   const { variant, failure, isCurrent } = work;
@@ -145,7 +146,11 @@ function Card({ isGraded = false, onDraft, anchor, head, children, ...options }:
         {failure !== null && (
           <p data-mark="wrong">
             {t.node("failed", { number: failure.seed })}{" "}
-            {failure.message === null ? t.node("notLoaded") : <span {...t.english}>{failure.message}</span>}
+            {failure.message === null ? (
+              common.node("notLoaded")
+            ) : (
+              <span {...t.english}>{failure.message}</span>
+            )}
           </p>
         )}
         {variant && verdict && <Feedback variant={variant} verdict={verdict} isOutdated={isOutdated} />}

@@ -4,6 +4,7 @@ import type { Sandbox } from "@lightcone/sandbox";
 import { type EntryPoints, openEntryPoints } from "../../session/entry-points/entry-points.ts";
 import type { CellSource } from "../../session/result.ts";
 import type { Urls } from "../../session/lesson.ts";
+import { load } from "../../session/loading/loader.ts";
 
 let host: { readonly key: string; readonly entryPoints: EntryPoints; sandbox?: Sandbox } | undefined;
 
@@ -21,7 +22,7 @@ export function runDrill(
 ): Promise<DrillResult | typeof notLoaded> {
   const result = queue
     .then(async () => {
-      const { sandbox, code } = await load(urls, drill);
+      const { sandbox, code } = await openHost(urls, drill);
       return readDrillResult(await sandbox.rerun(drillRequest(drill, seed, answer), {}, code));
     })
     .catch(() => notLoaded);
@@ -29,14 +30,14 @@ export function runDrill(
   return result;
 }
 
-async function load(urls: Urls, drill: CellSource) {
+async function openHost(urls: Urls, drill: CellSource) {
   const key = `${urls.sandbox} ${urls.entryPoints}`;
   if (host?.key !== key) {
     host?.sandbox?.dispose(); // an author has changed the course's modules
     host = { key, entryPoints: openEntryPoints(urls.entryPoints) };
   }
   const [{ createSandbox }, code] = await Promise.all([
-    import("@lightcone/sandbox"),
+    load(() => import("@lightcone/sandbox")),
     host.entryPoints.codeOf([drill]),
   ]);
   host.sandbox ??= createSandbox({ url: urls.sandbox });

@@ -1,5 +1,5 @@
 "use client";
-import { cellMessages, exerciseMessages } from "@lightcone/base";
+import { exerciseMessages } from "@lightcone/base";
 import { testId } from "@lightcone/notebook/exercises";
 import { useId, useRef, useState, type ReactNode } from "react";
 import { passedAnswer } from "../../session/accepted.ts";
@@ -14,8 +14,10 @@ import type { FoldedImports } from "../cell/listing.tsx";
 import { useBeside } from "../cell/use-beside.ts";
 import { useWorkbenchDialog } from "../cell/workbench-opener.tsx";
 import { Answer } from "./answer.tsx";
-import { Loaded } from "./loaded.tsx";
+import type { Help } from "./help.tsx";
 import { Remarks } from "./remarks.tsx";
+import { NotLoadedDialog, Pending } from "../../ui/not-loaded.tsx";
+import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 
 export type ExerciseProps = {
   readonly id: string;
@@ -28,7 +30,6 @@ export type ExerciseProps = {
 /** An exercise in one frame: the task, the answer and the result of its check. */
 export function Exercise({ id, imports, children }: ExerciseProps) {
   const t = useMessages(exerciseMessages);
-  const common = useMessages(cellMessages);
   const { session, state } = useLesson(testId(id));
   const exercise = session.lesson.exercises?.find((one) => one.id === id);
   if (exercise === undefined) throw new Error(`The lesson “${session.lesson.slug}” has no exercise “${id}”.`);
@@ -62,14 +63,16 @@ export function Exercise({ id, imports, children }: ExerciseProps) {
       {children}
     </div>
   );
-  const help = <Loaded load={loadHelp}>{({ Help }) => <Help exercise={exercise} answer={answer} />}</Loaded>;
+  const help = <LoadedHelp exercise={exercise} answer={answer} />;
+  const verdict = useLoaded(run.phase !== "none", () => import("./verdict-view.tsx"));
   const result = (
     <>
-      {run.phase !== "none" && (
-        <Loaded load={loadVerdict}>
-          {({ VerdictView }) => <VerdictView exercise={exercise} run={run} answer={answer} />}
-        </Loaded>
-      )}
+      {run.phase !== "none" &&
+        (isLoaded(verdict) ? (
+          <verdict.VerdictView exercise={exercise} run={run} answer={answer} />
+        ) : (
+          <Pending outcome={verdict} />
+        ))}
       <Remarks exercise={exercise} />
     </>
   );
@@ -102,14 +105,10 @@ export function Exercise({ id, imports, children }: ExerciseProps) {
           tabIndex={isBeside ? 0 : undefined}
           onKeyDownCapture={(event) => onCellKeyCapture(event, actions)}
         >
-          {workbench.hasFailed && (
-            <p className="lc-remark" role="alert">
-              {common.node("notLoaded")}
-            </p>
-          )}
           {workbench.Dialog === null && result}
         </div>
       </section>
+      {workbench.hasFailed && <NotLoadedDialog onClose={workbench.close} />}
       {workbench.Dialog !== null && (
         <workbench.Dialog
           cell={id}
@@ -134,5 +133,7 @@ export function Exercise({ id, imports, children }: ExerciseProps) {
   );
 }
 
-const loadHelp = () => import("./help.tsx");
-const loadVerdict = () => import("./verdict-view.tsx");
+function LoadedHelp(props: Parameters<typeof Help>[0]) {
+  const loaded = useLoaded(true, () => import("./help.tsx"));
+  return isLoaded(loaded) ? <loaded.Help {...props} /> : <Pending outcome={loaded} />;
+}

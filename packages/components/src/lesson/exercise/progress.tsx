@@ -5,6 +5,7 @@ import { inOwnTask } from "../../ui/hydration.ts";
 import { mayHaveWork } from "../../session/saved-work/may-have-work.ts";
 import { broadcastTabs } from "../../session/saved-work/tabs.ts";
 import { useMessages } from "../../ui/page/language.tsx";
+import { keepLoading, load } from "../../session/loading/loader.ts";
 
 type DoneIds = readonly string[];
 
@@ -19,15 +20,19 @@ export function useSolved(lesson: string, former: readonly string[] = []): DoneI
     let isGone = false;
     const lessons = slugs.split(" ");
     let end = () => {};
+    let stopLooking = () => {};
     const look = async () => {
-      if (!(await mayHaveWork())) return;
-      const { idbStore } = await import("../../session/saved-work/idb-store.ts");
+      if (!(await mayHaveWork())) return null;
+      const { idbStore } = await load(() => import("../../session/saved-work/idb-store.ts"));
       const store = idbStore();
       const works = await Promise.all(lessons.map((slug) => store.read(slug)));
-      if (!isGone) setSolved(works.flatMap(({ progress }) => progress.map(({ id }) => id)));
+      return works.flatMap(({ progress }) => progress.map(({ id }) => id));
     };
     // If the saved work cannot be read, there are no marks. The lesson itself reports the problem.
-    const refresh = () => void look().catch(() => {});
+    const refresh = () => {
+      stopLooking();
+      stopLooking = keepLoading(look, (ids) => Array.isArray(ids) && setSolved(ids));
+    };
     void inOwnTask().then(() => {
       if (isGone) return;
       end = broadcastTabs().listen((changed) => changed.some((slug) => lessons.includes(slug)) && refresh());
@@ -35,6 +40,7 @@ export function useSolved(lesson: string, former: readonly string[] = []): DoneI
     });
     return () => {
       isGone = true;
+      stopLooking();
       end();
     };
   }, [slugs]);

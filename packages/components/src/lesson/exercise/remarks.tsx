@@ -6,8 +6,9 @@ import type { ExerciseData } from "../../session/lesson.ts";
 import { useLesson } from "../../ui/page/context.ts";
 import { Html } from "./html.tsx";
 import { IgnoredChanges } from "./ignored-changes.tsx";
-import { Loaded } from "./loaded.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
+import { Pending } from "../../ui/not-loaded.tsx";
+import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 
 /** The end of an exercise: what a reader gets for passing it, and what depends on the answer. */
 export function Remarks({ exercise }: { readonly exercise: ExerciseData }) {
@@ -18,6 +19,7 @@ export function Remarks({ exercise }: { readonly exercise: ExerciseData }) {
   const { source, original } = state.cells[id]!;
   const isChecked = state.cells[testId(id)]!.run.phase === "ended";
   const receipt = state.done[id]?.receipt ?? null;
+  const form = useLoaded(isReceiptOpen, () => import("./receipt-form.tsx"));
   const passed = passedAnswer(state, id);
   const untilPassed = gradedNote ? t.node("cellsWait") : t.node("cellsUseReference");
   const oncePassed = passed === source ? t.node("cellsUseOwn") : t.node("cellsUseEarlier");
@@ -60,11 +62,9 @@ export function Remarks({ exercise }: { readonly exercise: ExerciseData }) {
           {t.node("receipt")}
         </button>
       )}
-      {receipt !== null && isReceiptOpen && (
-        <Loaded load={() => import("./receipt-form.tsx")}>
-          {({ ReceiptForm }) => <ReceiptForm exercise={id} receipt={receipt} />}
-        </Loaded>
-      )}
+      {receipt !== null &&
+        isReceiptOpen &&
+        (isLoaded(form) ? <form.ReceiptForm exercise={id} receipt={receipt} /> : <Pending outcome={form} />)}
     </div>
   );
 }

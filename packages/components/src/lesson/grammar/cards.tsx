@@ -1,6 +1,7 @@
 "use client";
 import { useEffect, useRef } from "react";
 import { inOwnTask } from "../../ui/hydration.ts";
+import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 
 /**
  * The card of a page. For a link with `data-card`, it shows the element with that id, while the pointer or the focus
@@ -8,22 +9,12 @@ import { inOwnTask } from "../../ui/hydration.ts";
  */
 export function Cards() {
   const card = useRef<HTMLDivElement>(null);
+  const code = useLoaded(true, () => inOwnTask().then(() => import("./attach-cards.ts")));
   useEffect(() => {
-    let isGone = false;
-    let detach = () => {};
-    const load = async () => {
-      await inOwnTask();
-      const { attachCards } = await import("./attach-cards.ts");
-      if (isGone) return;
-      detach = attachCards(card.current!);
-      card.current!.dataset["ready"] = "true"; // tests wait for this
-    };
-    void load();
-    return () => {
-      isGone = true;
-      detach();
-    };
-  }, []);
+    if (!isLoaded(code)) return;
+    card.current!.dataset["ready"] = "true"; // tests wait for this
+    return code.attachCards(card.current!);
+  }, [code]);
   // Hidden from screen readers: they already read the link and its description.
   return <div ref={card} className="lc-card" dir="auto" popover="manual" aria-hidden="true" />;
 }

@@ -2,7 +2,7 @@ import { Fragment } from "react";
 import { ImportOffer } from "./import-offer.tsx";
 import { useNotebook } from "../../ui/page/context.ts";
 import type { CellError } from "../../session/result.ts";
-import { useLoaded } from "../../ui/use-loaded.ts";
+import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 import { linksInError } from "../../session/entry-points/reference-names.ts";
 
 /** Help with the names in an error: a missing import, and links to the reference. */
@@ -20,7 +20,7 @@ export const ErrorLinks = ({ error }: { readonly error: CellError }) => (
 function ReferenceLinks({ error }: { readonly error: CellError }) {
   const { project } = useNotebook(error.cell);
   const reference = useLoaded(true, async () => (await project.entryPoints.reference?.()) ?? null);
-  if (reference === null || reference === "failed") return null;
+  if (!isLoaded(reference)) return null;
   const sources = project.cells().map(({ source }) => source);
   const links = linksInError(reference, `${error.message} ${error.hint ?? ""}`, sources);
   if (links.length === 0) return null;

@@ -1,6 +1,6 @@
 import { useState } from "react";
 import { useNotebook } from "../../ui/page/context.ts";
-import { useLoaded } from "../../ui/use-loaded.ts";
+import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 import { withImports } from "../../editor/import-edit.ts";
 import { importables, importsFor } from "../../editor/importable.ts";
 
@@ -17,7 +17,7 @@ export function ImportOffer({ cell, name }: { readonly cell: string; readonly na
   const finder = useLoaded(name !== undefined, () => import("../../editor/missing-imports.ts"));
   const cells = project.cells();
   const source = cells.find(({ id }) => id === cell)?.source;
-  if (name === undefined || source === undefined || exported === null || exported === "failed") return null;
+  if (name === undefined || source === undefined || !isLoaded(exported)) return null;
   const all = importables(exported, cells, source);
   const offers = importsFor(name, all).slice(0, mostOffers);
   if (offers.length === 0 && !fixed.includes(name)) return null;
@@ -38,8 +38,7 @@ export function ImportOffer({ cell, name }: { readonly cell: string; readonly na
               ?.querySelector<HTMLElement>(".lc-run")
               ?.focus({ preventScroll: true });
             const siblings = all.filter((each) => each.module === offer.module && each.name !== name);
-            const others =
-              finder === null || finder === "failed" ? [] : finder.missingImports(source, cells, siblings);
+            const others = !isLoaded(finder) ? [] : finder.missingImports(source, cells, siblings);
             project.edit(cell, withImports(source, [offer, ...others]));
             setFixed([name, ...others.map((each) => each.name)]);
           }}

@@ -6,6 +6,7 @@ import type { Work } from "../../session/saved-work/work.ts";
 import { writeWorkFile } from "../../session/saved-work/work-file.ts";
 import { sourcesSeenBy } from "../../session/environment.ts";
 import type { LessonSession } from "../../session/session.ts";
+import { load } from "../../session/loading/loader.ts";
 
 /** Downloads all saved work as one file. */
 export async function exportWork(everything: () => Promise<Work>): Promise<void> {
@@ -25,7 +26,7 @@ export async function downloadLesson(
   { lesson, store }: LessonSession,
   entryPoints: EntryPoints,
 ): Promise<void> {
-  const { projectZip, sourcesFor } = await import("@lightcone/notebook-files/project");
+  const { projectZip, sourcesFor } = await load(() => import("@lightcone/notebook-files/project"));
   // The sources that later cells see, so that the project runs: an answer that has not passed is left out.
   const seen = new Map(sourcesSeenBy(lesson.cells, store.get(), "").map((cell) => [cell.id, cell]));
   const inputs = Object.entries(store.get().inputs).map(([id, { label }]) => ({ id, title: label }));

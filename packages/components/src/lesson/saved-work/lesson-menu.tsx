@@ -7,6 +7,7 @@ import { useLesson } from "../../ui/page/context.ts";
 import { courseAround } from "../cell/embedding/addresses.ts";
 import { EmbedChooser } from "../cell/embedding/embed-chooser.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
+import { LoadError, tryLoad } from "../../session/loading/loader.ts";
 
 export type LessonMenuProps = {
   readonly menu: OpenMenu;
@@ -30,9 +31,10 @@ export function LessonMenu({ menu, onDownload, onStatus, onNote }: LessonMenuPro
 
   async function openInNotebook() {
     onStatus(null);
-    const code = await import("../../pages/own-notebook/from-lesson.ts").catch(() => null);
+    const code = await tryLoad(() => import("../../pages/own-notebook/from-lesson.ts"));
     if (code === null) return onStatus(common.node("notLoaded"));
     await code.openInNotebook(session, null).catch((cause: unknown) => {
+      if (cause instanceof LoadError) return onStatus(common.node("notLoaded"));
       onStatus(<span {...t.english}>{cause instanceof Error ? cause.message : String(cause)}</span>);
     });
   }

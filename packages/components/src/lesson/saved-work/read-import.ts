@@ -5,6 +5,7 @@ import { readReceipt } from "../../session/saved-work/read-receipt.ts";
 import { workInReceipt, type CourseTasks, type ReceiptWork } from "../../session/saved-work/receipt-work.ts";
 import type { Work } from "../../session/saved-work/work.ts";
 import { readWorkFile, type Refused } from "../../session/saved-work/work-file.ts";
+import { loadJson } from "../../session/loading/files.ts";
 
 /** The work in an export or a receipt, or the reasons why the file cannot be imported. */
 export async function readImport(
@@ -29,7 +30,4 @@ async function textOf(file: Blob): Promise<string> {
   return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
 }
 
-async function loadTasks(): Promise<CourseTasks | null> {
-  const response = await fetch(`${document.documentElement.dataset["base"] ?? "/"}tasks.json`);
-  return response.ok ? ((await response.json()) as CourseTasks) : null;
-}
+const loadTasks = () => loadJson<CourseTasks>(`${document.documentElement.dataset["base"] ?? "/"}tasks.json`);

@@ -4,6 +4,7 @@ import type { LessonSession } from "../../session/session.ts";
 import { useCourseCode } from "../../ui/page/context.ts";
 import type * as downloads from "./downloads.ts";
 import { useMessages } from "../../ui/page/language.tsx";
+import { load } from "../../session/loading/loader.ts";
 
 /** The downloads that a lesson offers. `trouble` says why the last one failed; null if it did not. */
 export function useDownloads() {
@@ -12,7 +13,9 @@ export function useDownloads() {
   const [trouble, setTrouble] = useState<ReactNode>(null);
   const attempt = (download: (code: typeof downloads) => Promise<void>) => {
     setTrouble(null);
-    import("./downloads.ts").then(download).catch(() => setTrouble(common.node("notLoaded")));
+    load(() => import("./downloads.ts"))
+      .then(download)
+      .catch(() => setTrouble(common.node("notLoaded")));
   };
   return {
     trouble,

@@ -1,9 +1,10 @@
-import { cellMessages, workMessages } from "@lightcone/base";
+import { workMessages } from "@lightcone/base";
 import { useRef, useState, type ReactNode } from "react";
 import { useIsHydrated } from "../../ui/hydration.ts";
 import type { SavedWork } from "../../session/saved-work.ts";
 import { useMessages } from "../../ui/page/language.tsx";
-import { useLoaded } from "../../ui/use-loaded.ts";
+import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
+import { NotLoaded } from "../../ui/not-loaded.tsx";
 
 type Props = {
   readonly savedWork: Pick<SavedWork, "everything" | "placed" | "change">;
@@ -17,7 +18,6 @@ type Props = {
 /** The export and the import of all saved work. */
 export function WorkTransfer({ savedWork, trouble, onExport, children }: Props) {
   const t = useMessages(workMessages);
-  const common = useMessages(cellMessages);
   const isAlive = useIsHydrated();
   const input = useRef<HTMLInputElement>(null);
   const [file, setFile] = useState<File | null>(null);
@@ -48,8 +48,9 @@ export function WorkTransfer({ savedWork, trouble, onExport, children }: Props) 
         />
         {children}
       </div>
-      <p role="status">{form === "failed" ? common.node("notLoaded") : trouble}</p>
-      {file !== null && form !== null && form !== "failed" && (
+      <p role="status">{trouble}</p>
+      {form === "failed" && <NotLoaded />}
+      {file !== null && isLoaded(form) && (
         <form.ImportForm
           key={`${file.name} ${file.lastModified}`}
           file={file}

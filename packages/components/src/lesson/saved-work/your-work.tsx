@@ -3,7 +3,7 @@ import { cellMessages, workMessages } from "@lightcone/base";
 import { useState, type ReactNode } from "react";
 import { useLesson, useNotebook } from "../../ui/page/context.ts";
 import { MenuButton, PendingMenu } from "../../ui/menu-button.tsx";
-import { useLoaded } from "../../ui/use-loaded.ts";
+import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 import type { LessonMenuProps } from "./lesson-menu.tsx";
 import { CutEdits } from "./cut-edits.tsx";
 import { useDownloads } from "./use-downloads.ts";
@@ -65,6 +65,6 @@ function SavedWork({ trouble, downloadLesson, exportWork }: ReturnType<typeof us
 
 function LoadedMenu(props: LessonMenuProps) {
   const loaded = useLoaded(true, () => import("./lesson-menu.tsx"));
-  if (loaded !== null && loaded !== "failed") return <loaded.LessonMenu {...props} />;
+  if (isLoaded(loaded)) return <loaded.LessonMenu {...props} />;
   return <PendingMenu id={props.menu.id} hasFailed={loaded === "failed"} />;
 }

@@ -20,6 +20,7 @@ import { isKeyboardOpen } from "../../editor/light/above-keyboard.ts";
 import { CellTools, useCellTools } from "../cell/cell-tools.tsx";
 import { type Pane, usePanes } from "./use-panes.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
+import { tryLoad } from "../../session/loading/loader.ts";
 
 export type WorkbenchProps = {
   /** The cell whose code produces the result. The editor starts with it. */
@@ -87,7 +88,7 @@ export function Workbench({
   };
   const revealHandler = useCallback(
     async (execution: Execution, event: number) => {
-      const jump = await import("../../figures/jump.ts").catch(() => null);
+      const jump = await tryLoad(() => import("../../figures/jump.ts"));
       // A new result may select an event by itself, and must not move the code under the reader's hands.
       if (document.activeElement?.closest(".lc-editor")) return;
       const handler = handlerOf(execution, event);

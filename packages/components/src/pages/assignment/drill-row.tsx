@@ -1,13 +1,14 @@
-import { assignmentMessages, cellMessages } from "@lightcone/base";
+import { assignmentMessages } from "@lightcone/base";
 import { drillScore, type DrillTry } from "@lightcone/notebook/exercises";
 import { useRef, useState } from "react";
 import type { AssignedDrill } from "../../session/assignment/assignment.ts";
 import { drillProgress } from "../../session/assignment/drill-progress.ts";
 import type { Urls } from "../../session/lesson.ts";
 import { TextLanguage, useMessages } from "../../ui/page/language.tsx";
-import { useLoaded } from "../../ui/use-loaded.ts";
+import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 import type { Drafts } from "./drill-draft.ts";
 import { Earned } from "./part-row.tsx";
+import { NotLoaded } from "../../ui/not-loaded.tsx";
 
 type Props = {
   readonly assignment: string;
@@ -25,7 +26,6 @@ export const drillAnchor = ({ slug, id }: AssignedDrill) => `drill-${slug}-${id}
 /** A drill in an assignment, with the student's next variant. A variant takes one answer, so guessing costs tries. */
 export function DrillRow({ assignment, drill, urls, student, tries: saved, drafts, onTry }: Props) {
   const t = useMessages(assignmentMessages);
-  const common = useMessages(cellMessages);
   const { terms } = drill;
   const tries = saved ?? [];
   // The next variant waits, so that a second click cannot land in it.
@@ -73,8 +73,8 @@ export function DrillRow({ assignment, drill, urls, student, tries: saved, draft
           </button>
         </p>
       )}
-      {card === "failed" && <p role="alert">{common.node("notLoaded")}</p>}
-      {isOpen && card !== null && card !== "failed" && (
+      {card === "failed" && <NotLoaded />}
+      {isOpen && isLoaded(card) && (
         <div data-paused={isPaused}>
           <TextLanguage value={drill.language ?? {}}>
             <card.DrillCard

@@ -1,12 +1,12 @@
 "use client";
 import { useSyncExternalStore } from "react";
-import { useLoaded } from "../../ui/use-loaded.ts";
+import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 
 /** Browsers give a page separate storage in each site that frames it. This tells the reader, and loads nothing in other pages. */
 export function Framed() {
   const isFramed = useSyncExternalStore(never, isInOtherOrigin, () => false);
   const loaded = useLoaded(isFramed, () => import("./framed-notice.tsx"));
-  return loaded !== null && loaded !== "failed" && <loaded.FramedNotice />;
+  return isLoaded(loaded) && <loaded.FramedNotice />;
 }
 
 const never = () => () => {};

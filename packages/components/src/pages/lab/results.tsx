@@ -1,10 +1,11 @@
-import { cellMessages, exerciseMessages, labMessages } from "@lightcone/base";
+import { exerciseMessages, labMessages } from "@lightcone/base";
 import { checkingOrder } from "@lightcone/notebook/exercises";
 import { useState } from "react";
 import { useNotebook } from "../../ui/page/context.ts";
 import { runOf, statusOf, type LabData, type StageData, type StageStatus } from "../../session/lab/lab.ts";
-import { useLoaded } from "../../ui/use-loaded.ts";
+import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 import { useMessages } from "../../ui/page/language.tsx";
+import { NotLoaded } from "../../ui/not-loaded.tsx";
 
 /** The latest check: the stage that the reader wants to pass, and the code at its start. */
 export type Check = { readonly goal: StageData; readonly answer: string; readonly isRunning: boolean };
@@ -27,7 +28,6 @@ const labels = {
 /** The status of every stage in the latest check, and the findings of one of them. */
 export function Results({ lab, check, onStage }: Props) {
   const t = useMessages(labMessages);
-  const common = useMessages(cellMessages);
   const ofExercise = useMessages(exerciseMessages);
   const { state } = useNotebook();
   const [chosen, choose] = useState<{ readonly check: Check; readonly stage: StageData } | null>(null);
@@ -86,8 +86,8 @@ export function Results({ lab, check, onStage }: Props) {
         {!check.isRunning && headline()}
       </p>
       <div key={shown.id}>
-        {views === "failed" && <p role="alert">{common.node("notLoaded")}</p>}
-        {views !== null && views !== "failed" && status(shown) !== "open" && (
+        {views === "failed" && <NotLoaded />}
+        {isLoaded(views) && status(shown) !== "open" && (
           <views.Findings stage={shown} isChecking={check.isRunning} />
         )}
       </div>

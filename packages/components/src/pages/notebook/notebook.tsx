@@ -7,6 +7,7 @@ import { NotebookContext } from "../../ui/page/context.ts";
 import { AnswerViewsContext } from "../../ui/page/predictions.ts";
 import { answerViews } from "../../lesson/exercise/explanation.tsx";
 import type { Lesson, Urls } from "../../session/lesson.ts";
+import { LinkedWork } from "./linked-work.tsx";
 import { openNotebook } from "./open-notebook.ts";
 import { YourWork } from "../../lesson/saved-work/your-work.tsx";
 import { useTranslation } from "../../ui/page/language.tsx";
@@ -48,6 +49,7 @@ function OpenNotebook({ lesson, urls, tellsOfWork = true, keepsWork = true, chil
       {authoring && <authoring.FollowFiles />}
       <AnswerViewsContext value={answerViews}>{children}</AnswerViewsContext>
       <YourWork isExplained={tellsOfWork} />
+      {keepsWork && <LinkedWork />}
       <SourceHost view={context.sources} />
     </NotebookContext>
   );

@@ -2,7 +2,6 @@ import type { Translation } from "@lightcone/base";
 import { showLine } from "../../ui/page/show-line.ts";
 import { openEntryPoints, type EntryPoints } from "../../session/entry-points/entry-points.ts";
 import type { Project } from "../../ui/editor.ts";
-import { once } from "../../session/once.ts";
 import { deletesUnusedStorage } from "../../session/saved-work/copies.ts";
 import { pageLife } from "../../session/saved-work/page-life.ts";
 import { inBrowser, inMemory } from "../../session/saved-work/places.ts";
@@ -13,14 +12,10 @@ import type { Lesson, Urls } from "../../session/lesson.ts";
 import type { RecordedChoice } from "../../session/recorded-choices.ts";
 import type { RunnerParts } from "../../session/runner.ts";
 import { createLessonSession } from "../../session/lesson-session.ts";
-import {
-  isLesson,
-  runsCells,
-  type CourseSession,
-  type Session,
-  type SessionParts,
-} from "../../session/session.ts";
+import { runsCells, type CourseSession, type Session, type SessionParts } from "../../session/session.ts";
 import { announcement, oldOutputMessage, statusOf } from "../../session/words.ts";
+import { keepLoading, load, onDemand } from "../../session/loading/loader.ts";
+import { loadJson } from "../../session/loading/files.ts";
 
 /** The parts of a lesson's notebook. They use no browser until the session is attached. Without `keepsWork`, work stays in memory. */
 export const openNotebook = (
@@ -44,13 +39,13 @@ export function openSession<Own extends CourseSession>(
     ...runnerParts(urls, entryPoints),
     ...(keepsWork ? inBrowser() : inMemory()),
     page: pageLife,
-    recordedChoices: choices === undefined ? undefined : once(() => loadChoices(choices)),
+    recordedChoices:
+      choices === undefined
+        ? undefined
+        : onDemand(() => loadJson<RecordedChoice[]>(choices, { priority: "low" })).load,
   });
   const attach = () => {
-    const ends = [
-      session.attach(),
-      ...(keepsWork ? [watchForLoss(session, translation), watchForLinks(session)] : []),
-    ];
+    const ends = [session.attach(), ...(keepsWork ? [watchForLoss(session, translation)] : [])];
     return () => ends.forEach((end) => end());
   };
   const about = { statusOf, announcement, oldOutputMessage };
@@ -58,16 +53,10 @@ export function openSession<Own extends CourseSession>(
   return { session: { ...session, attach }, project, sources, about };
 }
 
-async function loadChoices(url: string): Promise<readonly RecordedChoice[]> {
-  const response = await fetch(url, { priority: "low" });
-  if (!response.ok) throw new Error(`${url} answered with status ${response.status}.`);
-  return (await response.json()) as readonly RecordedChoice[];
-}
-
 /** The code that runs cells. It is loaded at the first use. */
 export const runnerParts = (urls: Urls, entryPoints: EntryPoints): RunnerParts => ({
-  notebook: once(() => import("@lightcone/notebook")),
-  sandbox: async () => (await import("@lightcone/sandbox")).createSandbox({ url: urls.sandbox }),
+  notebook: onDemand(() => import("@lightcone/notebook")).load,
+  sandbox: async () => (await load(() => import("@lightcone/sandbox"))).createSandbox({ url: urls.sandbox }),
   entryPoints: entryPoints.codeOf,
 });
 
@@ -75,23 +64,14 @@ export const runnerParts = (urls: Urls, entryPoints: EntryPoints): RunnerParts =
 function watchForLoss(session: CourseSession, translation: Translation | undefined): () => void {
   if (!deletesUnusedStorage(navigator)) return () => {};
   const ended = new AbortController();
-  import("../../lesson/saved-work/copy-reminder.ts").then(
-    ({ remindOfCopy }) => remindOfCopy(session, ended.signal, translation),
-    () => {}, // the next page tries again
+  const stop = keepLoading(
+    () => import("../../lesson/saved-work/copy-reminder.ts"),
+    (code) => code !== "failed" && code.remindOfCopy(session, ended.signal, translation),
   );
-  return () => ended.abort();
-}
-
-/** Receives the work in a link, even if its lesson is already open. Returns a function that ends this. */
-function watchForLinks(session: CourseSession): () => void {
-  const receive = () => {
-    if (isLesson(session) && location.hash.startsWith("#work="))
-      void import("../embed/receive-work.ts").then(({ receiveWork }) => receiveWork(session));
+  return () => {
+    stop();
+    ended.abort();
   };
-  const onChange = ({ oldURL, newURL }: HashChangeEvent) => oldURL !== newURL && receive();
-  receive();
-  addEventListener("hashchange", onChange);
-  return () => removeEventListener("hashchange", onChange);
 }
 
 /** What the editors of a session need. */

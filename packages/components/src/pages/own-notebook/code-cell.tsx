@@ -1,6 +1,6 @@
-import { cellMessages } from "@lightcone/base";
 import type { CodeBlock } from "@lightcone/lessons/notebook";
 import { useRef, useState } from "react";
+import { openImported } from "../../ui/sources/open-imported.ts";
 import { useRunActions } from "../../lesson/cell/cell-actions.ts";
 import { onCellKey, onCellKeyCapture, type CellActions } from "../../lesson/cell/cell-keys.ts";
 import { CellOutput } from "../../lesson/cell/cell-output.tsx";
@@ -21,6 +21,7 @@ import { compare, currentResult, fingerprintOf } from "../../session/own-noteboo
 import { InputControl } from "./input-control.tsx";
 import { useOwnNotebook } from "./context.ts";
 import { withFormulas } from "../../ui/page/formulas.tsx";
+import { NotLoadedDialog } from "../../ui/not-loaded.tsx";
 
 type CodeCellProps = BlockProps<CodeBlock> & {
   /** Adds a cell at the end of the notebook; null if a code cell follows this one. */
@@ -47,10 +48,7 @@ export function CodeCell({ entry, block, menu, append }: CodeCellProps) {
     compare: null,
   };
   const isBeside = useBeside(section, { isEditing: cell.editing, close: actions.close });
-  const showSources = async () => {
-    const { importedSources } = await import("../../ui/sources/imported-sources.ts");
-    sources.open(importedSources(project.entryPoints, [{ id, source }], project.cells()));
-  };
+  const showSources = () => openImported(sources, project, { id, source });
   const inputs = Object.values(state.inputs).filter((input) => input.cell === id);
   const output = (
     <div className="lc-result">
@@ -93,7 +91,7 @@ export function CodeCell({ entry, block, menu, append }: CodeCellProps) {
             <Status id={id} recorded={null} />
             <DoneButton actions={actions} />
           </div>
-          {workbench.hasFailed && <p role="alert">{cellMessages.english.notLoaded}</p>}
+          {workbench.hasFailed && <NotLoadedDialog onClose={workbench.close} />}
           {hasSettings && (
             <CellSettings
               block={block}

@@ -13,6 +13,8 @@ import { newId, put } from "../../session/saved-work/versions.ts";
 import { contentOf } from "../../session/own-notebook/draft.ts";
 import { pageAddress, savedHash } from "./routes.ts";
 import { storedText, versionOf } from "../../session/own-notebook/stored.ts";
+import { load } from "../../session/loading/loader.ts";
+import { loadJson } from "../../session/loading/files.ts";
 
 /** Saves a new notebook and goes there. With `cell` null, it has the whole lesson. Rejects with a sentence. */
 export async function openInNotebook(session: LessonSession, cell: string | null): Promise<void> {
@@ -27,7 +29,7 @@ export async function openInNotebook(session: LessonSession, cell: string | null
 }
 
 async function linkTo(made: NotebookDocument): Promise<string> {
-  const { encodeLink } = await import("@lightcone/lessons/notebook-link");
+  const { encodeLink } = await load(() => import("@lightcone/lessons/notebook-link"));
   return pageAddress(
     `notebook/#${encodeLink({ notebook: made, release: "", fingerprints: {}, faults: [] })}`,
   );
@@ -49,10 +51,7 @@ function oneCell({ lesson, store }: LessonSession, cell: string): NotebookDocume
 }
 
 async function wholeLesson({ lesson, store }: LessonSession): Promise<NotebookDocument> {
-  const response = await fetch(pageAddress(`lessons/${lesson.slug}/notebook.json`)).catch(() => null);
-  if (!response?.ok)
-    throw new Error("The text of the lesson could not be loaded. Check your connection and try again.");
-  const written = (await response.json()) as NotebookDocument;
+  const written = await loadJson<NotebookDocument>(pageAddress(`lessons/${lesson.slug}/notebook.json`));
   const { cells, inputs, answers } = store.get();
   const blocks = written.blocks.map((block): Block => {
     if (block.kind === "text") return block;

@@ -21,6 +21,7 @@ import { Toolbar } from "./toolbar.tsx";
 import { useStructure } from "./use-structure.ts";
 import { OwnNotebookProvider } from "./provider.tsx";
 import { useDraft, useOwnNotebook } from "./context.ts";
+import { load } from "../../session/loading/loader.ts";
 
 export type NotebookEditorProps = {
   readonly urls: Urls;
@@ -90,18 +91,19 @@ function Parts(props: PartsProps) {
 
   async function save(format: ExportFormat) {
     setFailure(null);
-    const exporter = await import("@lightcone/notebook-files/export").catch(() => null);
-    if (exporter === null) return setFailure(cellMessages.english.notLoaded);
     try {
-      const { notebook } = draft.content();
-      const file = await exporter.exportNotebook(format, {
-        notebook,
-        results: currentResults(session.store.get()),
-        modules: project.entryPoints,
+      const file = await load(async () => {
+        const { exportNotebook } = await import("@lightcone/notebook-files/export");
+        // This loads the writer of the format.
+        return exportNotebook(format, {
+          notebook: draft.content().notebook,
+          results: currentResults(session.store.get()),
+          modules: project.entryPoints,
+        });
       });
       offerFile(file.name, file.data as BlobPart, file.type);
-    } catch (cause) {
-      setFailure((cause as Error).message);
+    } catch {
+      setFailure(cellMessages.english.notLoaded);
     }
   }
   async function open(file: File) {

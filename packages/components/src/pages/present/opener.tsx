@@ -6,7 +6,7 @@ import { useLesson } from "../../ui/page/context.ts";
 import { useMessages } from "../../ui/page/language.tsx";
 import { useLoaded } from "../../ui/use-loaded.ts";
 import { slidePrefix, useIsPresenting } from "../../ui/presenting.ts";
-import { TroubleText } from "../../figures/trouble-text.tsx";
+import { NotLoadedDialog } from "../../ui/not-loaded.tsx";
 
 export function PresentButton() {
   const t = useMessages(cellMessages);
@@ -26,11 +26,6 @@ export function PresentButton() {
 export function Slides() {
   const { session } = useLesson(null);
   const loaded = useLoaded(useIsPresenting(), () => import("./presenter.tsx"));
-  if (loaded === "failed")
-    return (
-      <p role="alert">
-        <TroubleText kind="notLoaded" />
-      </p>
-    );
+  if (loaded === "failed") return <NotLoadedDialog onClose={() => location.replace("#")} />;
   return loaded && <loaded.Presenter data={session.lesson} />;
 }

@@ -6,6 +6,7 @@ import { mayHaveWork } from "../../session/saved-work/may-have-work.ts";
 import { broadcastTabs } from "../../session/saved-work/tabs.ts";
 import type { Work } from "../../session/saved-work/work.ts";
 import { store } from "./store.ts";
+import { keepLoading } from "../../session/loading/loader.ts";
 
 export { gameCellOf } from "../../session/saved-work/game-progress.ts";
 export { withoutSecondTry } from "../../session/saved-work/second-try.ts";
@@ -18,19 +19,20 @@ export type { Work } from "../../session/saved-work/work.ts";
 export function useSavedWork(): Work | null {
   const [work, setWork] = useState<Work | null>(null);
   useEffect(() => {
-    let isGone = false;
+    let stopLooking = () => {};
     const look = async () => {
       await inOwnTask();
-      if (!(await mayHaveWork())) return;
-      const saved = await (await store()).read();
-      if (!isGone) setWork(saved);
+      return (await mayHaveWork()) ? (await store()).read() : null;
     };
     // If the saved work cannot be read, the page stays as it is. The lessons report the problem.
-    const refresh = () => void look().catch(() => {});
+    const refresh = () => {
+      stopLooking();
+      stopLooking = keepLoading(look, (saved) => saved !== "failed" && setWork(saved));
+    };
     const end = broadcastTabs().listen(refresh);
     refresh();
     return () => {
-      isGone = true;
+      stopLooking();
       end();
     };
   }, []);

@@ -11,6 +11,7 @@ import { Practice } from "./practice.tsx";
 import { useSinglePress } from "./use-single-press.ts";
 import { useWork } from "./use-work.ts";
 import { useMessages } from "../../ui/page/language.tsx";
+import { load } from "../../session/loading/loader.ts";
 
 export type { ReviewFile, ReviewLesson, ReviewPart } from "../../session/review/items.ts";
 
@@ -125,7 +126,7 @@ function Backup({ work, change }: { readonly work: Work } & Pick<ReturnType<type
   const everything = async () => work;
   function onExport() {
     setTrouble(null);
-    import("../../lesson/saved-work/downloads.ts")
+    load(() => import("../../lesson/saved-work/downloads.ts"))
       .then(({ exportWork }) => exportWork(everything))
       .catch(() => setTrouble(common.node("notLoaded")));
   }

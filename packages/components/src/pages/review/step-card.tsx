@@ -9,9 +9,12 @@ import { emptyAnswer, givenIn, isRight } from "../../session/answers.ts";
 import type { Urls } from "../../session/lesson.ts";
 import type { Item, ReviewFile, ReviewQuestion } from "../../session/review/items.ts";
 import type { Result, Step } from "../../session/review/round.ts";
-import { useLoaded } from "../../ui/use-loaded.ts";
+import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 import { addressOf } from "./another-look.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
+import { load } from "../../session/loading/loader.ts";
+import { loadJson } from "../../session/loading/files.ts";
+import { NotLoaded } from "../../ui/not-loaded.tsx";
 
 type Props = {
   readonly urls: Urls;
@@ -24,19 +27,13 @@ type Props = {
   readonly children: ReactNode;
 };
 
-async function load(item: Item) {
-  if (item.kind === "question") return fetchFile<ReviewFile>(item.lesson.file!);
+async function loadItem(item: Item) {
+  if (item.kind === "question") return loadJson<ReviewFile>(item.lesson.file!);
   const [drill, { DrillCard }] = await Promise.all([
-    fetchFile<DrillData>(item.file),
-    import("../../lesson/drill/drill-card.tsx"),
+    loadJson<DrillData>(item.file),
+    load(() => import("../../lesson/drill/drill-card.tsx")),
   ]);
   return { drill, DrillCard };
-}
-
-async function fetchFile<Content>(address: string): Promise<Content> {
-  const response = await fetch(address);
-  if (!response.ok) throw new Error(`${address} answered ${response.status}.`);
-  return (await response.json()) as Content;
 }
 
 /** Loads the file of an item, and asks it. */
@@ -44,11 +41,11 @@ export function StepCard(props: Props) {
   const t = useMessages(reviewMessages);
   const common = useMessages(cellMessages);
   const { item, step, urls, onResult, onAnother, children } = props;
-  const file = useLoaded(true, () => load(item));
-  if (file === null || file === "failed")
+  const file = useLoaded(true, () => loadItem(item));
+  if (!isLoaded(file))
     return (
       <section className="lc-review-card" {...t.mark()}>
-        <p role="status">{file === null ? common.node("loading") : t.node("notLoaded")}</p>
+        {file === null ? <p role="status">{common.node("loading")}</p> : <NotLoaded />}
         <p className="lc-quiz-bar">{children}</p>
       </section>
     );

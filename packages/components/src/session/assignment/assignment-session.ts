@@ -14,6 +14,7 @@ import type { AssignmentData, Part } from "./assignment.ts";
 import { openResults, type Result } from "./results.ts";
 import { openSavedAnswers, type SavedAnswer } from "./saved-answers.ts";
 import { openSavedTries } from "./saved-tries.ts";
+import { load } from "../loading/loader.ts";
 
 export type Row = SavedAnswer & {
   readonly part: Part;
@@ -93,7 +94,7 @@ export function createAssignmentSession(assignment: AssignmentData, version: str
   }
 
   async function judge({ part, handedIn }: Row, signal: AbortSignal): Promise<Result> {
-    const { judgePart } = await import("./judge-part.ts");
+    const { judgePart } = await load(() => import("./judge-part.ts"));
     const sandbox = await host.sandbox();
     signal.addEventListener("abort", () => sandbox.stop());
     async function run(request: RunRequest) {

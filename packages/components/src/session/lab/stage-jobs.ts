@@ -5,6 +5,7 @@ import { cannotRepeat, explain, type Ask, type Jobs } from "../runner.ts";
 import type { Store } from "../store.ts";
 import type * as judging from "./judge-stage.ts";
 import { runOf, testOf, type LabData } from "./lab.ts";
+import { load } from "../loading/loader.ts";
 
 /** `answer` returns the code that a new run judges. */
 export function stageJobs(lab: LabData, answer: () => string, store: Store): Jobs<typeof judging> {
@@ -16,7 +17,7 @@ export function stageJobs(lab: LabData, answer: () => string, store: Store): Job
     ...[...Object.values(tests.files), "lightcone/checkers/judge"].map((source) => ({ id: "", source })),
   ];
   return {
-    tools: () => import("./judge-stage.ts"),
+    tools: () => load(() => import("./judge-stage.ts")),
     run(id) {
       const check = { tests, checks: stageOf(id).checks, answer: answer(), reference };
       const chain = [{ id: labAnswer, source: check.answer }];

@@ -6,6 +6,7 @@ import type { Game } from "./game.ts";
 import type { Play, SearchResult } from "./play.ts";
 import { replayAttack, replayWords } from "./replay.ts";
 import { verdictOn } from "./verdict.ts";
+import { tryLoad } from "../loading/loader.ts";
 
 /** The caller awards the mark, because the code may change while the sandbox works. */
 export type Judgment = Omit<SearchResult, "purpose" | "edits"> & { readonly earnsMark?: boolean };
@@ -44,7 +45,7 @@ export async function judgeAttack(
 /** A notebook has no original code to compare with, and awards no marks. */
 async function reviewEdits({ session, ownCode, goal, repairCell, t }: Game, finding: Finding) {
   if (!isLesson(session)) return { isRealTry: false, objection: null };
-  const rules = await import("@lightcone/notebook/game-rules").catch(() => null);
+  const rules = await tryLoad(() => import("@lightcone/notebook/game-rules"));
   if (rules === null)
     return {
       isRealTry: false,

@@ -1,18 +1,18 @@
 /** The two places in which a page can keep work. */
 import { localTexts } from "../local-storage.ts";
-import { once } from "../once.ts";
 import { localJournal } from "./journal.ts";
 import type { KeeperParts, WorkStore } from "./keeper.ts";
 import { broadcastTabs } from "./tabs.ts";
 import type { Texts } from "./trust.ts";
 import { newId } from "./versions.ts";
 import { apply, noWork } from "./work.ts";
+import { onDemand } from "../loading/loader.ts";
 
 export type Place = Omit<KeeperParts, "onOutcome"> & { readonly texts?: Texts };
 
 /** The browser's storage, which all tabs share. */
 export const inBrowser = (): Place => ({
-  store: once(async () => (await import("./idb-store.ts")).idbStore()),
+  store: onDemand(async () => (await import("./idb-store.ts")).idbStore()).load,
   tabs: broadcastTabs(),
   journal: localJournal(newId()),
   texts: localTexts,

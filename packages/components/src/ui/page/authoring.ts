@@ -1,9 +1,10 @@
 /** The tools with which an author saves code to the course. Only a lesson or a lab that `lightcone dev` serves loads them. */
 import { createContext, useEffect, useState } from "react";
+import { keepLoading, onDemand } from "../../session/loading/loader.ts";
 
-const load = () => import("../../pages/authoring/tools.ts");
+const code = onDemand(() => import("../../pages/authoring/tools.ts"));
 
-type Tools = Awaited<ReturnType<typeof load>>;
+type Tools = Awaited<ReturnType<typeof code.load>>;
 
 export const AuthoringContext = createContext<Tools | null>(null);
 
@@ -12,7 +13,7 @@ export function useAuthoringTools(): Tools | null {
   const [tools, setTools] = useState<Tools | null>(null);
   useEffect(() => {
     if (document.querySelector("head > script[data-blocks]") === null) return;
-    load().then(setTools, (cause) => console.error("The tools for saving could not be loaded.", cause));
+    return keepLoading(code, (loaded) => loaded !== "failed" && setTools(loaded));
   }, []);
   return tools;
 }

@@ -1,8 +1,10 @@
 /** Formulas in texts that the server has not seen, such as a notebook or a caption that a cell computes. They may be a stranger's. */
-import { labelParts } from "@lightcone/base";
+import { cellMessages, labelParts } from "@lightcone/base";
 import type Katex from "katex";
 import { type ReactNode, useLayoutEffect, useRef } from "react";
 import { isBounded, takeRoom } from "./formula-limits.ts";
+import { useMessages } from "./language.tsx";
+import { keepLoading, onDemand } from "../../session/loading/loader.ts";
 
 /** A longer text is not a caption, and could have thousands of parts. */
 const longestCaption = 2_000;
@@ -43,10 +45,11 @@ const beyondLimits =
   "This formula stays TeX, because it could hang the page. Formulas from a link, a file or a cell cannot define macros, and their length and number are limited.";
 
 /** Once KaTeX is here, a new caption is typeset before it is painted. */
-let katex: typeof Katex | undefined;
+const typesetter = onDemand(async () => (await import("katex")).default);
 
 /** KaTeX builds elements without parsing HTML. It trusts nothing by default, so a formula cannot link or load anything. */
 export function Formula({ tex, isBlock, written = tex, isLimited = false }: FormulaProps) {
+  const notLoaded = useMessages(cellMessages)("notLoaded");
   const place = useRef<HTMLSpanElement>(null);
   useLayoutEffect(() => {
     const element = place.current!;
@@ -55,21 +58,24 @@ export function Formula({ tex, isBlock, written = tex, isLimited = false }: Form
       element.title = beyondLimits;
       return;
     }
-    let isGone = false;
-    async function typeset() {
-      katex ??= (await import("katex")).default;
-      const options = { displayMode: isBlock, strict: false, maxSize: 20, maxExpand: 200 };
-      if (!isGone) katex.render(tex, element, options);
+    function typeset(katex: typeof Katex | "failed") {
+      if (katex === "failed") return void (element.title = notLoaded);
+      element.removeAttribute("title");
+      try {
+        katex.render(tex, element, { displayMode: isBlock, strict: false, maxSize: 20, maxExpand: 200 });
+      } catch {
+        element.textContent = written;
+        element.title = "This formula cannot be shown. Check its TeX.";
+      }
     }
-    typeset().catch(() => {
-      element.textContent = written;
-      element.title = "This formula cannot be shown. Check its TeX.";
-    });
+    const katex = typesetter.now();
+    if (katex !== null) typeset(katex);
+    const stop = katex === null ? keepLoading(typesetter, typeset) : null;
     return () => {
-      isGone = true;
+      stop?.();
       giveBack?.();
     };
-  }, [tex, isBlock, written, isLimited]);
+  }, [tex, isBlock, written, isLimited, notLoaded]);
   // KaTeX replaces the text, so React must make a new element when it changes.
   return (
     <span key={written} ref={place} className="lc-formula">

@@ -3,9 +3,10 @@ import { cellMessages } from "@lightcone/base";
 import { useEffect, useState } from "react";
 import { useIsHydrated } from "../hydration.ts";
 import { focusCell } from "./focus-cell.ts";
-import { useLoaded } from "../use-loaded.ts";
+import { isLoaded, useLoaded } from "../use-loaded.ts";
 import { areSingleKeysOn, isTyping } from "./single-keys.ts";
 import { useMessages } from "../page/language.tsx";
+import { NotLoadedDialog } from "../not-loaded.tsx";
 
 /** The keys that work everywhere on a lesson's page, and the button that lists all shortcuts. */
 export function Shortcuts() {
@@ -41,9 +42,8 @@ export function Shortcuts() {
       >
         {t.node("shortcuts")} <kbd aria-hidden="true">?</kbd>
       </button>
-      {isOpen && dialog !== null && dialog !== "failed" && (
-        <dialog.ShortcutDialog onClose={() => setOpen(false)} />
-      )}
+      {dialog === "failed" && <NotLoadedDialog onClose={() => setOpen(false)} />}
+      {isLoaded(dialog) && <dialog.ShortcutDialog onClose={() => setOpen(false)} />}
     </>
   );
 }

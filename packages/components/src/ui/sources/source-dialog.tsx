@@ -4,13 +4,14 @@ import { tokens } from "../../session/syntax/tokens.ts";
 import { useBackToClose } from "../page/use-back-to-close.ts";
 import { isEntryPointFile } from "./imported-sources.ts";
 import type { Opened } from "./source-view.tsx";
+import { keepLoading } from "../../session/loading/loader.ts";
+import { NotLoaded } from "../not-loaded.tsx";
 
 const texts = {
   title: "Source code (read only)",
   file: "File",
   close: "Close",
   loading: "Loading…",
-  notLoaded: "The source code could not be loaded. Check your connection and try again, or reload the page.",
   nothing: "No cell of this lesson imports one of the course’s packages.",
 } as const;
 
@@ -27,14 +28,7 @@ export function SourceDialog({ opened, onClose }: SourceDialogProps) {
     if (!dialog.current!.open) dialog.current!.showModal();
   }, []);
   useBackToClose(() => dialog.current?.close());
-  useEffect(() => {
-    let isGone = false;
-    opened
-      .files()
-      .catch(() => "failed" as const)
-      .then((files) => isGone || setSources(files));
-    return () => void (isGone = true);
-  }, [opened]);
+  useEffect(() => keepLoading(opened.files, setSources), [opened]);
 
   const close = () => dialog.current!.close(); // the browser returns the focus
   const files = sources === null || sources === "failed" ? {} : sources;
@@ -75,10 +69,10 @@ export function SourceDialog({ opened, onClose }: SourceDialogProps) {
           {texts.close}
         </button>
       </div>
-      {text === undefined ? (
-        <p role="status">
-          {sources === null ? texts.loading : sources === "failed" ? texts.notLoaded : texts.nothing}
-        </p>
+      {sources === "failed" ? (
+        <NotLoaded />
+      ) : text === undefined ? (
+        <p role="status">{sources === null ? texts.loading : texts.nothing}</p>
       ) : (
         <Listing
           key={path}

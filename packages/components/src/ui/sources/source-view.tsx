@@ -2,6 +2,7 @@ import { useEffect, useSyncExternalStore } from "react";
 import type { Sources } from "../../session/entry-points/entry-points.ts";
 import { followHistory } from "../page/view-history.ts";
 import { useLoaded } from "../use-loaded.ts";
+import { NotLoadedDialog } from "../not-loaded.tsx";
 
 /** The place to show first; null as the line is the top of the file. */
 export type Beginning = { readonly path: string; readonly line: number | null };
@@ -46,6 +47,7 @@ export function SourceHost({ view }: { readonly view: SourceView }) {
   const opened = useSyncExternalStore(view.subscribe, view.get, closed);
   const dialog = useLoaded(opened !== null, () => import("./source-dialog.tsx"));
   useEffect(followHistory, []); // every page with a view that Back closes has this host
-  if (opened === null || dialog === null || dialog === "failed") return null;
+  if (opened === null || dialog === null) return null;
+  if (dialog === "failed") return <NotLoadedDialog onClose={view.close} />;
   return <dialog.SourceDialog opened={opened} onClose={view.close} />;
 }

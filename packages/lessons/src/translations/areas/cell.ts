@@ -9,8 +9,7 @@ export const cell = shipped(cellMessages, {
     notLoaded:
       "Das konnte nicht geladen werden. Prüfe deine Verbindung und versuche es erneut. Hilft das nicht, lade die Seite neu. Deine Arbeit geht nicht verloren.",
     cannotDraw: "Die Seite kann diese Ausgabe nicht darstellen.",
-    drawingNotLoaded:
-      "Der Code für dieses Bild konnte nicht geladen werden. Prüfe deine Verbindung und führe die Zelle erneut aus. Hilft das nicht, lade die Seite neu.",
+    tryAgain: "Erneut versuchen",
     quoted: "„{title}“",
     edited: "bearbeitet",
     stale: "veraltet: {names} geändert",
@@ -125,8 +124,7 @@ export const cell = shipped(cellMessages, {
     notLoaded:
       "No se pudo cargar. Comprueba tu conexión e inténtalo de nuevo. Si no funciona, recarga la página. Tu trabajo no se pierde.",
     cannotDraw: "La página no puede dibujar este resultado.",
-    drawingNotLoaded:
-      "No se pudo cargar el código que dibuja esta imagen. Comprueba tu conexión y vuelve a ejecutar la celda. Si no funciona, recarga la página.",
+    tryAgain: "Reintentar",
     quoted: "«{title}»",
     edited: "editada",
     stale: { one: "desactualizada: cambió {names}", other: "desactualizada: cambiaron {names}" },

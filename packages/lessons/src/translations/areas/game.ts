@@ -59,7 +59,7 @@ export const game = shipped(gameMessages, {
     noAttack: "Der Gegner hat keinen Angriff gefunden.",
     notARepair: "Das zählt nicht als Reparatur.",
     checkNotLoaded:
-      "Die Seite konnte die letzte Prüfung nicht laden. Lade sie neu und versuche es noch einmal.",
+      "Die Seite konnte die letzte Prüfung nicht laden. Prüfe deine Verbindung und versuche es noch einmal.",
     editedRules:
       "Du hast in „{cell}“ die Spielregeln geändert. Mach das rückgängig und versuche es noch einmal.",
     impossibleAttack:
@@ -156,7 +156,8 @@ export const game = shipped(gameMessages, {
       "No se encontró ningún ataque y tu código sigue funcionando en la ejecución de prueba del juego.",
     noAttack: "El adversario no encontró ningún ataque.",
     notARepair: "Esto no cuenta como reparación.",
-    checkNotLoaded: "La página no pudo cargar la última comprobación. Recárgala y vuelve a intentarlo.",
+    checkNotLoaded:
+      "La página no pudo cargar la última comprobación. Comprueba tu conexión y vuelve a intentarlo.",
     editedRules: "Has cambiado las reglas del juego en «{cell}». Deshaz ese cambio y vuelve a intentarlo.",
     impossibleAttack:
       "Uno de sus ataques necesita la jugada «{move}», que no fue posible. Conserva el modelo del juego y los nombres de sus nodos y mensajes.",

@@ -51,7 +51,6 @@ export const verdict = shipped(verdictMessages, {
       "Gehe den Angriff mit „Zurück“ und „Weiter“ durch. In welchem Schritt verlässt sich ein Knoten auf etwas, das er nicht wissen kann?",
     tryFirst:
       "Ändere den Code und drücke „Meinen Code angreifen“. Scheitert deine Idee, findest du hier die Antwort.",
-    hintsNotLoaded: "Die Hinweise konnten nicht geladen werden. Prüfe deine Verbindung und öffne sie erneut.",
     noRepair: "Warum es keine Reparatur gibt",
     output: "Ausgabe deines Codes:",
     possibleCause: "Eine mögliche Erklärung:",
@@ -122,7 +121,6 @@ export const verdict = shipped(verdictMessages, {
     generalHint: "Recorre el ataque paso a paso. ¿En qué paso confía un nodo en algo que no puede saber?",
     tryFirst:
       "Cambia el código y pulsa «Atacar mi código». Si tu idea falla, vuelve aquí para ver la respuesta.",
-    hintsNotLoaded: "No se pudieron cargar las pistas. Comprueba tu conexión y vuelve a abrirlas.",
     noRepair: "Ver por qué no tiene arreglo",
     output: "Resultado de tu código:",
     possibleCause: "Una posible explicación:",

@@ -1,0 +1,63 @@
+/**
+ * Repeats the requests for chunks that hang. For an `import()`, a bundler adds scripts and style sheets to the head. It asks again
+ * for one that has failed, but waits forever for one that hangs.
+ */
+import { noteProgress } from "./limit.ts";
+import { requestScript, requestText, retryAddress } from "./requests.ts";
+
+type Chunk = {
+  readonly element: Element;
+  readonly url: string;
+  isStalled: boolean;
+  repetition?: AbortController;
+};
+
+const pending = new Set<Chunk>();
+let observer: MutationObserver | undefined;
+
+export function watchChunks(): void {
+  if (observer !== undefined || typeof MutationObserver === "undefined") return;
+  observer = new MutationObserver((changes) =>
+    changes.forEach(({ addedNodes }) => addedNodes.forEach(watch)),
+  );
+  observer.observe(document.head, { childList: true });
+}
+
+function watch(element: Node): void {
+  if (!(element instanceof Element) || !element.matches("script[src], link[rel=stylesheet][href]")) return;
+  const url = element.getAttribute("src") ?? element.getAttribute("href")!;
+  if (!new URL(url, location.href).href.startsWith(`${location.origin}/`)) return;
+  const chunk: Chunk = { element, url, isStalled: false };
+  const end = () => {
+    pending.delete(chunk);
+    chunk.repetition?.abort();
+  };
+  pending.add(chunk);
+  element.addEventListener("load", noteProgress);
+  element.addEventListener("load", end);
+  element.addEventListener("error", end);
+}
+
+export function markChunksStalled(): void {
+  for (const chunk of pending) chunk.isStalled = true;
+}
+
+export function repeatStalledChunks(): void {
+  for (const chunk of pending) if (chunk.isStalled) void repeat(chunk);
+}
+
+async function repeat(chunk: Chunk): Promise<void> {
+  chunk.isStalled = false;
+  chunk.repetition?.abort();
+  const { signal } = (chunk.repetition = new AbortController());
+  const address = retryAddress(chunk.url);
+  try {
+    // This fills the browser's cache. Unlike an element, it shows progress, and can end if the first request was only slow.
+    await requestText(address, { signal });
+    if (chunk.element instanceof HTMLLinkElement) return chunk.element.setAttribute("href", address);
+    await requestScript(address, chunk.url);
+    pending.delete(chunk);
+  } catch {
+    if (!signal.aborted) chunk.isStalled = true;
+  }
+}

@@ -1,0 +1,54 @@
+/** Ends the wait for a download that hangs. The download itself goes on. */
+
+/** A script reports no progress, so this must be enough for a large one on a slow connection. */
+export const limitMs = 20_000;
+
+/** The one error with which the loader rejects. Its message is not for readers. */
+export class LoadError extends Error {
+  override readonly name = "LoadError";
+  /** The HTTP status, if the host has answered. */
+  readonly status: number | undefined;
+
+  constructor(message: string, options: { readonly status?: number; readonly cause?: unknown } = {}) {
+    super(message, options);
+    this.status = options.status;
+  }
+}
+
+const restarts = new Set<() => void>();
+let progressAt = -Infinity;
+
+/** Downloads share the connection and wait for each other, so the progress of one gives all of them more time. */
+export function noteProgress(): void {
+  progressAt = performance.now();
+  for (const restart of restarts) restart();
+}
+
+/** For how long nothing has arrived, if a request began at this time. */
+export const silenceMs = (startedAt: number): number => performance.now() - Math.max(startedAt, progressAt);
+
+/** Settles like `arrival`, or calls `onStall` and rejects when nothing has arrived for `limitMs`. */
+export function withinLimit<T>(arrival: Promise<T>, onStall?: () => void): Promise<T> {
+  return new Promise((resolve, reject) => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    function restart() {
+      clearTimeout(timer);
+      timer = setTimeout(giveUp, limitMs);
+    }
+    function end() {
+      clearTimeout(timer);
+      restarts.delete(restart);
+    }
+    function giveUp() {
+      end();
+      onStall?.();
+      reject(new LoadError(`Nothing has arrived for ${limitMs / 1000} seconds.`));
+    }
+    restarts.add(restart);
+    restart();
+    arrival.then(end, end);
+    arrival.then(resolve, (cause: unknown) =>
+      reject(cause instanceof LoadError ? cause : new LoadError(String(cause), { cause })),
+    );
+  });
+}
