@@ -8,11 +8,15 @@ export async function launchChromium(): Promise<Browser> {
   return chromium.launch({ executablePath: found.path, args: found.args });
 }
 
-/** Returns a function that reads the CPU time of all running processes of the browser, in milliseconds. */
-export async function cpuClock(browser: Browser): Promise<() => Promise<number>> {
+/** Returns a function that reads the CPU time of the browser's processes, or of those of one type, in milliseconds. */
+export async function cpuClock(browser: Browser, only?: "renderer"): Promise<() => Promise<number>> {
   const session = await browser.newBrowserCDPSession();
+  const secondsById = new Map<number, number>(); // a process that has ended keeps its last reading
   return async () => {
     const { processInfo } = await session.send("SystemInfo.getProcessInfo");
-    return processInfo.reduce((sum, { cpuTime }) => sum + cpuTime * 1000, 0);
+    for (const { id, type, cpuTime } of processInfo)
+      if (only === undefined || type === only)
+        secondsById.set(id, Math.max(cpuTime, secondsById.get(id) ?? 0));
+    return [...secondsById.values()].reduce((sum, seconds) => sum + seconds * 1000, 0);
   };
 }

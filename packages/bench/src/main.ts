@@ -12,7 +12,7 @@ const usage = `npm run bench -- [PART...] [OPTIONS]
   --only TEXT       measures only the cases with this text in their title
   --rounds N        the most measurements of each case (3)
   --against COMMIT  the commit to compare with, or "none" (${latestRelease.commit}, the latest release)
-  --site PLACE      for waits, pages and notebook: the folder of a built site, or the address of a local server; nothing is built`;
+  --site PLACE      for waits, stalls, pages, labs and notebook: the folder of a built site, or the address of a local server; nothing is built`;
 
 function refuse(message: string): never {
   console.error(`${message}\n\n${usage}`);

@@ -17,9 +17,10 @@ const nowOnly =
 /** These parts run by default. */
 export const parts: Readonly<Record<string, Part>> = {
   waits: async (context) => (await import("./waits/waits.ts")).waits(context),
+  stalls: async (context) => (await import("./stalls/stalls.ts")).stalls(context),
   pages: async (context) => (await import("./pages/pages.ts")).pages(context),
   cells: async (context) => (await import("./course/cells.ts")).cells(context),
-  labs: async (context) => (await import("./course/labs.ts")).labs(context),
+  labs: async (context) => (await import("./stalls/labs.ts")).labs(context),
   opponent: async (context) => (await import("./opponent/opponent.ts")).opponent(context),
   sweeps: async (context) => printGrowth(await compare("./workloads/sweeps.ts", context)),
   services: async (context) => printGrowth(await compare("./workloads/services.ts", context)),

@@ -1,7 +1,6 @@
 /** The requests that the site sends to the sandbox when a reader runs a cell or checks a right answer. */
-import { exerciseTest, piecesOf, type Lab, type LessonIR } from "@lightcone/lessons";
+import { exerciseTest, piecesOf, type LessonIR } from "@lightcone/lessons";
 import { answerRequest, notebook } from "@lightcone/notebook";
-import { stageRequest } from "@lightcone/notebook/labs";
 import type { CellResult, RunRequest } from "@lightcone/runtime";
 
 export type Job = {
@@ -27,14 +26,6 @@ export const exerciseJobs = (lesson: LessonIR): Job[] =>
     request: answerRequest(piecesOf(lesson), exerciseTest(exercise), exercise.solution.text),
     isRight: passes,
   }));
-
-/** Every stage judges the complete solution, as it does for a student who finishes the lab. */
-export const stageJobs = ({ name, tests, stages }: Lab): Job[] =>
-  stages.map(({ id, checks }) => {
-    const request = stageRequest(tests, checks, stages.at(-1)!.reference);
-    if ("error" in request) throw new Error(`The lab ${name} cannot run: ${request.error.message}`);
-    return { name: `lab ${name}, stage ${id}`, request, isRight: passes };
-  });
 
 function passes({ outputs, error }: CellResult): boolean {
   const last = outputs.at(-1);

@@ -23,6 +23,13 @@ export const phone: Device = {
   network: { roundTripMs: 150, kilobitsPerSecond: 1_600 },
 };
 
+/** For CPU times. Throttling keeps a thread busy, and storing the site for offline use is not part of any action. */
+export const undisturbed = ({ screen }: Device): Device => ({
+  screen: { ...screen, serviceWorkers: "block" },
+  slowdown: 1,
+  network: null,
+});
+
 export type Tab = {
   readonly page: Page;
   /** The address of the home page. */

@@ -22,6 +22,14 @@ const nextAction = () =>
       addEventListener(type, ({ timeStamp }) => resolve(timeStamp), { capture: true, once: true });
   });
 
+const nextMutation = () =>
+  new Promise<void>((resolve) =>
+    new MutationObserver((_, observer) => {
+      observer.disconnect();
+      resolve();
+    }).observe(document.body, { subtree: true, childList: true, characterData: true }),
+  );
+
 const drawingsIn = (part: Element) =>
   [...part.querySelectorAll("svg")].map(({ innerHTML }) => innerHTML).join();
 
@@ -71,6 +79,15 @@ export const stopwatch = {
     time(
       () => scene.querySelector("[aria-busy=false] [data-do=reset]") !== null && drawingsIn(scene) !== before,
     );
+  },
+  /** An element gets a new text. A long wait would cost much CPU time if it were looked at in every frame. */
+  expectText(selector: string) {
+    const text = () => document.querySelector(selector)?.textContent ?? "";
+    const before = text();
+    waitMs = nextAction().then(async (startMs) => {
+      while (["", before].includes(text())) await nextMutation();
+      return (await painted(() => true)) - startMs;
+    });
   },
   /** The editor that has the focus shows this character. */
   expectTyped(character: string, since: "action" | "navigation") {

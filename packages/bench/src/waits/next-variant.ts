@@ -1,6 +1,6 @@
 /** The wait from a press on "Try another like it" to the painted variant of a drill. */
 import { median } from "../report.ts";
-import type { Visit } from "./visits.ts";
+import type { Visit } from "./reader.ts";
 
 const thinkingMs = 3_000;
 const pauseMs = 600; // a quicker second press would be a double click

@@ -10,10 +10,13 @@ import { workspace } from "../checkout.ts";
 import { inFreshCopy, plainEnvironment } from "../fresh-copy.ts";
 import type { Checkout } from "../part.ts";
 
-/** The folder or the address of each site. The working tree comes first, and is not built if `site` is given. */
-export async function sitesToCompare(site: string | undefined, earlier: Checkout | null) {
-  const sides = [{ name: "now", place: site ?? (await buildCurrentSite()) }];
-  if (earlier) sides.push({ name: earlier.name, place: await buildEarlierSite(earlier) });
+/** `place` is the folder or the address of the site. */
+export type Site = Checkout & { readonly place: string };
+
+/** The working tree comes first, and is not built if `site` is given. */
+export async function sitesToCompare(site: string | undefined, earlier: Checkout | null): Promise<Site[]> {
+  const sides = [{ name: "now", root: workspace, place: site ?? (await buildCurrentSite()) }];
+  if (earlier) sides.push({ ...earlier, place: await buildEarlierSite(earlier) });
   return sides;
 }
 
@@ -52,6 +55,6 @@ export async function node(args: readonly string[], cwd: string): Promise<void> 
     env: plainEnvironment(),
     maxBuffer: Infinity,
   }).catch(({ stdout = "", stderr = "" }: { stdout?: string; stderr?: string }) => {
-    throw new Error(`The site cannot be built.\n${stdout}${stderr}`);
+    throw new Error(`This command failed: node ${args.join(" ")}\n${stdout}${stderr}`);
   });
 }

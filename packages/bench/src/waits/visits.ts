@@ -1,27 +1,28 @@
 /** The things that a reader does in a first visit to a page, and the waits that they cause. */
-import type { Locator, Page } from "@playwright/test";
 import { median } from "../report.ts";
+import type { Figures } from "./compare-sites.ts";
 import type { stopwatch as Stopwatch } from "./in-page.ts";
+import { check, pasteSolution } from "./lab-steps.ts";
 import { nextVariant } from "./next-variant.ts";
+import {
+  attack,
+  cellOf,
+  editButtonOf,
+  open,
+  paste,
+  press,
+  reachingMs,
+  read,
+  type Reader,
+  readingMs,
+  sourceOf,
+  type Visit,
+  waitMs,
+} from "./reader.ts";
 
 declare const stopwatch: typeof Stopwatch;
 
-export type Reader = {
-  readonly page: Page;
-  readonly site: string;
-  /** Clicks or taps, without hovering first. */
-  press(x: number, y: number): Promise<void>;
-};
-
-/** Milliseconds by the name of the wait. A commit that lacks the feature has none. */
-export type Waits = Readonly<Record<string, number>>;
-export type Visit = (reader: Reader) => Promise<Waits>;
-
-const readingMs = 3_000;
 const pauseMs = 300;
-/** From the last key to the click on Run. */
-const reachingMs = 1_000;
-const patienceMs = 30_000;
 const laterMoves = 5;
 const character = "~";
 
@@ -34,6 +35,8 @@ export const visits: Readonly<Record<string, Visit>> = {
   "Run in cap": run("lessons/cap/", /3 Old Road/, (n) => `${4 + n} Old Road`),
   "Run in raft": run("lessons/raft/", /heartbeatMs: \d+/, (n) => `heartbeatMs: ${110 + n}`),
   "lab raft": openLab("labs/raft/"),
+  "Check in shop": firstCheck("shop"),
+  "Attack in cap": firstAttack("lessons/cap/", "eager"),
   "choice at home": choose("", ["the request is lost", "the answer is late"]),
   "slider in safety-and-liveness": slide("lessons/safety-and-liveness/", "GST"),
   "slider in etcd": slide("lessons/etcd/", "Election timeout"),
@@ -63,23 +66,17 @@ function run(path: string, part: RegExp, replacement: (move: number) => string):
     const { page } = reader;
     await open(reader, path);
     const cell = page.locator(".lc-cell").first();
-    const source = (await cell.locator(".lc-listing code").allTextContents()).join("");
+    const source = await sourceOf(cell);
     if (!part.test(source)) throw new Error(`The first cell does not contain ${part}.`);
-    await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
     const codeButton = cell.locator("[data-do=code]");
     if ((await codeButton.count()) > 0) await codeButton.click();
-    const editButton = cell.locator(".lc-bar button:text-is('Edit')");
+    const editButton = editButtonOf(cell);
     await editButton.click();
     await page.waitForTimeout(readingMs);
     return timeMoves(reader, async (move) => {
       await editButton.dispatchEvent("click"); // the button is hidden while the code is beside its scene
-      await page.waitForFunction(() => stopwatch.isInEditor());
-      await page.keyboard.press("ControlOrMeta+A");
       // A figure would follow code that has run before without a click, so each version is new.
-      const edited = `${source.replace(part, replacement(move))} // ${move}`;
-      // Monaco would indent typed text and close its brackets.
-      await page.evaluate((text) => navigator.clipboard.writeText(text), edited);
-      await page.keyboard.press("ControlOrMeta+V");
+      await paste(reader, `${source.replace(part, replacement(move))} // ${move}`);
       const button = cell.locator(".lc-run");
       await button.scrollIntoViewIfNeeded();
       await page.waitForTimeout(reachingMs);
@@ -96,6 +93,29 @@ function openLab(path: string): Visit {
     await page.evaluate((typed) => stopwatch.expectTyped(typed, "navigation"), character);
     await page.keyboard.press(character);
     return { typing: await waitMs(page) };
+  };
+}
+
+function firstCheck(lab: string): Visit {
+  return async (reader) => {
+    await open(reader, `labs/${lab}/`);
+    await pasteSolution(reader, lab, "first");
+    await reader.page.waitForTimeout(reachingMs);
+    return { verdict: await check(reader) };
+  };
+}
+
+function firstAttack(path: string, id: string): Visit {
+  return async (reader) => {
+    await open(reader, path);
+    const cell = reader.page.locator(`#cell-${id}`);
+    await read(reader, editButtonOf(cell));
+    const source = await sourceOf(cell);
+    await press(reader, editButtonOf(cell));
+    await paste(reader, `${source} // edited`);
+    await cell.locator(".lc-attack").scrollIntoViewIfNeeded();
+    await reader.page.waitForTimeout(reachingMs);
+    return { attack: await attack(reader, cell) };
   };
 }
 
@@ -130,7 +150,7 @@ function crash(path: string): Visit {
   return async (reader) => {
     await open(reader, path);
     const scene = reader.page.locator(".lc-cell .lc-scene:visible").first();
-    if ((await scene.count()) === 0) return {};
+    if ((await scene.count()) === 0) throw new Error("The lesson has no scene.");
     await read(reader, scene);
     const nodes = scene.locator("[data-kind=node]:not([aria-label*=down])");
     return timeMoves(reader, async (move) => {
@@ -144,31 +164,7 @@ function crash(path: string): Visit {
   };
 }
 
-async function open({ page, site }: Reader, path: string): Promise<void> {
-  await page.goto(site + path);
-  await page.locator(".lc-run:enabled").first().waitFor({ state: "attached" });
-}
-
-/** The reader uncovers the output of an element's cell, scrolls to it with a finger on the margin, and reads. */
-async function read(reader: Reader, element: Locator): Promise<void> {
-  const cover = cellOf(element).locator(".lc-cover button");
-  if ((await cover.count()) > 0) await cover.first().dispatchEvent("click");
-  const { y } = (await element.boundingBox())!;
-  if (y > reader.page.viewportSize()!.height) await reader.press(1, 300);
-  await element.evaluate((shown) => shown.scrollIntoView({ block: "center", behavior: "instant" }));
-  await reader.page.waitForTimeout(readingMs);
-}
-
-/** The cell around an element, or the next one. */
-const cellOf = (element: Locator) =>
-  element.locator("xpath=(ancestor::section | following::section)[@class='lc-cell']").first();
-
-async function press(reader: Reader, element: Locator, share = 0.5): Promise<void> {
-  const { x, y, width, height } = (await element.boundingBox())!;
-  await reader.press(x + share * width, y + height / 2);
-}
-
-async function timeMoves({ page }: Reader, perform: (move: number) => Promise<void>): Promise<Waits> {
+async function timeMoves({ page }: Reader, perform: (move: number) => Promise<void>): Promise<Figures> {
   const times: number[] = [];
   for (let move = 0; move <= laterMoves; move++) {
     if (move > 0) await page.waitForTimeout(pauseMs);
@@ -176,14 +172,4 @@ async function timeMoves({ page }: Reader, perform: (move: number) => Promise<vo
     times.push(await waitMs(page));
   }
   return { "first move": times[0]!, "later moves": median(times.slice(1)) };
-}
-
-async function waitMs(page: Page): Promise<number> {
-  const ms = await page.evaluate(
-    (limitMs) =>
-      Promise.race([stopwatch.waitMs(), new Promise<null>((resolve) => setTimeout(resolve, limitMs, null))]),
-    patienceMs,
-  );
-  if (ms === null) throw new Error(`The picture did not change within ${patienceMs / 1000} s.`);
-  return ms;
 }
