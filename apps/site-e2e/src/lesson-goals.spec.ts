@@ -164,7 +164,6 @@ if (lessons.some(({ slug }) => slug === "quorums"))
     const cell = course.cell("game");
     const verdict = cell.locator.locator(".lc-requested-run .lc-scene-verdict");
     await expect(cell.locator.getByRole("slider")).toBeEnabled();
-    await course.page.keyboard.press("Shift"); // the first gesture loads the code of figures
     await cell.button("Watch this run").click();
     await expect(verdict).toContainText("the older value 1");
     await cell.locator.getByRole("slider").fill("250");

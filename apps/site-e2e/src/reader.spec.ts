@@ -1,6 +1,7 @@
 /** Running, editing and resetting the cells of a lesson, and using their pictures. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "./course.ts";
+import { Scene } from "./scene.ts";
 
 const recordedValue = (id: string): string => {
   const path = `../course/content/lessons/system-models/recorded/${id}.json`;
@@ -25,7 +26,7 @@ test("a run draws the recorded scenes", async ({ course }) => {
   await course.open();
   await course.showAnyway("three-networks");
   const cell = course.cell("three-networks");
-  await cell.scene.wake();
+  for (const scene of await cell.locator.locator(".lc-scene").all()) await new Scene(scene).wake();
   await expect(cell.locator.locator(".lc-scene-still")).toHaveCount(0);
   const pictures = () =>
     cell.locator.locator("svg.lc-floor").evaluateAll((all) => all.map((svg) => svg.outerHTML));

@@ -472,6 +472,7 @@ test("axe finds no problem in served scenes, an open menu, Inspect and a won gam
   await play(game, "Cut", "Ann writes", "Bob reads");
   await course.cell("networks").scene.openTools();
   const { scene } = course.cell("relay");
+  await scene.wake();
   await scene.button(/^Node B/).click();
   await expect(scene.item("Crash B")).toBeVisible();
   expect(await barriersInBothPalettes(page, "main")).toEqual([]);

@@ -29,7 +29,7 @@ export class Scene {
     return this.locator.locator("svg.lc-floor[role=img]:visible");
   }
 
-  /** Scrolls to the scene and points at it, which loads its code. */
+  /** Scrolls to the scene and points at it, which makes it live. Far scenes keep their served pictures. */
   async wake(): Promise<void> {
     await expect(this.locator.page().locator(".lc-run:enabled").first()).toBeAttached();
     await this.locator.evaluate((scene) => scene.scrollIntoView({ block: "center", behavior: "instant" }));

@@ -3,4 +3,9 @@ const asServed = { suppressHydrationWarning: true, dangerouslySetInnerHTML: { __
 
 export const StillScene = () => <div className="lc-scene-still" {...asServed} />;
 
-export const StillView = () => <div {...asServed} />;
+export const StillView = () => <div className="lc-view-still" ref={enableButtons} {...asServed} />;
+
+/** From now on, `useLive` keeps a click for the live figure. */
+function enableButtons(still: HTMLElement | null): void {
+  for (const button of still?.querySelectorAll("button") ?? []) button.disabled = false;
+}

@@ -8,7 +8,7 @@ export { StillScene } from "./player/still-scene.tsx";
 
 export function StillView(props: Omit<ViewProps, "isLive">) {
   return (
-    <div>
+    <div className="lc-view-still">
       <View {...props} isLive={false} />
     </div>
   );

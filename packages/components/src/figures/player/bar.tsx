@@ -5,6 +5,7 @@ import { CellPartsContext } from "../frame.tsx";
 import type { PlayButton } from "../../session/play/play.ts";
 import { withFormulas } from "../../ui/page/formulas.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
+import { buttonOfKey } from "./step-keys.ts";
 
 /** The controls of the player, which `onControl` in `live-scene.tsx` carries out. An author's moves are named by their indexes. */
 export type Control = PlayButton | "hint" | "code" | "view" | "inspect" | `move ${number}`;
@@ -98,8 +99,8 @@ export function Bar(props: BarProps) {
     </button>
   );
   const onKeyDown = (press: KeyboardEvent) => {
-    const control = ({ ArrowLeft: "back", ArrowRight: "next" } as const)[press.key];
-    if (control === undefined || press.altKey || press.ctrlKey || press.metaKey || press.shiftKey) return;
+    const control = buttonOfKey(press);
+    if (control === undefined) return;
     press.preventDefault();
     onControl?.(control);
   };

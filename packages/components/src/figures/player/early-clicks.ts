@@ -1,5 +1,12 @@
-/** The figure of a served scene, with the clicks that its code has not carried out yet. */
+/** A served figure, with the clicks that its code has not carried out yet. */
 export type ClickedFigure = HTMLElement & { earlyClicks?: Set<MouseEvent> };
+
+/** Returns the clicks once. */
+export function takeEarlyClicks({ earlyClicks }: ClickedFigure): MouseEvent[] {
+  const clicks = [...(earlyClicks ?? [])];
+  earlyClicks?.clear();
+  return clicks;
+}
 
 function noteClicks(): void {
   const note = (click: MouseEvent) => {

@@ -3,17 +3,17 @@ import { StillScene } from "#still";
 import { memo, useContext, useMemo, useRef, useState, type ReactNode } from "react";
 import { useWasServed } from "../../ui/hydration.ts";
 import type { Picture } from "../../session/play/play.ts";
-import { useIsPrinting } from "../../ui/use-printing.ts";
+import { NotLoaded } from "../../ui/not-loaded.tsx";
 import { OriginContext } from "../context.ts";
-import { scenes, useLive } from "../drawing-code.ts";
+import { scenes } from "../drawing-code.ts";
+import { Handover } from "../handover.ts";
+import { useLive } from "../use-live.ts";
 import { useHasMark } from "../opponent/use-games.ts";
 import { noPicture } from "../frame.tsx";
 import { CellStatus, TitleAndInputs } from "./cell-parts.tsx";
-import { useEarlyUse } from "./use-early-use.ts";
+import { clickForKey, useEarlyUse } from "./use-early-use.ts";
 import { useWidth } from "./use-width.ts";
-import { useIsPresenting } from "../../ui/presenting.ts";
 import { useTranslation } from "../../ui/page/language.tsx";
-import { NotLoaded } from "../../ui/not-loaded.tsx";
 
 /** What a check has found. `event` is a number in the whole run. */
 type SceneFailure = Pick<Picture, "historyVerdict" | "isChosen"> & {
@@ -81,11 +81,13 @@ export const Scene = memo(function Scene({
   const wasServed = useWasServed() && data === first;
   const early = useEarlyUse(figure);
   const hasMark = useHasMark();
-  const isOnSlide = useIsPresenting();
-  const isPrinting = useIsPrinting();
-  const live = useLive(scenes, wasServed && !early.wantsCode && !hasMark && !isOnSlide && !isPrinting);
+  const { code, hasFailed, isPrinting, listeners } = useLive(scenes, figure, {
+    still: ".lc-scene-still",
+    wasServed,
+    isUrgent: early.wantsCode || hasMark,
+  });
   const width = useWidth(figure, wasServed, isPrinting);
-  const isLive = live !== null && live !== "failed" && width !== null && !(wasServed && early.isPressed);
+  const isLive = code !== null && width !== null;
   return (
     <figure
       ref={figure}
@@ -93,7 +95,7 @@ export const Scene = memo(function Scene({
       {...(translation && { lang: "en", dir: "ltr" })} // the translated parts mark themselves
       translate="no"
       data-failure={failure !== undefined || undefined}
-      {...(!isLive && early.listeners)}
+      {...(!isLive && { ...listeners, onKeyDownCapture: clickForKey })}
     >
       {failure !== undefined && (
         <div className="lc-scene-verdict">
@@ -102,20 +104,22 @@ export const Scene = memo(function Scene({
         </div>
       )}
       <TitleAndInputs />
-      {data === noPicture ? null : isLive ? (
-        <live.LiveScene
-          picture={picture}
-          name={name}
-          tools={tools}
-          width={width}
-          isPrinting={isPrinting}
-          figure={figure}
-          early={early.take}
-        />
-      ) : (
-        <StillScene picture={picture} />
-      )}
-      {live === "failed" && <NotLoaded />}
+      <Handover figure={figure} isLive={isLive}>
+        {data === noPicture ? null : isLive ? (
+          <code.LiveScene
+            picture={picture}
+            name={name}
+            tools={tools}
+            width={width}
+            isPrinting={isPrinting}
+            figure={figure}
+            early={early.take}
+          />
+        ) : (
+          <StillScene picture={picture} />
+        )}
+      </Handover>
+      {hasFailed && <NotLoaded />}
       <CellStatus />
     </figure>
   );

@@ -1,11 +1,13 @@
 "use client";
 import { figureMessages } from "@lightcone/base";
 import { StillView } from "#still";
-import { memo, useMemo, useState, type ReactNode } from "react";
+import { memo, useMemo, useRef, useState, type ReactNode } from "react";
 import { useWasServed } from "../../ui/hydration.ts";
 import { AskRunContext } from "../context.ts";
 import type { RunRequest } from "../debug/requested-run.tsx";
-import { views, useLive } from "../drawing-code.ts";
+import { views } from "../drawing-code.ts";
+import { Handover } from "../handover.ts";
+import { useLive } from "../use-live.ts";
 import { perPicture } from "../fork/per-picture.ts";
 import { CellPartsContext, Frame, noCellParts, noPicture } from "../frame.tsx";
 import { Scene } from "../player/scene.tsx";
@@ -13,6 +15,7 @@ import { OpenRunContext, type Parts } from "./parts.ts";
 import type { ViewKind } from "./views.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
 import { NotLoaded } from "../../ui/not-loaded.tsx";
+import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 
 export type ShownViewProps = {
   readonly kind: ViewKind;
@@ -38,8 +41,9 @@ export const ShownView = memo(function ShownView({ kind, data, caption }: ShownV
   const t = useMessages(figureMessages);
   const [first] = useState(data);
   const wasServed = useWasServed() && data === first;
-  const live = useLive(views, wasServed);
-  const isLive = live !== null && live !== "failed";
+  const figure = useRef<HTMLDivElement>(null);
+  const { code, hasFailed, listeners } = useLive(views, figure, { still: ".lc-view-still", wasServed });
+  const isLive = code !== null;
   const opening = useOpenRun(kind);
   const { verdict } = (data ?? {}) as { verdict?: { counterexample?: { execution?: object | null } } };
   const counterexample = kind === "exploration" && verdict?.counterexample?.execution;
@@ -47,29 +51,31 @@ export const ShownView = memo(function ShownView({ kind, data, caption }: ShownV
   const label = detailLabels[kind];
   const partOf = (part: keyof Parts) =>
     isLive ? (
-      <live.View kind={kind} data={data} part={part} isLive />
+      <code.View kind={kind} data={data} part={part} isLive />
     ) : (
       <StillView kind={kind} data={data} part={part} />
     );
   return (
     <OpenRunContext value={opening}>
-      <div className="lc-shown">
-        <Frame
-          caption={caption}
-          scene={
-            counterexample && (
-              <AskRunContext value={null}>
-                <Scene execution={counterexample} />
-              </AskRunContext>
-            )
-          }
-          verdict={hasVerdict && partOf("verdict")}
-          actions={kind === "history" && partOf("actions")}
-          details={label === undefined ? undefined : { label: t.node(label), content: partOf("details") }}
-        >
-          {data !== noPicture && partOf("picture")}
-          {live === "failed" && !wasServed && <NotLoaded />}
-        </Frame>
+      <div ref={figure} className="lc-shown" {...(!isLive && listeners)}>
+        <Handover figure={figure} isLive={isLive} repeatsClicks>
+          <Frame
+            caption={caption}
+            scene={
+              counterexample && (
+                <AskRunContext value={null}>
+                  <Scene execution={counterexample} />
+                </AskRunContext>
+              )
+            }
+            verdict={hasVerdict && partOf("verdict")}
+            actions={kind === "history" && partOf("actions")}
+            details={label === undefined ? undefined : { label: t.node(label), content: partOf("details") }}
+          >
+            {data !== noPicture && partOf("picture")}
+            {hasFailed && <NotLoaded />}
+          </Frame>
+        </Handover>
         {isLive && opening.request && (
           <CellPartsContext value={noCellParts}>{partOf("run")}</CellPartsContext>
         )}
@@ -95,8 +101,8 @@ function useOpenRun(kind: ViewKind) {
 
 /** The results so far of a running sweep. */
 export function SweepUnderWay({ texts }: { readonly texts: readonly string[] }) {
-  const live = useLive(views, false);
-  if (live === null || live === "failed") return null; // the final result reports the failure
+  const live = useLoaded(true, views);
+  if (!isLoaded(live)) return null; // the final result reports the failure
   return (
     <div className="lc-shown" aria-live="off">
       <live.PartsOfSweep texts={texts} />

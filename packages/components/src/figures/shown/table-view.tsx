@@ -3,7 +3,6 @@ import { tableVerdictIn } from "@lightcone/base";
 import { type InputValue, inputId } from "@lightcone/notebook/inputs";
 import { useContext } from "react";
 import { NotebookContext, useNotebook } from "../../ui/page/context.ts";
-import { useIsHydrated } from "../../ui/hydration.ts";
 import { valueOf } from "../../session/inputs.ts";
 import { runsCells } from "../../session/session.ts";
 
@@ -13,8 +12,10 @@ type Table = {
   readonly rows: readonly (readonly [Name, ...(Name | Preset)[]])[];
 };
 
+type IsLive = { readonly isLive: boolean };
+
 /** A table from a cell. The first column has the headings of the rows. */
-export const TableView = ({ columns, rows }: Table) => (
+export const TableView = ({ columns, rows, isLive }: Table & IsLive) => (
   <div className="lc-table" role="group" aria-label="Table" tabIndex={0}>
     <table data-numbers={rows.every((row) => row.slice(1).every(isNumeric)) || undefined}>
       <thead>
@@ -36,7 +37,7 @@ export const TableView = ({ columns, rows }: Table) => (
             <th scope="row">{first}</th>
             {others.map((cell, place) => (
               <td key={place} {...marksOf(String(isPreset(cell) ? cell.text : cell))}>
-                {isPreset(cell) ? <PresetCell {...cell} /> : cell}
+                {isPreset(cell) ? <PresetCell {...cell} isLive={isLive} /> : cell}
               </td>
             ))}
           </tr>
@@ -83,11 +84,10 @@ export const isPreset = (cell: unknown): cell is Preset =>
   typeof (cell as Partial<Preset>).turns === "object";
 
 /** The text of the cell, as a button if the lesson has these inputs. */
-export const PresetCell = (cell: Preset) =>
+export const PresetCell = (cell: Preset & IsLive) =>
   useContext(NotebookContext) ? <PresetButton {...cell} /> : cell.text;
 
-function PresetButton({ text, turns }: Preset) {
-  const isAlive = useIsHydrated();
+function PresetButton({ text, turns, isLive }: Preset & IsLive) {
   const { session, state } = useNotebook();
   const places = Object.entries(turns).flatMap(([name, value]) => {
     const input = state.inputs[inputId(name)];
@@ -98,7 +98,7 @@ function PresetButton({ text, turns }: Preset) {
     <button
       type="button"
       className="lc-turn"
-      disabled={!isAlive}
+      disabled={!isLive}
       aria-pressed={places.every(({ value, now }) => value === now)}
       onClick={() => {
         for (const { name, value, input } of places)

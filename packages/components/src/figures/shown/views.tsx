@@ -102,7 +102,7 @@ function partsOf(kind: ViewKind, data: unknown, isLive: boolean): Parts | null {
       return shown && { picture: <EditorsView shown={shown} isLive={isLive} /> };
     }
     case "table":
-      return isTable(data) ? { picture: <TableView {...data} /> } : null;
+      return isTable(data) ? { picture: <TableView {...data} isLive={isLive} /> } : null;
     case "chart": {
       const chart = readChart(data);
       return "mistake" in chart ? mistake(chart.mistake) : chartParts(chart, data, isLive);

@@ -67,7 +67,7 @@ test("Reset is visible only if the value differs from the lesson's", () => {
 
 test("a table cell that sets inputs is a button if the lesson has one of them, otherwise text", () => {
   const table = (turns: Record<string, string>) => (
-    <TableView columns={["", "Wait for"]} rows={[["Reads", { text: "all of them", turns }]]} />
+    <TableView columns={["", "Wait for"]} rows={[["Reads", { text: "all of them", turns }]]} isLive={false} />
   );
   const turning = served(table({ quorum: "all" }));
   expect(turning).toMatch(
