@@ -15,6 +15,7 @@ const lessons = [
   "two-editors.spec.ts",
   "cut-cell.spec.ts",
   "shop.spec.ts",
+  "lossy-network.spec.ts",
 ];
 const published = "published.spec.ts";
 const recorded = "engines/recorded.spec.ts";

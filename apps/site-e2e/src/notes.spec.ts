@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { serve, serveCourse } from "@lightcone/site-builder";
 import { Course, expect, test as base } from "./course.ts";
+import { clearHttpCache, onlyRead, storedAddresses } from "./offline/reader.ts";
 
 const command = join(import.meta.dirname, "../../../packages/cli/bin/lightcone.mjs");
 const lightcone = (cwd: string, ...args: string[]) =>
@@ -82,6 +83,62 @@ test("notes pass the check, and work under a base path", async ({ folder, page }
   } finally {
     await served.close();
   }
+});
+
+/** A minute of silence as a WAV file: one channel, 8,000 samples a second, one byte each. */
+function silence(): Buffer {
+  const file = Buffer.alloc(44 + 60 * 8_000, 128);
+  file.write("RIFF....WAVEfmt ");
+  file.writeUInt32LE(file.length - 8, 4);
+  file.write("1000000001000100401f0000401f000001000800", 16, "hex");
+  file.write("data", 36);
+  file.writeUInt32LE(file.length - 44, 40);
+  return file;
+}
+
+test.describe("with a service worker", () => {
+  test.use({ hasServiceWorker: true });
+
+  test("video and sound load only when played, and the lesson is offline without them", async ({
+    folder,
+    page,
+    context,
+  }) => {
+    const first = join(folder, "lessons/first-lesson");
+    for (const name of ["bell.wav", "talk.wav"]) await writeFile(join(first, name), silence());
+    await appendFile(
+      join(first, "lesson.mdx"),
+      '\n![A bell](bell.wav)\n\n<video src="talk.wav" title="A talk"></video>\n',
+    );
+    await lightcone(folder, "record");
+    await lightcone(folder, "build", "--no-compress");
+    const requested: string[] = [];
+    context.on("request", (request) => requested.push(request.url()));
+    const served = await serve({ dir: join(folder, "out"), port: 0 });
+    try {
+      await onlyRead(new Course(page, served.url), "lessons/first-lesson/");
+      await page.locator("video").scrollIntoViewIfNeeded();
+      expect(requested.join()).not.toContain(".wav");
+      for (const player of [page.locator("audio"), page.locator("video")]) {
+        await player.evaluate(async (medium: HTMLMediaElement) => {
+          await medium.play();
+          medium.currentTime = 59.9;
+        });
+        await expect(player).toHaveJSProperty("ended", true);
+        const resumedAt = await player.evaluate(({ played }: HTMLMediaElement) =>
+          played.start(played.length - 1),
+        );
+        expect(resumedAt).toBeGreaterThan(59);
+      }
+      expect(requested.join()).toMatch(/bell\.wav.*talk\.wav/);
+      expect((await storedAddresses(page)).join()).not.toContain(".wav");
+    } finally {
+      await served.close();
+    }
+    await clearHttpCache(page);
+    await page.reload();
+    await expect(page.locator(".lc-run").first()).toBeEnabled();
+  });
 });
 
 test("a dark Mermaid diagram is light on paper", async ({ folder, page }) => {

@@ -150,6 +150,17 @@ describe("a run ends after", () => {
     expect(await happened()).toBe("open, run, end, result: stopped");
   });
 
+  test("TIME-3 stop while the document loads: a run gives it up, and a rerun leaves it to the next", async () => {
+    const { sandbox, run, rerun, happened } = stage();
+    void rerun();
+    sandbox.stop();
+    expect(await happened()).toBe("open, result: stopped");
+    void run();
+    sandbox.stop();
+    void run();
+    expect(await happened()).toBe("close, open, result: stopped");
+  });
+
   test("TIME-4 20 seconds without an answer of the document, and the next run tries again", async () => {
     const { run, clock, happened } = stage();
     const result = run();

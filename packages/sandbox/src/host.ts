@@ -70,6 +70,7 @@ export function createHost({ open, after, stallSeconds }: HostParts): Sandbox {
   let frame: Frame | null = null;
   let sentEntryPoints: readonly EntryPointCode[] | null = null; // copying them to the frame would delay every run
   let isReady = false;
+  let hasAnswered = false; // whether the current document has ever been ready
   let run: Run | null = null;
   let preparation: Preparation | null = null; // it waits for the frame to get ready
   let cancelTimer = () => {};
@@ -85,6 +86,7 @@ export function createHost({ open, after, stallSeconds }: HostParts): Sandbox {
 
   const connect = () => {
     frame = open(hear);
+    hasAnswered = false;
     sentEntryPoints = null;
     awaitDocument();
     if (lingering > 0) watch(lingerSeconds);
@@ -189,6 +191,7 @@ export function createHost({ open, after, stallSeconds }: HostParts): Sandbox {
     if (message.type === "ready") {
       if (isReady) return;
       isReady = true;
+      hasAnswered = true;
       cancelTimer();
       watchdog.stop();
       if (run !== null) begin(run);
@@ -272,7 +275,11 @@ export function createHost({ open, after, stallSeconds }: HostParts): Sandbox {
       if (frame === null) connect();
       else if (isReady) sendPreparation();
     },
-    stop: () => interrupt(failures.stopped),
+    stop() {
+      // The download may hang, so the next run starts another. A moving slider stops reruns too often for that.
+      if (!hasAnswered && run?.stays === false) discard(failures.stopped);
+      else interrupt(failures.stopped);
+    },
     dispose: () => discard(failures.stopped),
   };
 }

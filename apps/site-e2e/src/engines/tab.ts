@@ -111,6 +111,11 @@ export class Tab {
   async write(cell: string, source: string): Promise<void> {
     const editor = `#cell-${cell} .lc-light-input`;
     if ((await this.texts(editor)).length === 0) await this.press(cell, "Edit");
+    await this.paste(editor, source);
+  }
+
+  /** Replaces the text of the light editor with this selector. */
+  async paste(editor: string, source: string): Promise<void> {
     await this.count(editor).toBe(1);
     await this.driver.evaluate(
       (editor, source) => {

@@ -1,6 +1,6 @@
 import { downloadForPage, isOnHost, missingOf, pauseStoring, storeAll } from "./download.ts";
 import { filesOf } from "./manifest.ts";
-import { fetchWhole, withRetries } from "./requests.ts";
+import { fetchWhole, type WholeResponse, withRetries } from "./requests.ts";
 import { copyOf, files, manifestOf, tabs } from "./stores.ts";
 import type { FetchEvent } from "./worker.ts";
 
@@ -20,8 +20,6 @@ export async function answerFixedFile(event: FetchEvent, path: string): Promise<
   }
   if (stored !== undefined) return stored;
   if (manifest !== null && filesOf(manifest).includes(path)) return downloadForPage(path);
-  // Scripts and styles arrive as streams, so that the browser can compile them meanwhile.
-  if (event.request.destination === "") return fetchForPage(event.request.url);
   const response = await withRetries(() => fetch(event.request));
   return event.request.destination === "worker" ? copyOf(response) : response;
 }
@@ -55,15 +53,14 @@ const encoded = (path: string) => path.split("/").map(decodeURIComponent).map(en
  * out, and this header gives the document the same restrictions and its opaque origin.
  */
 export async function answerSandbox({ request }: FetchEvent, path: string): Promise<Response> {
-  const response = copyOf((await files.get(path)) ?? (await fetchForPage(request.url)));
+  const response = copyOf((await files.get(path)) ?? (await fetchSandbox(request.url)));
   response.headers.append("Content-Security-Policy", "sandbox allow-scripts");
   response.headers.delete("X-Frame-Options"); // a copy that is older than the host's rules for embeds would be refused in them
   return response;
 }
 
-/** Loads a file that a page is waiting for, without storing it. */
-async function fetchForPage(url: string): Promise<Response> {
+function fetchSandbox(url: string): Promise<WholeResponse> {
   const loading = fetchWhole(url);
   pauseStoring(loading);
-  return copyOf(await loading);
+  return loading;
 }

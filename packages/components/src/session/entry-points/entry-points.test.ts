@@ -48,9 +48,7 @@ test("sources include their dependencies", async () => {
 test("a failed request rejects, and the next call tries again", async () => {
   const entryPoints = open();
   isOffline = true;
-  await expect(entryPoints.codeOf(toy)).rejects.toThrow(
-    "The server answered 404 for https://course.example/doors.json",
-  );
+  await expect(entryPoints.codeOf(toy)).rejects.toThrow(/^https:\/\/course\.example\/doors\.json.* 404/);
   isOffline = false;
   expect(await entryPoints.codeOf(toy)).toHaveLength(1);
   isOffline = true;

@@ -1,5 +1,6 @@
 import { isCourseModule, mayImport } from "@lightcone/notebook/module-names";
 import type { EntryPointCode } from "@lightcone/sandbox";
+import { loadJson, loadText } from "../loading/files.ts";
 import type { Reference, ReferenceNames } from "./reference-names.ts";
 import type { CellSource } from "../result.ts";
 
@@ -33,7 +34,7 @@ export type Sources = Readonly<Record<string, string>>;
 
 /**
  * The entry points of packages that cells may import. Each is loaded once, when first needed; a failed
- * request rejects and is tried again at the next call.
+ * or hanging request rejects and is tried again at the next call.
  */
 export type EntryPoints = {
   /** The code of the entry points that these cells mention. */
@@ -53,17 +54,15 @@ export type EntryPoints = {
 };
 
 export function openEntryPoints(url: string): EntryPoints {
-  const loaded = new Map<string, Promise<unknown>>();
-  const load = <T>(address: string, read: (response: Response) => Promise<T>): Promise<T> => {
-    const known = loaded.get(address) as Promise<T> | undefined;
-    if (known !== undefined) return known;
-    const loading = fetched(address).then(read);
-    loaded.set(address, loading);
-    loading.catch(() => loaded.delete(address));
-    return loading;
+  // Only files that have arrived are kept. The loader decides whether a call joins a download, which may hang.
+  const loaded = new Map<string, unknown>();
+  const kept = async <T>(address: string, download: (address: string) => Promise<T>): Promise<T> => {
+    const content = loaded.get(address) ?? (await download(address));
+    if (!loaded.has(address)) loaded.set(address, content);
+    return loaded.get(address) as T;
   };
-  const json = <T>(address: string) => load(address, (response) => response.json() as Promise<T>);
-  const text = (address: string) => load(address, (response) => response.text());
+  const json = <T>(address: string) => kept(address, loadJson<T>);
+  const text = (address: string) => kept(address, loadText);
   const base = () => new URL(url, location.href);
   const at = (address: string) => new URL(address, base()).href;
   const index = () => json<Index>(base().href);
@@ -110,10 +109,4 @@ export function openEntryPoints(url: string): EntryPoints {
       address: at("../docs/"),
     }),
   };
-}
-
-async function fetched(address: string): Promise<Response> {
-  const response = await fetch(address);
-  if (!response.ok) throw new Error(`The server answered ${response.status} for ${address}.`);
-  return response;
 }
