@@ -1,13 +1,11 @@
 /**
- * A browser that translates a page replaces its text nodes with `font` elements. React still holds the old nodes: its updates would
- * be invisible, and removing one would throw. So the original text of an element returns just before React touches it, and the browser
- * can translate it again. Only translated nodes are changed, never a prototype.
+ * A browser that translates a page replaces its text nodes with elements, such as `font` or `ya-tr-span`.
+ * React still holds the old nodes: its updates would be invisible, and removing one would throw. So the original text of an
+ * element returns just before React touches it, and the browser can translate it again. No prototype is changed.
  */
 export function tolerateTranslation(root: Node): void {
   new MutationObserver((records) => {
-    const changes = new Map<Node, MutationRecord[]>();
-    for (const { target, addedNodes } of records)
-      for (const node of addedNodes) if (isFont(node)) changes.set(target, []);
+    const changes = new Map(translatedIn(records).map((parent): [Node, MutationRecord[]] => [parent, []]));
     if (changes.size === 0) return;
     const values = new Map<Node, string>(); // a translator may join neighboring texts first
     for (const record of records.reverse()) {
@@ -18,7 +16,16 @@ export function tolerateTranslation(root: Node): void {
   }).observe(root, { childList: true, characterDataOldValue: true, subtree: true });
 }
 
-const isFont = (node: Node) => node.nodeName === "FONT";
+/** The nodes that have lost a text and gained an element. If React did that itself, it never touches the text again, so nothing returns. */
+function translatedIn(records: readonly MutationRecord[]): Node[] {
+  const lostText = new Set<Node>();
+  const gainedElement = new Set<Node>();
+  for (const { target, addedNodes, removedNodes } of records) {
+    for (const node of removedNodes) if (node.nodeType === Node.TEXT_NODE) lostText.add(target);
+    for (const node of addedNodes) if (node.nodeType === Node.ELEMENT_NODE) gainedElement.add(target);
+  }
+  return [...lostText].filter((parent) => gainedElement.has(parent));
+}
 
 function childrenBefore(parent: Node, latestFirst: readonly MutationRecord[]): Node[] {
   const children: Node[] = [...parent.childNodes];
@@ -31,14 +38,13 @@ function childrenBefore(parent: Node, latestFirst: readonly MutationRecord[]): N
 const restorers = new WeakMap<Node, () => void>();
 
 function guard(parent: Node, before: readonly Node[], values: ReadonlyMap<Node, string>): void {
-  const fonts = [...parent.childNodes].filter((node) => isFont(node) && !before.includes(node));
+  const originals = new Set(before);
+  const added = [...parent.childNodes].filter((node) => !originals.has(node));
   const replacements = new Map<Node, ChildNode | undefined>();
-  let font = fonts[0];
+  let place = 0;
   for (const node of before) {
-    if (node.parentNode !== parent) replacements.set(node, font);
-    else
-      font =
-        fonts.find((each) => node.compareDocumentPosition(each) & Node.DOCUMENT_POSITION_FOLLOWING) ?? font;
+    if (node.parentNode !== parent) replacements.set(node, added[place]);
+    else while (place < added.length - 1 && precedes(added[place]!, node)) place += 1;
   }
   function restore() {
     for (const [node, replacement] of replacements) {
@@ -47,7 +53,7 @@ function guard(parent: Node, before: readonly Node[], values: ReadonlyMap<Node, 
       node.nodeValue = values.get(node) ?? node.nodeValue;
       replacement?.before(node);
     }
-    for (const each of fonts) each.remove();
+    for (const each of added) each.remove();
   }
   for (const node of replacements.keys()) {
     restorers.set(node, restore);
@@ -62,6 +68,9 @@ function guard(parent: Node, before: readonly Node[], values: ReadonlyMap<Node, 
   }
   Object.assign(parent, { removeChild, insertBefore });
 }
+
+const precedes = (node: Node, other: Node) =>
+  (node.compareDocumentPosition(other) & Node.DOCUMENT_POSITION_FOLLOWING) !== 0;
 
 /** Brings a replaced child back. False if that is impossible, because its translation is gone too. */
 function reattach(parent: Node, child: Node): boolean {

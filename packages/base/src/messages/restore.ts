@@ -28,10 +28,14 @@ export const restoreMessages = {
     importNow: "Import",
     cancel: "Cancel",
     imported: "Imported.",
+    importedUnsaved:
+      "Imported into this page, but not saved. Keep the file: you need it again on other pages, and after a reload.",
     undoImport: "Undo the import",
     undone: "The import was undone.",
     badFile: "This file cannot be imported:",
     moreProblems: "and {count} more.",
+    tooLarge:
+      "This file is larger than the limit of {megabytes} MB. Choose a receipt, or a file that “Export all saved work” created.",
     notRead: "The file could not be read as text in UTF-8. Choose it as it was downloaded.",
     noTasks:
       "The page could not load the course’s tasks, which a receipt needs. Go online, and choose the file again.",
@@ -50,6 +54,8 @@ export const restoreMessages = {
     otherCourse: "This receipt is from the course “{course}”, not “{own}”.",
     keepsCode: "“{title}” keeps its code. The receipt’s code is under “Other versions” there.",
     keepsAnswer: "Variant {number} of “{title}” has another answer in this browser, which stays.",
+    unknownTasks:
+      "This course does not have {total} of the receipt’s tasks, so their answers are left out: {tasks}",
     unknownTask: "This course has no task “{task}”, so its answer is left out.",
   },
 } as const;

@@ -1,14 +1,23 @@
 import type { workMessages } from "@lightcone/base";
 import { attemptsIn, practiceSlug, putAttempt } from "./saved-work/attempts.ts";
 import { choose, discard, reconcile, save, type Step } from "./saved-work/cell-steps.ts";
-import type { CellWork } from "./saved-work/cell-work.ts";
+import { isEdited, type CellWork } from "./saved-work/cell-work.ts";
 import { adopt, withMovedRows, withoutCell, type FormerLesson, type Heir } from "./saved-work/former-work.ts";
 import { createKeeper, type KeeperParts } from "./saved-work/keeper.ts";
 import { type PageLife, afterPause, type Later } from "./saved-work/page-life.ts";
+import { createSaveTimer } from "./saved-work/save-timer.ts";
 import { createStudentName, type StudentName } from "./saved-work/student-name.ts";
 import { createTrust, type Texts, type Trust } from "./saved-work/trust.ts";
 import { newId, type NewVersion, type Text } from "./saved-work/versions.ts";
-import { apply, noWork, type Change, type Json, type Version, type Work } from "./saved-work/work.ts";
+import {
+  apply,
+  noWork,
+  ofLesson,
+  type Change,
+  type Json,
+  type Version,
+  type Work,
+} from "./saved-work/work.ts";
 import type { WorkFile } from "./saved-work/work-file.ts";
 import type { LessonState } from "./lesson-state.ts";
 import type { Store } from "./store.ts";
@@ -20,7 +29,7 @@ export type InputOptions = { readonly isShown?: boolean };
 export type SavedWork = StudentName & {
   /** Which of the code may run unasked. */
   readonly trust: Trust;
-  /** The reader types in a cell. Saved after a pause in typing. */
+  /** The reader types in a cell. Saved within two seconds. */
   type(cell: string, source: string): void;
   /** The reader chooses the code of a cell. All other versions are kept but no longer shown. */
   choose(cell: string, text: Text): void;
@@ -32,7 +41,7 @@ export type SavedWork = StudentName & {
   keepAsAttempt(id: string, isRight: boolean): void;
   /** The reader has attempted a drill. The review asks missed ones again sooner. Never rejects. */
   practice(id: string, isRight: boolean): Promise<void>;
-  /** The reader moves an input, perhaps many times a second. Saved after a pause. Null restores the lesson's value. */
+  /** The reader moves an input, perhaps many times a second. Saved like typing. Null restores the lesson's value. */
   setInput(id: string, value: Json, options?: InputOptions): void;
   /** Whether an input has a value that is only shown. */
   isInputShown(id: string): boolean;
@@ -42,14 +51,14 @@ export type SavedWork = StudentName & {
   complete(id: string, receipt: Json): void;
   /** Saves all unsaved work now. */
   save(): void;
-  /** All saved work of every lesson. If the store cannot be read, only this lesson's work, from the page itself. */
+  /** All saved work of every lesson. If the store cannot be read, the work that this page has. */
   everything(): Promise<Work>;
   /** The saved versions of cells that the lesson does not have, also under its earlier slugs. */
   editsWithoutCell(): Promise<readonly Version[]>;
   /** An imported file, with the work on parts that this lesson has got from a former one as its own. */
   placed(file: WorkFile): WorkFile | Promise<WorkFile>;
-  /** Applies an import, which may change any lesson. Resolves when the store has accepted or refused it. */
-  change(changes: readonly Change[]): Promise<void>;
+  /** Applies an import, which may change any lesson. Resolves when the page shows it: to false if the store has refused it. */
+  change(changes: readonly Change[]): Promise<boolean>;
   /** Loads the saved work and starts to save. Returns a function that ends this. */
   attach(): () => void;
 };
@@ -83,7 +92,7 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
     formerLessons.map(({ slug }) => slug),
     parts.texts,
   );
-  let cancel = () => {};
+  const timer = createSaveTimer(saveAll, later);
   let hasLoaded = false;
   const answeredAt = new Map<string, number>();
   const changedInputs = new Set<string>();
@@ -122,7 +131,7 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
   }
 
   function saveAll() {
-    cancel();
+    timer.cancel();
     saveInputs();
     const cells = Object.entries(store.get().cells).filter(([, work]) => work.isUnsaved);
     applySteps(Object.fromEntries(cells.map(([cell, work]) => [cell, save(work, newVersion(cell))])));
@@ -138,10 +147,27 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
     return { lesson, edits: Object.keys(cells), answers: [...questions, ...Object.keys(inputs)] };
   };
 
+  /** The work that this page has without the store: what it shows, and what it could not save for any lesson. */
+  function workInPage(): Work {
+    const { cells, answers, done } = store.get();
+    const own = [...shownInputs].reduce((all, [id, value]) => withAnswer(all, id, value), answers);
+    const shown: Work = {
+      edits: Object.values(cells).flatMap(({ seen, others }) => [...seen, ...others]),
+      answers: Object.entries(own).map(([id, answer]) => ({
+        lesson,
+        id,
+        answer,
+        savedAt: answeredAt.get(id) ?? Date.now(),
+      })),
+      progress: Object.values(done),
+    };
+    return apply(shown, keeper.unconfirmed());
+  }
+
   /** The saved work on this lesson, with that which was stored under its earlier slugs. */
-  async function readWork(): Promise<Work> {
-    const earlier = await Promise.all(formerLessons.map(({ slug }) => keeper.read(slug)));
-    let work = await keeper.read(lesson); // last, so that it has everything that was saved in the meantime
+  async function readWork(read: (slug: string) => Work | Promise<Work>): Promise<Work> {
+    const earlier = await Promise.all(formerLessons.map(async ({ slug }) => read(slug)));
+    let work = await read(lesson); // last, so that it has everything that was saved in the meantime
     for (const [place, former] of formerLessons.entries()) {
       const changes = adopt(heir(), work, former, earlier[place]!, Date.now());
       if (changes.length === 0) continue;
@@ -151,11 +177,16 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
     return work;
   }
 
-  async function refresh() {
+  /** Shows the stored work. An import is shown even if the store cannot be read. */
+  async function refresh(imported: readonly Change[] = []) {
     try {
-      reconcileAll(await readWork());
+      reconcileAll(await readWork(keeper.read));
     } catch (cause) {
-      onTrouble({ failed: "read", cause });
+      if (imported.length > 0)
+        reconcileAll(await readWork((slug) => ofLesson(apply(workInPage(), imported), slug)));
+      // The warning about reading says that the page shows the lesson's own code.
+      const showsWork = hasLoaded || Object.values(store.get().cells).some(isEdited);
+      onTrouble({ failed: showsWork && keeper.isRefused() ? "write" : "read", cause });
     }
   }
 
@@ -190,8 +221,7 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
     type(cell, source) {
       if (workOf(cell) && source !== workOf(cell).source) trust.noteTyping(cell, workOf(cell), source);
       store.dispatch({ type: "edited", cell, source });
-      cancel();
-      cancel = later(saveAll);
+      timer.noteChange();
     },
     choose(cell, text) {
       trust.noteChoice(cell);
@@ -230,8 +260,7 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
         changedInputs.add(id);
       }
       showInput(id, value);
-      cancel();
-      cancel = later(saveAll);
+      timer.noteChange();
     },
     complete(id, receipt) {
       const { answers, done } = store.get();
@@ -242,7 +271,7 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
     save: saveAll,
     everything() {
       saveAll();
-      return keeper.read().catch(() => onScreen(lesson, store.get()));
+      return keeper.read().catch(workInPage);
     },
     async editsWithoutCell() {
       const slugs = [lesson, ...formerLessons.map(({ slug }) => slug)];
@@ -254,7 +283,9 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
     async change(changes) {
       trust.noteImport(changes);
       await keeper.keep(changes);
-      await refresh();
+      const isSaved = !keeper.isRefused();
+      await refresh(changes);
+      return isSaved;
     },
     attach() {
       const endListening = keeper.listen((lessons) => {
@@ -271,16 +302,6 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
         leave();
       };
     },
-  };
-}
-
-/** The work on the lesson that this page has. */
-function onScreen(lesson: string, { cells, answers, done }: LessonState): Work {
-  const savedAt = Date.now();
-  return {
-    edits: Object.values(cells).flatMap(({ seen, others }) => [...seen, ...others]),
-    answers: Object.entries(answers).map(([id, answer]) => ({ lesson, id, answer, savedAt })),
-    progress: Object.values(done),
   };
 }
 

@@ -20,7 +20,8 @@ export type ImportFormProps = {
   readonly everything: () => Promise<Work>;
   /** Gives the work on a former lesson to the lesson that has its parts today. */
   readonly placed: (file: WorkFile) => WorkFile | Promise<WorkFile>;
-  readonly change: (changes: readonly Change[]) => Promise<void>;
+  /** Resolves to false if the browser has not saved the changes. */
+  readonly change: (changes: readonly Change[]) => Promise<boolean>;
   readonly onClose: () => void;
 };
 
@@ -33,7 +34,7 @@ type Stage =
       readonly kept: Work;
       readonly remarks: readonly string[];
     }
-  | { readonly at: "imported"; readonly undo: readonly Change[] }
+  | { readonly at: "imported"; readonly isSaved: boolean; readonly undo: readonly Change[] }
   | { readonly at: "undone" };
 
 /** A preview of an import. The reader decides about everything that differs from the saved work. */
@@ -55,7 +56,9 @@ export function ImportForm({ file, everything, placed, change, onClose }: Import
 
   const carryOut = (plan: ImportPlan, kept: Work) => {
     const changes = importChanges(plan, theirs);
-    void change(changes).then(() => setStage({ at: "imported", undo: inverse(kept, changes) }));
+    void change(changes).then((isSaved) =>
+      setStage({ at: "imported", isSaved, undo: inverse(kept, changes) }),
+    );
   };
   return (
     <section className="lc-panel" {...t.mark()} ref={box} tabIndex={-1} aria-labelledby={title}>
@@ -68,7 +71,7 @@ export function ImportForm({ file, everything, placed, change, onClose }: Import
       <div role="status">
         {stage.at === "reading" && <p>{common.node("loading")}</p>}
         {stage.at === "refused" && <Problems {...stage} />}
-        {stage.at === "imported" && <p>{t.node("imported")}</p>}
+        {stage.at === "imported" && <p>{t.node(stage.isSaved ? "imported" : "importedUnsaved")}</p>}
         {stage.at === "undone" && <p>{t.node("undone")}</p>}
       </div>
       {stage.at === "planned" && (

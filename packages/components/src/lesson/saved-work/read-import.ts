@@ -7,12 +7,16 @@ import type { Work } from "../../session/saved-work/work.ts";
 import { readWorkFile, type Refused } from "../../session/saved-work/work-file.ts";
 import { loadJson } from "../../session/loading/files.ts";
 
+/** Far above any real export: edits of all cells, exercises and labs of our course make a few megabytes. */
+const mostMegabytes = 100;
+
 /** The work in an export or a receipt, or the reasons why the file cannot be imported. */
 export async function readImport(
   file: Blob,
   kept: Work,
   t: Translator<typeof restoreMessages>,
 ): Promise<ReceiptWork | Refused> {
+  if (file.size > mostMegabytes * 1e6) return { problems: [t("tooLarge", { megabytes: mostMegabytes })] };
   const text = await textOf(file).catch(() => null);
   if (text === null) return { problems: [t("notRead")] };
   const receipt = readReceipt(text, t);

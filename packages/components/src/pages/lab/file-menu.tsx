@@ -94,7 +94,7 @@ function withFile({ currentTarget }: ChangeEvent<HTMLInputElement>, take: (file:
 
 async function readAnswer(file: File, lab: string): Promise<ReturnType<typeof answerInFile>> {
   if (file.size > mostAnswerBytes)
-    return `${file.name} is too large for an answer. Choose your TypeScript file.`;
+    return `${file.name} is too large for an answer, which may have ${mostAnswerBytes / 1e3} kB. Choose your TypeScript file.`;
   const buffer = await file.arrayBuffer().catch(() => null);
   if (buffer === null) return `${file.name} cannot be read. Choose it again.`;
   return answerInFile(file.name, new TextDecoder(encodingOf(new Uint8Array(buffer))).decode(buffer), lab);

@@ -4,6 +4,7 @@ import { useEffect, useState, type ReactNode } from "react";
 import { WorkTransfer } from "../../lesson/saved-work/work-transfer.tsx";
 import type { Urls } from "../../session/lesson.ts";
 import { itemsOf, lessonsNamed, visitedLessons, type ReviewPart } from "../../session/review/items.ts";
+import type { SavedWork } from "../../session/saved-work.ts";
 import type { Work } from "../../session/saved-work/work.ts";
 import { AnotherLook } from "./another-look.tsx";
 import { ChooseLessons } from "./choose-lessons.tsx";
@@ -118,7 +119,7 @@ export function Review({ urls, parts, place, keyPoints, problems }: Props) {
 
 const queryFor = (slugs: readonly string[]) => (slugs.length > 0 ? `?lessons=${slugs.join(",")}` : "");
 
-function Backup({ work, change }: { readonly work: Work } & Pick<ReturnType<typeof useWork>, "change">) {
+function Backup({ work, change }: { readonly work: Work } & Pick<SavedWork, "change">) {
   const t = useMessages(reviewMessages);
   const common = useMessages(cellMessages);
   const [trouble, setTrouble] = useState<ReactNode>(null);

@@ -35,9 +35,10 @@ export function useWork() {
     setWork((known) => apply(known ?? noWork, changes));
     return keeper.keep(changes);
   }
-  function importChanges(changes: readonly Change[]): Promise<void> {
+  async function importChanges(changes: readonly Change[]): Promise<boolean> {
     createTrust(practiceSlug, [], place.texts).noteImport(changes);
-    return change(changes);
+    await change(changes);
+    return !keeper.isRefused();
   }
   return { work, isRefused, change, importChanges };
 }

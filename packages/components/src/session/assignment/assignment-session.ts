@@ -121,7 +121,8 @@ export function createAssignmentSession(assignment: AssignmentData, version: str
 
   /** The lessons of one page do not hear each other, so each gets the changes. Writing them twice is harmless. */
   async function change(changes: readonly Change[]) {
-    await Promise.all(followed.map(({ savedWork }) => savedWork.change(changes)));
+    const areSaved = await Promise.all(followed.map(({ savedWork }) => savedWork.change(changes)));
+    return areSaved.every(Boolean);
   }
 
   return {

@@ -1,7 +1,8 @@
-/** Saves the open notebook after every pause, and follows what other tabs save. */
+/** Saves the open notebook while the reader works, and follows what other tabs save. */
 import { edit, reconcile, save } from "../saved-work/cell-steps.ts";
 import { untouched } from "../saved-work/cell-work.ts";
 import { afterPause, type Later, type PageLife } from "../saved-work/page-life.ts";
+import { createSaveTimer } from "../saved-work/save-timer.ts";
 import { shelfSlug } from "../saved-work/shelf-slug.ts";
 import { isLive, newId, put, remove } from "../saved-work/versions.ts";
 import type { Version } from "../saved-work/work.ts";
@@ -43,7 +44,7 @@ export function createAutosave(draft: DraftStore, parts: AutosaveParts): Autosav
   let work = reconcile(untouched(""), versions, true);
   /** The text of the notebook when it was last saved or opened. */
   let known = storedText(draft.content());
-  let cancel = () => {};
+  const timer = createSaveTimer(saveChanges, later);
   const tell = () => onSaved({ id: work.seen.length > 0 ? id : null, others: work.others.length });
 
   function write(text: string) {
@@ -55,7 +56,7 @@ export function createAutosave(draft: DraftStore, parts: AutosaveParts): Autosav
   }
 
   function saveChanges() {
-    cancel();
+    timer.cancel();
     const text = storedText(draft.content());
     if (text !== known) write(text);
   }
@@ -95,10 +96,7 @@ export function createAutosave(draft: DraftStore, parts: AutosaveParts): Autosav
         shelf.leave();
       };
       const ends = [
-        draft.subscribe(() => {
-          cancel();
-          cancel = later(saveChanges);
-        }),
+        draft.subscribe(timer.noteChange),
         shelf.listen((lessons) => void (lessons.includes(shelfSlug) && refresh())),
         page.watch({ left: leave, seen: () => void refresh() }),
       ];

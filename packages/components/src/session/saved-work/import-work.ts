@@ -4,7 +4,7 @@ import { gameCellOf } from "./game-progress.ts";
 import { readingSlug } from "./reading.ts";
 import { isStudentName, studentNameIn } from "./student-name.ts";
 import { byAge, decide, isLive, put, type NewVersion } from "./versions.ts";
-import { type Answer, type Change, keyOf, rowOf, type Version, type Work } from "./work.ts";
+import { type Answer, type Change, type Done, keyOf, rowOf, type Version, type Work } from "./work.ts";
 import type { WorkFile } from "./work-file.ts";
 
 /** Work that differs in the file: the reader decides. Code that is not chosen is kept aside. */
@@ -29,15 +29,18 @@ export type ImportPlan = {
 };
 
 export function planImport(kept: Work, file: WorkFile, newId: () => string): ImportPlan {
-  const edits = cellsOf(file.edits).map((theirs) => planCell(kept.edits, theirs, newId));
+  const keptCells = cellsOf(kept.edits);
+  const edits = [...cellsOf(file.edits)].map(([name, theirs]) =>
+    planCell(keptCells.get(name) ?? [], theirs, newId),
+  );
   // A term of practice makes thousands of rows.
-  const nameOf = (row: Answer) => JSON.stringify(keyOf(row));
+  const nameOf = (row: Answer | Done) => JSON.stringify(keyOf(row));
   const keptAnswers = new Map(kept.answers.map((row) => [nameOf(row), row]));
   const answers = file.answers.map((theirs) => planAnswer(keptAnswers.get(nameOf(theirs)), theirs));
-  const progress = file.progress.flatMap((theirs): Change[] => {
-    const isDone = kept.progress.some(({ lesson, id }) => lesson === theirs.lesson && id === theirs.id);
-    return isDone ? [] : [{ kind: "progress", put: theirs }];
-  });
+  const done = new Set(kept.progress.map(nameOf));
+  const progress = file.progress
+    .filter((row) => !done.has(nameOf(row)))
+    .map((row): Change => ({ kind: "progress", put: row }));
   const games = progress.filter((change) => gameCellOf(rowOf(change).id) !== null).length;
   const newAnswers = answers.flatMap(({ additions }) => additions);
   const readings = newAnswers.filter((change) => rowOf(change).lesson === readingSlug).length;
@@ -67,25 +70,26 @@ type Plan = { readonly additions: readonly Change[]; readonly dispute: Dispute |
 
 type FileVersion = WorkFile["edits"][number];
 
-/** The versions of a file, grouped by cell, newest first. */
-function cellsOf(edits: readonly FileVersion[]): FileVersion[][] {
-  const cells = new Map<string, FileVersion[]>();
+/** Versions, grouped by cell, newest first. */
+function cellsOf<Row extends FileVersion>(edits: readonly Row[]): Map<string, Row[]> {
+  const cells = new Map<string, Row[]>();
   for (const edit of [...edits].sort((a, b) => b.savedAt - a.savedAt)) {
     const name = JSON.stringify([edit.lesson, edit.cell]);
-    cells.set(name, [...(cells.get(name) ?? []), edit]);
+    if (!cells.has(name)) cells.set(name, []);
+    cells.get(name)!.push(edit);
   }
-  return [...cells.values()];
+  return cells;
 }
 
 function planCell(edits: readonly Version[], theirs: readonly FileVersion[], newId: () => string): Plan {
   const { lesson, cell } = theirs[0]!;
-  const kept = edits.filter((version) => version.lesson === lesson && version.cell === cell).sort(byAge);
+  const kept = [...edits].sort(byAge);
   const isKept = ({ source }: FileVersion) => kept.some((version) => version.source === source);
   const [shown] = theirs.filter(({ isAside }) => !isAside);
   // The file may contain versions from two tabs. The older one is kept aside.
+  const known = new Set([shown, ...kept].map((version) => version?.source));
   const aside = theirs
-    .filter((version, place) => version !== shown && theirs.findIndex(sameAs(version)) === place)
-    .filter((version) => !isKept(version) && version.source !== shown?.source)
+    .filter(({ source }) => !known.has(source) && known.add(source))
     .map((version) => put({ ...version, id: newId(), isAside: true }));
   if (shown === undefined || isKept(shown)) return { additions: aside, dispute: null };
 
@@ -105,8 +109,6 @@ function planCell(edits: readonly Version[], theirs: readonly FileVersion[], new
   };
   return { additions: aside, dispute };
 }
-
-const sameAs = (version: FileVersion) => (other: FileVersion) => other.source === version.source;
 
 function planAnswer(mine: Answer | undefined, theirs: Answer): Plan {
   const take: Change = { kind: "answers", put: theirs };

@@ -11,6 +11,10 @@ export type Keeper = {
    * read.
    */
   read(lesson?: string): Promise<Work>;
+  /** The changes that the store has refused, or has not answered yet. */
+  unconfirmed(): readonly Change[];
+  /** Whether the store has refused the last write. */
+  isRefused(): boolean;
   /** The page may close at any moment: notes unconfirmed changes in the journal for the next page. */
   leave(): void;
   /** Writes the changes that closed pages left in the journal. */
@@ -31,6 +35,7 @@ export function createKeeper({ store, tabs, journal, onOutcome }: KeeperParts): 
   /** Changes that the store has not confirmed yet. */
   let unconfirmed: readonly Change[] = [];
   let underWay = 0;
+  let isRefused = false;
   /** Removes journal notes, including this page's, once the store has their changes. */
   let forgetNotes = () => {};
 
@@ -42,11 +47,14 @@ export function createKeeper({ store, tabs, journal, onOutcome }: KeeperParts): 
     underWay += 1;
     try {
       await (await store()).write(batch);
-      unconfirmed = unconfirmed.filter((change) => !batch.includes(change));
+      isRefused = false;
+      const written = new Set(batch);
+      unconfirmed = unconfirmed.filter((change) => !written.has(change));
       if (unconfirmed.length === 0) forgetNotes();
       onOutcome(null);
       tabs.tell([...new Set(batch.map((change) => rowOf(change).lesson))]);
     } catch (cause) {
+      isRefused = true;
       onOutcome(cause);
     } finally {
       underWay -= 1;
@@ -65,6 +73,8 @@ export function createKeeper({ store, tabs, journal, onOutcome }: KeeperParts): 
   return {
     keep,
     read,
+    unconfirmed: () => unconfirmed,
+    isRefused: () => isRefused,
     leave() {
       if (unconfirmed.length === 0) return;
       journal.note(unconfirmed);

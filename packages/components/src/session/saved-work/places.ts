@@ -5,8 +5,8 @@ import type { KeeperParts, WorkStore } from "./keeper.ts";
 import { broadcastTabs } from "./tabs.ts";
 import type { Texts } from "./trust.ts";
 import { newId } from "./versions.ts";
-import { apply, noWork } from "./work.ts";
 import { onDemand } from "../loading/loader.ts";
+import { apply, noWork, ofLesson } from "./work.ts";
 
 export type Place = Omit<KeeperParts, "onOutcome"> & { readonly texts?: Texts };
 
@@ -22,15 +22,7 @@ export const inBrowser = (): Place => ({
 export function inMemory(): Place {
   let work = noWork;
   const store: WorkStore = {
-    async read(lesson) {
-      const isWanted = (row: { readonly lesson: string }) => lesson === undefined || row.lesson === lesson;
-      const { edits, answers, progress } = work;
-      return {
-        edits: edits.filter(isWanted),
-        answers: answers.filter(isWanted),
-        progress: progress.filter(isWanted),
-      };
-    },
+    read: async (lesson) => (lesson === undefined ? work : ofLesson(work, lesson)),
     write: async (changes) => void (work = apply(work, changes)),
   };
   return {

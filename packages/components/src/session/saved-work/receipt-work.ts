@@ -25,7 +25,7 @@ type CodeTask = {
   readonly start: string;
 };
 
-/** The reader sees the remarks before the import. They name everything that it leaves out. */
+/** The reader sees the remarks before the import. They say what it leaves out. */
 export type ReceiptWork = { readonly file: WorkFile; readonly remarks: readonly string[] };
 
 export function workInReceipt(
@@ -40,7 +40,11 @@ export function workInReceipt(
   const { student = "", course = tasks.course } = receipt;
   const name = student === "" ? [] : [{ ...nameRow, answer: student, savedAt: now }];
   const own = studentNameIn(kept.answers);
-  const remarks = [...code.remarks, ...tries.remarks];
+  const remarks = [
+    ...aboutUnknown([...code.unknown, ...tries.unknown], t),
+    ...code.remarks,
+    ...tries.remarks,
+  ];
   if (student !== "" && own !== "" && plainName(own) !== plainName(student))
     remarks.unshift(t("otherStudent", { student, own }));
   // A receipt has no id of its course, and a title may change.
@@ -49,6 +53,16 @@ export function workInReceipt(
     file: { edits: code.rows, answers: [...name, ...tries.rows], progress: [] },
     remarks: [...new Set(remarks)],
   };
+}
+
+const mostNamedTasks = 5;
+
+/** One remark for all tasks that the course does not have. */
+function aboutUnknown(names: readonly string[], t: Translator<typeof restoreMessages>): string[] {
+  const tasks = [...new Set(names)];
+  if (tasks.length <= 1) return tasks.map((task) => t("unknownTask", { task }));
+  const named = tasks.length > mostNamedTasks ? [...tasks.slice(0, mostNamedTasks), "…"] : tasks;
+  return [t("unknownTasks", { total: { grouped: tasks.length }, tasks: named.join(", ") })];
 }
 
 function codeOf(
@@ -65,17 +79,18 @@ function codeOf(
   );
   const rows: Omit<Version, "id">[] = [];
   const remarks: string[] = [];
+  const unknown: string[] = [];
   // If a cell gets several versions, the import shows the first.
   for (const { lesson, exercise, answer: source } of [...answers, ...used]) {
     const task = findTask(code, lesson, exercise);
-    if (task === undefined) remarks.push(t("unknownTask", { task: `${lesson}/${exercise}` }));
+    if (task === undefined) unknown.push(`${lesson}/${exercise}`);
     else if (source !== task.start) {
       const isAside = staysAside(task, source, kept);
       if (isAside) remarks.push(t("keepsCode", { title: task.title }));
       rows.push({ lesson: task.slug, cell: task.id, source, original: task.start, savedAt, isAside });
     }
   }
-  return { rows, remarks };
+  return { rows, remarks, unknown };
 }
 
 /** An exercise may have a new id, or may have moved to another lesson. All labs have the same id. */
@@ -113,6 +128,7 @@ function triesOf(
     .map(({ id, answer }) => [id, answer] as const);
   const rows: Answer[] = [];
   const remarks: string[] = [];
+  const unknown: string[] = [];
   for (const { lesson, drill: id, tries } of receipt.drills) {
     const drill = drills.find(
       (each) =>
@@ -121,7 +137,7 @@ function triesOf(
         [each.slug, ...each.formerSlugs].includes(lesson),
     );
     if (drill === undefined) {
-      remarks.push(t("unknownTask", { task: `${lesson}/${id}` }));
+      unknown.push(`${lesson}/${id}`);
       continue;
     }
     const own = triesIn(saved, drill.assignment, drill);
@@ -139,5 +155,5 @@ function triesOf(
         remarks.push(t("keepsAnswer", { number: given.number, title: drill.title }));
     }
   }
-  return { rows, remarks };
+  return { rows, remarks, unknown };
 }

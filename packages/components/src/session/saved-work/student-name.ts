@@ -1,6 +1,6 @@
 /** The reader's name, which the page writes into receipts for a class. It is saved once for all lessons. */
 import type { Keeper } from "./keeper.ts";
-import type { Answer, Change } from "./work.ts";
+import { apply, noWork, type Answer, type Change } from "./work.ts";
 
 export type StudentName = {
   /** The name that the reader entered last; "" if there is none. */
@@ -21,20 +21,13 @@ export function studentNameIn(answers: readonly Answer[]): string {
   return typeof answer === "string" ? answer : "";
 }
 
-export function createStudentName({ keep, read }: Pick<Keeper, "keep" | "read">): StudentName {
-  /** The name of this visit, in case the browser refuses to store it. */
-  let entered = "";
+export function createStudentName({ keep, read, unconfirmed }: Keeper): StudentName {
   return {
     async studentName() {
-      try {
-        const { answers } = await read(nameRow.lesson);
-        return studentNameIn(answers);
-      } catch {
-        return entered;
-      }
+      const { answers } = await read(nameRow.lesson).catch(() => apply(noWork, unconfirmed()));
+      return studentNameIn(answers);
     },
     rememberStudentName(name) {
-      entered = name;
       const put: Answer = { ...nameRow, answer: name, savedAt: Date.now() };
       const change: Change = name === "" ? { kind: "answers", remove: put } : { kind: "answers", put };
       void keep([change]);

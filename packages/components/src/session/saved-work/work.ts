@@ -51,6 +51,15 @@ export type Work = { readonly [K in Kind]: readonly Rows[K][] };
 
 export const noWork: Work = { edits: [], answers: [], progress: [] };
 
+export function ofLesson({ edits, answers, progress }: Work, lesson: string): Work {
+  const isWanted = (row: Rows[Kind]) => row.lesson === lesson;
+  return {
+    edits: edits.filter(isWanted),
+    answers: answers.filter(isWanted),
+    progress: progress.filter(isWanted),
+  };
+}
+
 /** Stores a row, replacing the one with the same key, or removes it. */
 export type Change = {
   [K in Kind]: { readonly kind: K; readonly put: Rows[K] } | { readonly kind: K; readonly remove: Rows[K] };
@@ -97,6 +106,8 @@ const nameOf = (change: Change) => JSON.stringify([change.kind, ...keyOf(rowOf(c
  */
 export function withoutShortLived(changes: readonly Change[]): Change[] {
   const removed = new Set(changes.flatMap((change) => ("remove" in change ? [nameOf(change)] : [])));
-  const shortLived = changes.filter((change) => "put" in change && removed.has(nameOf(change))).map(nameOf);
-  return changes.filter((change) => change.kind !== "edits" || !shortLived.includes(nameOf(change)));
+  const shortLived = new Set(
+    changes.filter((change) => "put" in change && removed.has(nameOf(change))).map(nameOf),
+  );
+  return changes.filter((change) => change.kind !== "edits" || !shortLived.has(nameOf(change)));
 }

@@ -30,10 +30,14 @@ export const restore = shipped(restoreMessages, {
     importNow: "Importieren",
     cancel: "Abbrechen",
     imported: "Importiert.",
+    importedUnsaved:
+      "In diese Seite importiert, aber nicht gespeichert. Behalte die Datei: Auf anderen Seiten und nach dem Neuladen brauchst du sie wieder.",
     undoImport: "Import rückgängig machen",
     undone: "Der Import wurde rückgängig gemacht.",
     badFile: "Diese Datei lässt sich nicht importieren:",
     moreProblems: { one: "und {count} weiteres.", other: "und {count} weitere." },
+    tooLarge:
+      "Diese Datei überschreitet die Grenze von {megabytes} MB. Wähle einen Beleg oder eine Datei aus „Gespeicherte Arbeit exportieren“.",
     notRead:
       "Die Datei ließ sich nicht als Text in UTF-8 lesen. Wähle sie so, wie du sie heruntergeladen hast.",
     noTasks:
@@ -56,6 +60,8 @@ export const restore = shipped(restoreMessages, {
       "Der Code von „{title}“ bleibt unverändert. Den Code aus dem Beleg findest du dort unter „Andere Fassungen“.",
     keepsAnswer:
       "Variante {number} von „{title}“ wurde in diesem Browser anders beantwortet. Diese Antwort bleibt.",
+    unknownTasks:
+      "Dieser Kurs hat {total} der Aufgaben nicht, deshalb werden die Antworten darauf ausgelassen: {tasks}",
     unknownTask: "Dieser Kurs hat keine Aufgabe „{task}“, deshalb wird die Antwort darauf ausgelassen.",
   },
   es: {
@@ -88,10 +94,14 @@ export const restore = shipped(restoreMessages, {
     importNow: "Importar",
     cancel: "Cancelar",
     imported: "Importado.",
+    importedUnsaved:
+      "Importado en esta página, pero sin guardar. Conserva el archivo: lo necesitarás de nuevo en otras páginas y después de recargar.",
     undoImport: "Deshacer la importación",
     undone: "Se deshizo la importación.",
     badFile: "No se puede importar este archivo:",
     moreProblems: "y {count} más.",
+    tooLarge:
+      "Este archivo supera el límite de {megabytes} MB. Elige un comprobante o un archivo creado con «Exportar todo el trabajo guardado».",
     notRead: "No se pudo leer el archivo como texto en UTF-8. Elígelo tal como lo descargaste.",
     noTasks:
       "La página no pudo cargar los ejercicios del curso, necesarios para leer un comprobante. Conéctate y vuelve a elegir el archivo.",
@@ -111,6 +121,7 @@ export const restore = shipped(restoreMessages, {
     otherCourse: "Este comprobante es del curso «{course}», no de «{own}».",
     keepsCode: "«{title}» conserva su código. El del comprobante está allí, en «Otras versiones».",
     keepsAnswer: "La variante {number} de «{title}» tiene otra respuesta en este navegador, que se conserva.",
+    unknownTasks: "En este curso no existen {total} de las tareas, así que se omiten sus respuestas: {tasks}",
     unknownTask: "En este curso no existe «{task}», así que se omite su respuesta.",
   },
 });
