@@ -8,6 +8,7 @@ import { preload } from "react-dom";
 import { address } from "../src/address.ts";
 import { assetAddress } from "../src/assets.ts";
 import { course } from "../src/content.ts";
+import { errorTexts } from "../src/error-texts.ts";
 import { mediaType } from "../src/media-type.ts";
 import { origin, previewImages } from "../src/origin.ts";
 import { themeScript } from "../src/theme-script.ts";
@@ -111,7 +112,8 @@ export default async function Layout({ children }: { children: ReactNode }) {
             )}
           />
         )}
-        {style !== "" && <style dangerouslySetInnerHTML={{ __html: style }} />}
+        {translation && <meta name="error-texts" content={JSON.stringify(errorTexts(translation))} />}
+        {style !== "" && <style data-course-theme dangerouslySetInnerHTML={{ __html: style }} />}
       </head>
       <body lang="en" dir="ltr">
         {translation ? (

@@ -13,6 +13,7 @@ import { inLanguage } from "./language.ts";
 import { textId } from "./text-id.ts";
 import { PlanBar } from "./plans/plan-bar.tsx";
 import { plansOf } from "./plans/plans.ts";
+import { ErrorBoundary } from "@lightcone/components/error-boundary";
 
 /** The colon keeps this id apart from the anchors of a lesson. */
 const linksId = "site:links";
@@ -50,7 +51,9 @@ export async function Frame({
     .replaceAll("{path}", encodeURIComponent(path));
   return (
     <>
-      <Framed />
+      <ErrorBoundary>
+        <Framed />
+      </ErrorBoundary>
       <a className="skip" href={`#${hasContents ? textId : "main"}`}>
         {t.node("skip")}
       </a>
@@ -59,9 +62,11 @@ export async function Frame({
           <Logo {...theme} />
           <span {...inLanguage(read.language)}>{name}</span>
         </a>
-        <Search base={address("/").slice(0, -1)} />
+        <ErrorBoundary>
+          <Search base={address("/").slice(0, -1)} />
+        </ErrorBoundary>
         <nav {...t.label("course")}>
-          {menu}
+          <ErrorBoundary>{menu}</ErrorBoundary>
           <button type="button" className="menu-button" popoverTarget={linksId}>
             {t.node("menu")}
           </button>
@@ -79,9 +84,13 @@ export async function Frame({
             <a href={address("/docs/")}>{t.node("docs")}</a>
           </div>
         </nav>
-        <ThemeChoice />
+        <ErrorBoundary>
+          <ThemeChoice />
+        </ErrorBoundary>
       </header>
-      <PlanBar plans={plansOf(read)} path={path} translation={read.translation} />
+      <ErrorBoundary>
+        <PlanBar plans={plansOf(read)} path={path} translation={read.translation} />
+      </ErrorBoundary>
       {/* With a `tabIndex`, this would take the focus from a screen reader's cursor, and Tab would start at the top. */}
       <main id="main" {...mark}>
         {children}

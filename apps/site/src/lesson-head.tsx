@@ -8,6 +8,7 @@ import { inLanguage } from "./language.ts";
 import { formerSlugs } from "./moved.tsx";
 import { lessonPath } from "./pages.ts";
 import { LessonTime, LessonTimeParts } from "./time-notes.tsx";
+import { ErrorBoundary } from "@lightcone/components/error-boundary";
 
 type Props = { readonly course: ReadCourse; readonly part: string; readonly lesson: LessonIR };
 
@@ -31,11 +32,14 @@ export function LessonHead({ course, part, lesson }: Props) {
             <LessonTime lesson={lesson} translation={course.translation} /> ·{" "}
             {exercises.length > 0 && (
               <>
-                <LessonProgress
-                  lesson={slug}
-                  former={formerSlugs(course, lesson)}
-                  exercises={exercises.map(({ id }) => id)}
-                />
+                <ErrorBoundary fallback={null}>
+                  {" "}
+                  <LessonProgress
+                    lesson={slug}
+                    former={formerSlugs(course, lesson)}
+                    exercises={exercises.map(({ id }) => id)}
+                  />
+                </ErrorBoundary>
                 {" · "}
               </>
             )}
@@ -62,8 +66,10 @@ export function LessonHead({ course, part, lesson }: Props) {
             </p>
           </div>
         </details>
-        <PresentButton />
-        <Shortcuts />
+        <ErrorBoundary>
+          <PresentButton />
+          <Shortcuts />
+        </ErrorBoundary>
       </div>
     </header>
   );

@@ -5,6 +5,7 @@ import { inListOrder, type Heading, type Mention } from "@lightcone/lessons";
 import type { ReactNode } from "react";
 import { address } from "./address.ts";
 import type { ReferenceData } from "./content.ts";
+import { ErrorBoundary } from "@lightcone/components/error-boundary";
 
 type Bound = { readonly id: string; readonly children?: ReactNode };
 
@@ -74,7 +75,9 @@ export function LessonReferences({
         definitions={named("Term").map((id) => data.definitions.get(id)!)}
       />
       <grammar.ClaimCards claims={named("Claim").map((id) => data.claims.get(id)!)} />
-      <grammar.Cards />
+      <ErrorBoundary>
+        <grammar.Cards />
+      </ErrorBoundary>
     </>
   );
 }

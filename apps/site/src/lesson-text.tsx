@@ -22,6 +22,7 @@ import { textElements } from "./text-elements.tsx";
 import { inLanguage } from "./language.ts";
 import { textId } from "./text-id.ts";
 import { LessonLanguage } from "./lesson-language.tsx";
+import { ErrorBoundary } from "@lightcone/components/error-boundary";
 
 /**
  * The text of a lesson or a guide, with the code and the recorded output of its cells. The MDX is compiled and evaluated here, on the server, so
@@ -103,7 +104,11 @@ export async function LessonText({
         tellsOfWork={!isOpening && hasWork(lesson)}
       >
         {own.style}
-        {hasSlides && <grammar.Slides />}
+        {hasSlides && (
+          <ErrorBoundary>
+            <grammar.Slides />
+          </ErrorBoundary>
+        )}
         <div
           className={isOpening ? "opening" : "prose"}
           id={textId}
@@ -131,7 +136,11 @@ export async function LessonText({
             data={data}
             translation={lesson.translation}
           />
-          {lesson.isGuide && <grammar.CutEdits />}
+          {lesson.isGuide && (
+            <ErrorBoundary>
+              <grammar.CutEdits />
+            </ErrorBoundary>
+          )}
           <Attribution reuse={lesson.reuse} />
         </div>
       </grammar.Notebook>

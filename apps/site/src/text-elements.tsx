@@ -6,6 +6,7 @@ import { address } from "./address.ts";
 import type { ReferenceData } from "./content.ts";
 import { boundTo } from "./lesson-references.tsx";
 import { Mermaid } from "./mermaid/mermaid.tsx";
+import { ErrorBoundary } from "@lightcone/components/error-boundary";
 
 /** Only pages with a diagram name this file. */
 const mermaidScript = new URL("mermaid/dist/mermaid.min.js", import.meta.url).pathname;
@@ -34,7 +35,11 @@ export const textElements = (data: ReferenceData, translation?: Translation) => 
   audio: player("audio"),
   video: player("video"),
   track: player("track"),
-  MermaidBlock: ({ source }: { source: string }) => <Mermaid source={source} script={mermaidScript} />,
+  MermaidBlock: ({ source }: { source: string }) => (
+    <ErrorBoundary>
+      <Mermaid source={source} script={mermaidScript} />
+    </ErrorBoundary>
+  ),
 });
 
 const translated = <Props extends Translated>(

@@ -63,6 +63,7 @@ export { editingMessages } from "./messages/editing.ts";
 export { embedMessages } from "./messages/embed.ts";
 export { examMessages } from "./messages/exam.ts";
 export { exerciseMessages } from "./messages/exercise.ts";
+export { failureMessages } from "./messages/failure.ts";
 export { feedbackMessages } from "./messages/feedback.ts";
 export { figureMessages } from "./messages/figure.ts";
 export { gameMessages } from "./messages/game.ts";

@@ -1,6 +1,7 @@
 import { cells } from "./examples/lesson.ts";
 import { initialState } from "../src/session/lesson-state.ts";
 import { createSavedWork, type Trouble } from "../src/session/saved-work.ts";
+import type { Later } from "../src/session/saved-work/page-life.ts";
 import { createStore } from "../src/session/store.ts";
 import type { fakeBrowser } from "./fake-browser.ts";
 
@@ -11,8 +12,12 @@ export async function settled() {
 
 let ids = 0;
 
-/** Opens the example lesson in a tab of a fake browser. */
-export function openSavedWork(browser: ReturnType<typeof fakeBrowser>, lesson = cells) {
+/** Opens the example lesson in a tab of a fake browser. Without `later`, the test saves explicitly. */
+export function openSavedWork(
+  browser: ReturnType<typeof fakeBrowser>,
+  lesson = cells,
+  later: Later = () => () => {},
+) {
   const tab = browser.openTab();
   const store = createStore(initialState(lesson));
   const troubles: Trouble[] = [];
@@ -29,7 +34,7 @@ export function openSavedWork(browser: ReturnType<typeof fakeBrowser>, lesson = 
       },
     },
     onTrouble: (trouble) => troubles.push(trouble),
-    later: () => () => {}, // the test saves explicitly
+    later,
     makeId: () => `version ${String(++ids).padStart(6, "0")}`,
   });
   const close = savedWork.attach();

@@ -7,6 +7,7 @@ import * as ReactDOM from "react-dom";
 import * as runtime from "react/jsx-runtime";
 import { bundlesOnServer } from "./on-server.ts";
 import { useAwaited } from "./use-awaited.ts";
+import { ErrorBoundary } from "@lightcone/components/error-boundary";
 
 const modules: Readonly<Record<string, object>> = {
   react: React,
@@ -98,9 +99,9 @@ function Guarded({ lightcone: { script, name, values = [] }, ...props }: Guarded
   );
   return (
     <React.Activity key={script}>
-      <Guard instead={instead} values={values}>
+      <ErrorBoundary fallback={instead} resetKeys={values}>
         {Own ? <Unchanged Own={Own} props={props} /> : instead}
-      </Guard>
+      </ErrorBoundary>
     </React.Activity>
   );
 }
@@ -111,25 +112,3 @@ const Unchanged = React.memo(
   (before, now) =>
     before.Own === now.Own && areSame(Object.entries(before.props).flat(), Object.entries(now.props).flat()),
 );
-
-type GuardProps = React.PropsWithChildren<{
-  readonly instead: React.ReactNode;
-  readonly values: readonly unknown[];
-}>;
-
-/** Keeps the rest of the lesson if a component throws, and tries it again with other values. */
-class Guard extends React.Component<GuardProps> {
-  override state = { hasFailed: false, values: this.props.values };
-
-  static getDerivedStateFromProps({ values }: GuardProps, state: Guard["state"]) {
-    return areSame(values, state.values) ? null : { hasFailed: false, values };
-  }
-
-  static getDerivedStateFromError() {
-    return { hasFailed: true };
-  }
-
-  override render() {
-    return this.state.hasFailed ? this.props.instead : this.props.children;
-  }
-}

@@ -9,6 +9,7 @@ import type { Entry } from "./entry.ts";
 import { addressOf, excerptOf } from "./excerpt.ts";
 import { createSearch, type Found, type Search } from "./search-entries.ts";
 import { inLanguage } from "../language.ts";
+import { ErrorBoundary } from "@lightcone/components/error-boundary";
 
 export type SearchDialogProps = {
   /** The folder of the host in which the site is served. */
@@ -22,7 +23,15 @@ const most = 10;
  * Searches the course while the reader types. The field and the list are a combobox: arrow keys choose a result, Enter opens it, and
  * Escape closes the dialog.
  */
-export function SearchDialog({ base, onClose }: SearchDialogProps) {
+export function SearchDialog(props: SearchDialogProps) {
+  return (
+    <ErrorBoundary onClose={props.onClose}>
+      <Dialog {...props} />
+    </ErrorBoundary>
+  );
+}
+
+function Dialog({ base, onClose }: SearchDialogProps) {
   const t = useMessages(navigationMessages);
   const dialog = useRef<HTMLDialogElement>(null);
   const list = useId();

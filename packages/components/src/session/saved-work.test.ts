@@ -1,8 +1,10 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { fakeBrowser } from "../../test/fake-browser.ts";
 import { openSavedWork } from "../../test/open-saved-work.ts";
 import { cells } from "../../test/examples/lesson.ts";
 import { attemptsIn } from "./saved-work/attempts.ts";
+import { afterPause } from "./saved-work/page-life.ts";
+import { inverse, noWork } from "./saved-work/work.ts";
 
 const lesson = "lesson";
 
@@ -172,9 +174,68 @@ test("an import shows at once, and `everything` includes other lessons", async (
     { kind: "edits", put: { lesson: "another", cell: "sum", ...version } },
   ]);
   await page.calm();
-  await changing;
+  expect(await changing).toBe(true);
   expect(page.cell().source).toBe("imported");
   const exporting = page.savedWork.everything();
   await page.calm();
   expect((await exporting).edits.map((edit) => edit.lesson)).toEqual([lesson, "another"]);
+});
+
+test.each([50, 399])(
+  "a key every %i ms is saved within two seconds, as one version in all tabs",
+  async (gapMs) => {
+    vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] });
+    onTestFinished(() => vi.useRealTimers());
+    const browser = fakeBrowser();
+    const page = openSavedWork(browser, cells, afterPause);
+    const other = openSavedWork(browser, cells, afterPause);
+    for (let nowMs = 0; nowMs < 9_000; nowMs += gapMs) {
+      page.savedWork.type("sum", String(nowMs));
+      await page.calm();
+      await other.calm();
+      if (nowMs >= 2_000) {
+        expect(browser.kept().edits).toHaveLength(1);
+        expect(nowMs - Number(other.cell().source)).toBeLessThanOrEqual(2_000);
+      }
+      expect(page.cell().source).toBe(String(nowMs));
+      expect([...page.cell().others, ...other.cell().others]).toEqual([]);
+      vi.advanceTimersByTime(gapMs);
+    }
+    expect(browser.written().filter((change) => "put" in change).length).toBeLessThan(8);
+  },
+);
+
+test("without storage, an import is shown as not saved, exported in full, and can be undone", async () => {
+  const page = openSavedWork(fakeBrowser());
+  const { savedWork } = page;
+  const resultOf = (promise) => page.calm().then(() => promise);
+  page.tab.refuse(true);
+  savedWork.answer("own", "yes");
+  const version = { id: "1", source: "imported", original: "a + 1;", savedAt: 1, isAside: false };
+  const changes = [
+    { kind: "edits", put: { lesson, cell: "sum", ...version } },
+    { kind: "edits", put: { lesson: "another", cell: "sum", ...version, source: "other" } },
+    { kind: "progress", put: { lesson, id: "sum", doneAt: 1, receipt: null } },
+    { kind: "answers", put: { lesson: "(receipts)", id: "student.name", answer: "Ada", savedAt: 1 } },
+  ];
+  expect(await resultOf(savedWork.change(changes))).toBe(false);
+  page.see();
+  await page.calm();
+  expect(page.cell()).toMatchObject({ source: "imported", others: [] });
+  expect(page.state().done).toHaveProperty("sum");
+  expect(page.troubles.at(-1)).toMatchObject({ failed: "write" });
+  expect(savedWork.trust.isOwn("sum")).toBe(false);
+  expect(await resultOf(savedWork.studentName())).toBe("Ada");
+  expect((await resultOf(savedWork.everything())).edits).toMatchObject([
+    { source: "imported" },
+    { source: "other" },
+  ]);
+
+  await resultOf(savedWork.change(inverse(noWork, changes)));
+  expect(page.cell().source).toBe("a + 1;");
+  expect(await resultOf(savedWork.everything())).toMatchObject({
+    edits: [],
+    answers: [{ id: "own" }],
+    progress: [],
+  });
 });

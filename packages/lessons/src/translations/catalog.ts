@@ -9,6 +9,7 @@ import { editing } from "./areas/editing.ts";
 import { embed } from "./areas/embed.ts";
 import { exam } from "./areas/exam.ts";
 import { exercise } from "./areas/exercise.ts";
+import { failure } from "./areas/failure.ts";
 import { feedback } from "./areas/feedback.ts";
 import { figure } from "./areas/figure.ts";
 import { game } from "./areas/game.ts";
@@ -40,6 +41,7 @@ export const catalog = [
   embed,
   exam,
   exercise,
+  failure,
   feedback,
   figure,
   game,

@@ -14,6 +14,7 @@ import { type Docs, docs, docsPath } from "../../../src/docs/sources.ts";
 import { Frame } from "../../../src/frame.tsx";
 import { FollowAnchor, movedMetadata, MovedPage } from "../../../src/moved-page.tsx";
 import "../../../styles/docs.css";
+import { ErrorBoundary } from "@lightcone/components/error-boundary";
 
 type Props = { params: Promise<{ path: string[] }> };
 
@@ -79,12 +80,14 @@ export default async function DocsPage(props: Props) {
           </p>
           <h1 id={guide ? titleAnchor(guide) : undefined}>{title}</h1>
         </header>
-        <DocsContents
-          groups={groupsBeside(all, slug)}
-          slug={slug}
-          headings={headings}
-          home={address("/docs/")}
-        />
+        <ErrorBoundary>
+          <DocsContents
+            groups={groupsBeside(all, slug)}
+            slug={slug}
+            headings={headings}
+            home={address("/docs/")}
+          />
+        </ErrorBoundary>
         {text}
       </article>
     </Frame>

@@ -17,6 +17,7 @@ import { previewImages } from "../../../src/origin.ts";
 import { PracticeLinks } from "../../../src/review/practice-links.tsx";
 import { inLanguage } from "../../../src/language.ts";
 import { LessonNeighbors } from "../../../src/plans/neighbors.tsx";
+import { ErrorBoundary } from "@lightcone/components/error-boundary";
 
 type Props = { params: Promise<{ slug: string }> };
 
@@ -43,14 +44,17 @@ export default async function LessonPage({ params }: Props) {
       <MovedParts course={all} slug={slug} />
       <article className="lesson" {...inLanguage(lesson.language)}>
         <LessonHead course={all} part={part} lesson={lesson} />
-        <CourseContents
-          parts={outlineOf(all)}
-          language={all.language}
-          slug={slug}
-          headings={references ? [...headings, references] : headings}
-          exercises={bySection(exercises)}
-          mapAddress={address("/map/")}
-        />
+        <ErrorBoundary>
+          {" "}
+          <CourseContents
+            parts={outlineOf(all)}
+            language={all.language}
+            slug={slug}
+            headings={references ? [...headings, references] : headings}
+            exercises={bySection(exercises)}
+            mapAddress={address("/map/")}
+          />
+        </ErrorBoundary>
         <LessonText lesson={lesson} data={all.data} course={all.title} former={formerLessons(all, lesson)} />
         <PracticeLinks course={all} lesson={lesson} />
         <LessonNeighbors course={all} slug={slug} />

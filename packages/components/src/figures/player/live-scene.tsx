@@ -24,7 +24,7 @@ import {
 import { runsCells } from "../../session/session.ts";
 import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 import { inspection } from "../drawing-code.ts";
-import { ErrorBoundary } from "../error-boundary.tsx";
+import { ErrorBoundary } from "../../ui/error-boundary.tsx";
 import { nodeOf } from "../nodes.tsx";
 import { startSearch, usePlayInView } from "../opponent/in-view.ts";
 import { Achieved, OpponentRow, RoundTask } from "../opponent/opponent-row.tsx";
@@ -56,7 +56,7 @@ export type LiveSceneProps = {
 };
 
 export const LiveScene = (props: LiveSceneProps) => (
-  <ErrorBoundary data={props.picture.data}>
+  <ErrorBoundary resetKeys={[props.picture.data]} message={<TroubleText kind="cannotDraw" />}>
     <CheckedScene {...props} />
   </ErrorBoundary>
 );

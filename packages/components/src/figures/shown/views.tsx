@@ -13,7 +13,7 @@ import { reportFigure } from "@lightcone/diagrams/figures";
 import { readShownReport } from "@lightcone/diagrams/reports";
 import { useMemo } from "react";
 import { readEditors } from "../../ui/inputs/typing.ts";
-import { ErrorBoundary } from "../error-boundary.tsx";
+import { ErrorBoundary } from "../../ui/error-boundary.tsx";
 import { Frame } from "../frame.tsx";
 import { nodeOf } from "../nodes.tsx";
 import { chartParts } from "./chart-view.tsx";
@@ -24,6 +24,7 @@ import type { Parts } from "./parts.ts";
 import { markupParts, transactionsParts } from "./report-view.tsx";
 import { sweepParts } from "./sweep-view.tsx";
 import { isTable, TableView } from "./table-view.tsx";
+import { TroubleText } from "../trouble-text.tsx";
 
 export type ViewKind =
   | "exploration"
@@ -48,7 +49,12 @@ export type ViewProps = {
 /** One part of a figure. Only the picture says that the data cannot be drawn. */
 export function View(props: ViewProps) {
   return (
-    <ErrorBoundary key={props.kind} data={props.data} isSilent={props.part !== "picture"}>
+    <ErrorBoundary
+      key={props.kind}
+      resetKeys={[props.data]}
+      message={<TroubleText kind="cannotDraw" />}
+      fallback={props.part === "picture" ? undefined : null}
+    >
       <ReadView {...props} />
     </ErrorBoundary>
   );

@@ -34,6 +34,7 @@ import { Outputs } from "./outputs.tsx";
 import { PredictFirst } from "./predict-first.tsx";
 import { useFollowing } from "./use-following.ts";
 import { useMessages } from "../../ui/page/language.tsx";
+import { ErrorBoundary } from "../../ui/error-boundary.tsx";
 
 export type CellOutputProps = Omit<CellParts, "status"> & {
   readonly id: string;
@@ -41,7 +42,16 @@ export type CellOutputProps = Omit<CellParts, "status"> & {
 };
 
 /** What a cell shows: the result of its last run, or the recorded one. */
-export function CellOutput({ id, recorded, title, inputs, code }: CellOutputProps) {
+export function CellOutput(props: CellOutputProps) {
+  const { run } = useNotebook(props.id).state.cells[props.id]!;
+  return (
+    <ErrorBoundary resetKeys={[run]}>
+      <OutputContent {...props} />
+    </ErrorBoundary>
+  );
+}
+
+function OutputContent({ id, recorded, title, inputs, code }: CellOutputProps) {
   const t = useMessages(cellMessages);
   const { session, project, about, state } = useNotebook(id);
   const { run } = state.cells[id]!;

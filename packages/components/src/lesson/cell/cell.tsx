@@ -29,6 +29,7 @@ import { useAttack } from "./use-attack.ts";
 import { useFold } from "./use-fold.ts";
 import { Label } from "../../ui/label.tsx";
 import { NotLoadedDialog } from "../../ui/not-loaded.tsx";
+import { ErrorBoundary } from "../../ui/error-boundary.tsx";
 
 export type CellProps = {
   readonly id: string;
@@ -43,7 +44,15 @@ export type CellProps = {
 };
 
 /** A cell of the lesson: its code, a bar with buttons, its inputs and its output. */
-export function Cell({ id, recorded, imports, isFolded, children }: CellProps) {
+export function Cell(props: CellProps) {
+  return (
+    <ErrorBoundary anchor={cellAnchor(props.id)}>
+      <CellContent {...props} />
+    </ErrorBoundary>
+  );
+}
+
+function CellContent({ id, recorded, imports, isFolded, children }: CellProps) {
   const t = useMessages(cellMessages);
   const { session, state } = useLesson(id);
   const cell = state.cells[id];

@@ -10,6 +10,7 @@ import type { Urls } from "../../session/lesson.ts";
 import { isPracticeSeed, linkedSeed, variantHash } from "./address.ts";
 import { DrillCard, type DrillData } from "./drill-card.tsx";
 import { Label } from "../../ui/label.tsx";
+import { ErrorBoundary } from "../../ui/error-boundary.tsx";
 
 /** The variant at which the reader stopped, as a row of the lesson's answers. */
 type Saved = {
@@ -25,8 +26,18 @@ const isSaved = (value: unknown): value is Saved =>
     value,
   );
 
+type Props = { readonly drill: DrillData; readonly urls: Urls };
+
 /** A drill in its lesson. It shows the variant of the address, or else the saved one, or else the first. */
-export function Drill({ drill, urls }: { readonly drill: DrillData; readonly urls: Urls }) {
+export function Drill(props: Props) {
+  return (
+    <ErrorBoundary anchor={drillAnchor(props.drill.id)}>
+      <DrillContent {...props} />
+    </ErrorBoundary>
+  );
+}
+
+function DrillContent({ drill, urls }: Props) {
   const t = useMessages(drillMessages);
   const language = useTextLanguage();
   const { id, hash, title } = drill;

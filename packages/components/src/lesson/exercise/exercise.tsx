@@ -18,6 +18,7 @@ import type { Help } from "./help.tsx";
 import { Remarks } from "./remarks.tsx";
 import { NotLoadedDialog, Pending } from "../../ui/not-loaded.tsx";
 import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
+import { ErrorBoundary } from "../../ui/error-boundary.tsx";
 
 export type ExerciseProps = {
   readonly id: string;
@@ -28,7 +29,15 @@ export type ExerciseProps = {
 };
 
 /** An exercise in one frame: the task, the answer and the result of its check. */
-export function Exercise({ id, imports, children }: ExerciseProps) {
+export function Exercise(props: ExerciseProps) {
+  return (
+    <ErrorBoundary anchor={exerciseAnchor(props.id)}>
+      <ExerciseContent {...props} />
+    </ErrorBoundary>
+  );
+}
+
+function ExerciseContent({ id, imports, children }: ExerciseProps) {
   const t = useMessages(exerciseMessages);
   const { session, state } = useLesson(testId(id));
   const exercise = session.lesson.exercises?.find((one) => one.id === id);
@@ -66,7 +75,7 @@ export function Exercise({ id, imports, children }: ExerciseProps) {
   const help = <LoadedHelp exercise={exercise} answer={answer} />;
   const verdict = useLoaded(run.phase !== "none", () => import("./verdict-view.tsx"));
   const result = (
-    <>
+    <ErrorBoundary resetKeys={[run]}>
       {run.phase !== "none" &&
         (isLoaded(verdict) ? (
           <verdict.VerdictView exercise={exercise} run={run} answer={answer} />
@@ -74,7 +83,7 @@ export function Exercise({ id, imports, children }: ExerciseProps) {
           <Pending outcome={verdict} />
         ))}
       <Remarks exercise={exercise} />
-    </>
+    </ErrorBoundary>
   );
   return (
     <>

@@ -13,9 +13,18 @@ import { Html } from "./html.tsx";
 import { useTries } from "./use-tries.ts";
 import { WrongAnswer } from "./wrong-answer.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
+import { ErrorBoundary } from "../../ui/error-boundary.tsx";
 
 /** A question with a prepared set of answers: a quiz, or the prediction of a cell's output. */
-export function Quiz({ id }: { readonly id: string }) {
+export function Quiz(props: { readonly id: string }) {
+  return (
+    <ErrorBoundary anchor={questionAnchor(props.id)}>
+      <QuizContent {...props} />
+    </ErrorBoundary>
+  );
+}
+
+function QuizContent({ id }: { readonly id: string }) {
   const t = useMessages(questionMessages);
   const { session } = useLesson(null);
   const question = session.lesson.questions?.find((one) => one.id === id);

@@ -9,6 +9,7 @@ import { CutEdits } from "./cut-edits.tsx";
 import { useDownloads } from "./use-downloads.ts";
 import { WorkTransfer } from "./work-transfer.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
+import { ErrorBoundary } from "../../ui/error-boundary.tsx";
 
 /** The end of a lesson: how the reader's work is saved, with the commands for the whole page; and a warning if it is not saved. */
 export function YourWork({ isExplained }: { readonly isExplained: boolean }) {
@@ -17,7 +18,11 @@ export function YourWork({ isExplained }: { readonly isExplained: boolean }) {
   const downloads = useDownloads();
   return (
     <>
-      {isExplained && <SavedWork {...downloads} />}
+      {isExplained && (
+        <ErrorBoundary>
+          <SavedWork {...downloads} />
+        </ErrorBoundary>
+      )}
       {state.storageTrouble !== null && (
         // Stays at the edge of the window: nothing matters more to the reader.
         <div className="lc-trouble" {...t.mark()}>

@@ -12,6 +12,7 @@ import { coverPage } from "../../ui/page/covered.ts";
 import { useBackToClose } from "../../ui/page/use-back-to-close.ts";
 import { Workbench, type WorkbenchProps } from "./workbench.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
+import { ErrorBoundary } from "../../ui/error-boundary.tsx";
 
 type WorkbenchDialogProps = Pick<WorkbenchProps, "cell" | "task" | "result"> & {
   readonly name: string;
@@ -22,15 +23,15 @@ type WorkbenchDialogProps = Pick<WorkbenchProps, "cell" | "task" | "result"> & {
 };
 
 /** A cell or an exercise in a workbench that covers the page. */
-export function WorkbenchDialog({
-  cell,
-  name,
-  result,
-  recorded = null,
-  check,
-  onClose,
-  ...rest
-}: WorkbenchDialogProps) {
+export function WorkbenchDialog(props: WorkbenchDialogProps) {
+  return (
+    <ErrorBoundary onClose={props.onClose}>
+      <Dialog {...props} />
+    </ErrorBoundary>
+  );
+}
+
+function Dialog({ cell, name, result, recorded = null, check, onClose, ...rest }: WorkbenchDialogProps) {
   const t = useMessages(editingMessages);
   const common = useMessages(cellMessages);
   const { session, state } = useCells();

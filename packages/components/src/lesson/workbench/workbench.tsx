@@ -21,6 +21,7 @@ import { CellTools, useCellTools } from "../cell/cell-tools.tsx";
 import { type Pane, usePanes } from "./use-panes.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
 import { tryLoad } from "../../session/loading/loader.ts";
+import { ErrorBoundary } from "../../ui/error-boundary.tsx";
 
 export type WorkbenchProps = {
   /** The cell whose code produces the result. The editor starts with it. */
@@ -124,29 +125,34 @@ export function Workbench({
             }}
           />
         )}
-        {tools}
+        <ErrorBoundary> {tools}</ErrorBoundary>{" "}
       </div>
       {/* The code stays on the left, from where the divider measures. */}
       <div className="lc-panes" dir="ltr" data-side={side}>
         {tabs}
         <div {...pane("code")}>
-          <CodePane
-            cell={edited}
-            wanted={code.wanted}
-            onCell={showCode}
-            onLeave={() => root.current!.querySelector<HTMLElement>(".lc-run")!.focus()}
-          />
+          <ErrorBoundary resetKeys={[edited]}>
+            {" "}
+            <CodePane
+              cell={edited}
+              wanted={code.wanted}
+              onCell={showCode}
+              onLeave={() => root.current!.querySelector<HTMLElement>(".lc-run")!.focus()}
+            />
+          </ErrorBoundary>
           {isOfCourse(session) && <SavedWorkBar key={edited} cell={edited} />}
         </div>
         <Divider />
         {task !== undefined && (
           <div key={taskKey} {...pane("task")}>
-            {task}
+            <ErrorBoundary> {task}</ErrorBoundary>{" "}
           </div>
         )}
         <div ref={resultPane} {...pane("result")}>
           <OnSelectContext value={revealHandler}>
-            <IsInPaneContext value>{result}</IsInPaneContext>
+            <ErrorBoundary resetKeys={[cell, action.stop === null]}>
+              <IsInPaneContext value>{result}</IsInPaneContext>
+            </ErrorBoundary>
           </OnSelectContext>
         </div>
       </div>
@@ -160,7 +166,9 @@ function SavedWorkBar({ cell }: { readonly cell: string }) {
   const tools = useCellTools(cell, root);
   return (
     <div ref={root} className="lc-pane-foot">
-      <CellTools {...tools} recorded={null} actions={null} />
+      <ErrorBoundary>
+        <CellTools {...tools} recorded={null} actions={null} />
+      </ErrorBoundary>
     </div>
   );
 }

@@ -10,7 +10,10 @@ import { pageLife } from "../../session/saved-work/page-life.ts";
 import { inBrowser } from "../../session/saved-work/places.ts";
 import "./assignment.css";
 import type { AssignmentData, Part } from "../../session/assignment/assignment.ts";
-import { createAssignmentSession } from "../../session/assignment/assignment-session.ts";
+import {
+  createAssignmentSession,
+  type AssignmentSession,
+} from "../../session/assignment/assignment-session.ts";
 import { AssignmentWork } from "./assignment-work.tsx";
 import { useDrafts } from "./drill-draft.ts";
 import { DrillRow } from "./drill-row.tsx";
@@ -18,6 +21,7 @@ import { NameForm } from "./name-form.tsx";
 import { openTasks, warningAbout } from "./open-tasks.ts";
 import { PartRow, pointsOf } from "./part-row.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
+import { ErrorBoundary } from "../../ui/error-boundary.tsx";
 
 export type { CourseTasks } from "../../session/saved-work/receipt-work.ts";
 export type { AssignmentData, Part };
@@ -26,13 +30,21 @@ type Props = { readonly assignment: AssignmentData; readonly urls: Urls };
 
 /** The tasks of an assignment with the reader's points, and the form that downloads all answers. */
 export function AssignmentPage({ assignment, urls }: Props) {
-  const t = useMessages(assignmentMessages);
-  const saved = useMessages(workMessages);
   const session = useMemo(() => {
     const host = { ...runnerParts(urls, openEntryPoints(urls.entryPoints)), ...inBrowser(), page: pageLife };
     return createAssignmentSession(assignment, JSON.stringify(urls), host);
   }, [assignment, urls]);
   useEffect(() => session.attach(), [session]);
+  return (
+    <ErrorBoundary>
+      <Tasks assignment={assignment} urls={urls} session={session} />
+    </ErrorBoundary>
+  );
+}
+
+function Tasks({ assignment, urls, session }: Props & { readonly session: AssignmentSession }) {
+  const t = useMessages(assignmentMessages);
+  const saved = useMessages(workMessages);
   const view = useSyncExternalStore(session.subscribe, session.get, session.get);
   const { id, parts, drills = [], course } = assignment;
   const points = [
@@ -123,7 +135,9 @@ export function AssignmentPage({ assignment, urls }: Props) {
         hasVariants={drills.length > 0}
         warning={view ? warningAbout(open, view, t) : undefined}
       />
-      <AssignmentWork session={session} view={view} onCleared={drafts.forget} />
+      <ErrorBoundary>
+        <AssignmentWork session={session} view={view} onCleared={drafts.forget} />
+      </ErrorBoundary>
     </div>
   );
 }

@@ -9,6 +9,7 @@ import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 import type { Drafts } from "./drill-draft.ts";
 import { Earned } from "./part-row.tsx";
 import { NotLoaded } from "../../ui/not-loaded.tsx";
+import { ErrorBoundary } from "../../ui/error-boundary.tsx";
 
 type Props = {
   readonly assignment: string;
@@ -76,28 +77,30 @@ export function DrillRow({ assignment, drill, urls, student, tries: saved, draft
       {card === "failed" && <NotLoaded />}
       {isOpen && isLoaded(card) && (
         <div data-paused={isPaused}>
-          <TextLanguage value={drill.language ?? {}}>
-            <card.DrillCard
-              key={seed}
-              drill={{ ...drill, recorded: null }}
-              urls={urls}
-              seed={seed}
-              isGraded
-              head={() => (
-                <p className="lc-remark">{t.node("variantFor", { number: next.number, student })}</p>
-              )}
-              initialAnswer={drafts.get(draftName)}
-              onDraft={(answer) => drafts.set(draftName, answer)}
-              onAnswer={({ fingerprint, questionHash, answer, isRight }) => {
-                onTry({ ...next, seed, hash: drill.hash, fingerprint, questionHash, answer, isRight });
-                pause(true);
-              }}
-            >
-              <span className="lc-remark" aria-live="polite">
-                {drafts.has(draftName) && t.node("pressCheck")}
-              </span>
-            </card.DrillCard>
-          </TextLanguage>
+          <ErrorBoundary>
+            <TextLanguage value={drill.language ?? {}}>
+              <card.DrillCard
+                key={seed}
+                drill={{ ...drill, recorded: null }}
+                urls={urls}
+                seed={seed}
+                isGraded
+                head={() => (
+                  <p className="lc-remark">{t.node("variantFor", { number: next.number, student })}</p>
+                )}
+                initialAnswer={drafts.get(draftName)}
+                onDraft={(answer) => drafts.set(draftName, answer)}
+                onAnswer={({ fingerprint, questionHash, answer, isRight }) => {
+                  onTry({ ...next, seed, hash: drill.hash, fingerprint, questionHash, answer, isRight });
+                  pause(true);
+                }}
+              >
+                <span className="lc-remark" aria-live="polite">
+                  {drafts.has(draftName) && t.node("pressCheck")}
+                </span>
+              </card.DrillCard>
+            </TextLanguage>
+          </ErrorBoundary>
         </div>
       )}
     </li>

@@ -8,6 +8,7 @@ import { OptionsForm, verbatim } from "./options-form.tsx";
 import { Results } from "./results.tsx";
 import { type Entry, useChecks } from "./use-checks.ts";
 import { useDroppedFiles } from "./use-dropped-files.ts";
+import { ErrorBoundary } from "../../ui/error-boundary.tsx";
 
 /** The page keeps every report with its history in memory. */
 const mostFiles = 200;
@@ -117,15 +118,18 @@ export function CheckPage() {
         >
           Result
         </h2>
-        <Results
-          entries={entries}
-          status={status}
-          onChoose={choose}
-          onStop={() => {
-            stop();
-            heading.current?.focus(); // the button disappears
-          }}
-        />
+        <ErrorBoundary resetKeys={[entries]}>
+          {" "}
+          <Results
+            entries={entries}
+            status={status}
+            onChoose={choose}
+            onStop={() => {
+              stop();
+              heading.current?.focus(); // the button disappears
+            }}
+          />
+        </ErrorBoundary>
       </section>
     </div>
   );

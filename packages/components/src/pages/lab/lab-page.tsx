@@ -18,6 +18,7 @@ import { createLabSession, type LabSession } from "../../session/lab/lab-session
 import { Results, type Check } from "./results.tsx";
 import { StageScene } from "./stage-scene.tsx";
 import { Task } from "./task.tsx";
+import { ErrorBoundary } from "../../ui/error-boundary.tsx";
 
 export type { LabData };
 
@@ -45,7 +46,9 @@ function OpenLab({ lab, urls }: Props) {
   return (
     <NotebookContext value={context}>
       {authoring && <authoring.FollowFiles />}
-      <LabWorkbench lab={lab} session={context.session} />
+      <ErrorBoundary>
+        <LabWorkbench lab={lab} session={context.session} />
+      </ErrorBoundary>
       <YourWork isExplained={false} />
       <SourceHost view={context.sources} />
     </NotebookContext>

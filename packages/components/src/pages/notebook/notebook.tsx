@@ -11,6 +11,7 @@ import { LinkedWork } from "./linked-work.tsx";
 import { openNotebook } from "./open-notebook.ts";
 import { YourWork } from "../../lesson/saved-work/your-work.tsx";
 import { useTranslation } from "../../ui/page/language.tsx";
+import { ErrorBoundary } from "../../ui/error-boundary.tsx";
 
 export type NotebookProps = {
   readonly lesson: Lesson;
@@ -47,7 +48,9 @@ function OpenNotebook({ lesson, urls, tellsOfWork = true, keepsWork = true, chil
   return (
     <NotebookContext value={context}>
       {authoring && <authoring.FollowFiles />}
-      <AnswerViewsContext value={answerViews}>{children}</AnswerViewsContext>
+      <ErrorBoundary>
+        <AnswerViewsContext value={answerViews}>{children}</AnswerViewsContext>
+      </ErrorBoundary>
       <YourWork isExplained={tellsOfWork} />
       {keepsWork && <LinkedWork />}
       <SourceHost view={context.sources} />

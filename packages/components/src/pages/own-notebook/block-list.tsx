@@ -6,6 +6,7 @@ import { newCode, newInput, type InputKind } from "../../session/own-notebook/dr
 import { ProseBlock } from "./prose-block.tsx";
 import type { Structure } from "./use-structure.ts";
 import { useDraft, useOwnNotebook } from "./context.ts";
+import { ErrorBoundary } from "../../ui/error-boundary.tsx";
 
 const emptyText: Block = { kind: "text", source: "" };
 
@@ -56,11 +57,14 @@ const BlockRow = memo(function BlockRow({ entry, block, at, isLast, isLastCode, 
   const props = { entry, menu, focus };
   return (
     <div className="lc-block" data-entry={entry}>
-      {block.kind === "code" ? (
-        <CodeCell block={block} append={isLastCode ? append : null} {...props} />
-      ) : (
-        <ProseBlock block={block} {...props} />
-      )}
+      <ErrorBoundary resetKeys={[block]} actions={menu([])}>
+        {" "}
+        {block.kind === "code" ? (
+          <CodeCell block={block} append={isLastCode ? append : null} {...props} />
+        ) : (
+          <ProseBlock block={block} {...props} />
+        )}
+      </ErrorBoundary>{" "}
     </div>
   );
 });

@@ -22,6 +22,7 @@ import { useStructure } from "./use-structure.ts";
 import { OwnNotebookProvider } from "./provider.tsx";
 import { useDraft, useOwnNotebook } from "./context.ts";
 import { load } from "../../session/loading/loader.ts";
+import { ErrorBoundary } from "../../ui/error-boundary.tsx";
 
 export type NotebookEditorProps = {
   readonly urls: Urls;
@@ -59,7 +60,9 @@ export function NotebookEditor(props: NotebookEditorProps) {
       shareCell={setSharing}
       save={autosave.save}
     >
-      <Parts {...props} {...{ autosave, saved, sharing, setSharing }} />
+      <ErrorBoundary>
+        <Parts {...props} {...{ autosave, saved, sharing, setSharing }} />
+      </ErrorBoundary>
     </OwnNotebookProvider>
   );
 }
@@ -120,13 +123,16 @@ function Parts(props: PartsProps) {
   const isBlank = now.entries.length === 0 && now.undos.length === 0;
   return (
     <div className="lc-own-notebook" ref={root}>
-      <Toolbar
-        structure={structure}
-        status={saved.id !== null && trouble === null ? "saved" : "not saved"}
-        onShare={() => setSharing(null)}
-        onExport={(format) => void save(format)}
-        onImport={() => picker.current!.click()}
-      />
+      <ErrorBoundary>
+        {" "}
+        <Toolbar
+          structure={structure}
+          status={saved.id !== null && trouble === null ? "saved" : "not saved"}
+          onShare={() => setSharing(null)}
+          onExport={(format) => void save(format)}
+          onImport={() => picker.current!.click()}
+        />
+      </ErrorBoundary>
       <NotebookNotices
         {...{ autosave, saved, leftOut, trouble }}
         failure={failure ?? (isBlank ? opened.refusal : null)}
@@ -136,11 +142,14 @@ function Parts(props: PartsProps) {
       <AddBar structure={structure} />
       {isBlank && <Start shelf={shelf} onImport={() => picker.current!.click()} />}
       {sharing !== undefined && (
-        <ShareDialog
-          cell={sharing}
-          onSaveFile={() => void save("mdx")}
-          onClose={() => setSharing(undefined)}
-        />
+        <ErrorBoundary onClose={() => setSharing(undefined)}>
+          {" "}
+          <ShareDialog
+            cell={sharing}
+            onSaveFile={() => void save("mdx")}
+            onClose={() => setSharing(undefined)}
+          />
+        </ErrorBoundary>
       )}
       <input
         ref={picker}

@@ -14,6 +14,7 @@ import type { BlockProps } from "./block-props.ts";
 import { codeIn, inputNamesIn } from "../../session/own-notebook/draft.ts";
 import { Problems, RichText } from "./rich-text.tsx";
 import { useOwnNotebook } from "./context.ts";
+import { ErrorBoundary } from "../../ui/error-boundary.tsx";
 
 type Mistakes = ComponentProps<typeof Problems>["problems"];
 
@@ -53,29 +54,34 @@ export function ProseBlock({ entry, block, menu, focus }: BlockProps<TextBlock |
       tabIndex={-1}
       aria-label={isText ? "Text" : `Input: ${block.input.name}`}
     >
-      {typed !== null ? (
-        <TextEditor
-          label={isText ? "Text, in Markdown" : "The input, as an element"}
-          hint={isText ? "Write Markdown, and formulas between $ signs. Escape shows the result." : inputHint}
-          value={typed}
-          onChange={(source) => {
-            setTyped(source);
-            if (isText) draft.update(entry, { kind: "text", source });
-          }}
-          onDone={() => finish(typed)}
-        />
-      ) : isText ? (
-        <div className="prose">
-          {block.source.trim() === "" ? (
-            <p className="lc-omitted">This text is empty.</p>
-          ) : (
-            <RichText source={block.source} />
-          )}
-        </div>
-      ) : (
-        <InputInPlace input={block.input} />
-      )}
-      {mistakes.length > 0 && <Problems lead="Please correct this first." problems={mistakes} />}
+      <ErrorBoundary resetKeys={[block, typed]}>
+        {" "}
+        {typed !== null ? (
+          <TextEditor
+            label={isText ? "Text, in Markdown" : "The input, as an element"}
+            hint={
+              isText ? "Write Markdown, and formulas between $ signs. Escape shows the result." : inputHint
+            }
+            value={typed}
+            onChange={(source) => {
+              setTyped(source);
+              if (isText) draft.update(entry, { kind: "text", source });
+            }}
+            onDone={() => finish(typed)}
+          />
+        ) : isText ? (
+          <div className="prose">
+            {block.source.trim() === "" ? (
+              <p className="lc-omitted">This text is empty.</p>
+            ) : (
+              <RichText source={block.source} />
+            )}
+          </div>
+        ) : (
+          <InputInPlace input={block.input} />
+        )}
+        {mistakes.length > 0 && <Problems lead="Please correct this first." problems={mistakes} />}
+      </ErrorBoundary>{" "}
       {shareCell !== null && (
         <div className="lc-bar lc-quiet-bar">
           <button

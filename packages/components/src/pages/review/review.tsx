@@ -13,6 +13,7 @@ import { useSinglePress } from "./use-single-press.ts";
 import { useWork } from "./use-work.ts";
 import { useMessages } from "../../ui/page/language.tsx";
 import { load } from "../../session/loading/loader.ts";
+import { ErrorBoundary } from "../../ui/error-boundary.tsx";
 
 export type { ReviewFile, ReviewLesson, ReviewPart } from "../../session/review/items.ts";
 
@@ -88,7 +89,7 @@ export function Review({ urls, parts, place, keyPoints, problems }: Props) {
     <div className="lc-review" {...t.mark()} {...singlePress}>
       <h1>{t.node("title")}</h1>
       <div className="lc-review-main">
-        {main()}
+        <ErrorBoundary resetKeys={[query, isChoosing]}>{main()}</ErrorBoundary>
         {slugs.some((slug) => slug !== "" && lessonsNamed(lessons, [slug]).length === 0) && (
           <p className="lc-review-line">{t.node("unknownLesson")}</p>
         )}
@@ -97,7 +98,11 @@ export function Review({ urls, parts, place, keyPoints, problems }: Props) {
       <div className="lc-review-side" data-ready={work !== null}>
         <h2>{t.node("place")}</h2>
         {place}
-        {work && <AnotherLook lessons={chosen.length > 0 ? chosen : lessons} items={items} work={work} />}
+        {work && (
+          <ErrorBoundary>
+            <AnotherLook lessons={chosen.length > 0 ? chosen : lessons} items={items} work={work} />
+          </ErrorBoundary>
+        )}
         {(hasItems || keyPoints || problem) && <h2>{t.node("beforeExam")}</h2>}
         {hasItems && work && (
           <button type="button" className="lc-review-link" onClick={() => setChoosing(true)}>
@@ -112,7 +117,11 @@ export function Review({ urls, parts, place, keyPoints, problems }: Props) {
         {keyPoints && <a href={keyPoints + query}>{t.node("keyPoints")}</a>}
         {problem && <a href={problem.href}>{t.node("problems")}</a>}
       </div>
-      {work && <Backup work={work} change={importChanges} />}
+      {work && (
+        <ErrorBoundary>
+          <Backup work={work} change={importChanges} />
+        </ErrorBoundary>
+      )}
     </div>
   );
 }

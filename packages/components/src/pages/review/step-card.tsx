@@ -15,6 +15,7 @@ import { useMessages } from "../../ui/page/language.tsx";
 import { load } from "../../session/loading/loader.ts";
 import { loadJson } from "../../session/loading/files.ts";
 import { NotLoaded } from "../../ui/not-loaded.tsx";
+import { ErrorBoundary } from "../../ui/error-boundary.tsx";
 
 type Props = {
   readonly urls: Urls;
@@ -38,6 +39,14 @@ async function loadItem(item: Item) {
 
 /** Loads the file of an item, and asks it. */
 export function StepCard(props: Props) {
+  return (
+    <ErrorBoundary actions={props.children}>
+      <CardContent {...props} />
+    </ErrorBoundary>
+  );
+}
+
+function CardContent(props: Props) {
   const t = useMessages(reviewMessages);
   const common = useMessages(cellMessages);
   const { item, step, urls, onResult, onAnother, children } = props;

@@ -1,5 +1,5 @@
 import { encodeLink } from "@lightcone/lessons/notebook";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { fakeBrowser } from "../../../test/fake-browser.ts";
 import { importChanges, planImport } from "../saved-work/import-work.ts";
 import { createTrust } from "../saved-work/trust.ts";
@@ -13,6 +13,7 @@ import { openRoute } from "../../pages/own-notebook/opening.ts";
 import { routeOf } from "../../pages/own-notebook/routes.ts";
 import { matching, openShelf, readStored } from "./shelf.ts";
 import { storedText, versionOf } from "./stored.ts";
+import { afterPause } from "../saved-work/page-life.ts";
 
 /** A browser whose tabs answer all requests, and hear all messages, whenever the test waits. */
 function openBrowser() {
@@ -31,7 +32,7 @@ function openBrowser() {
     }
     return promise;
   }
-  async function visit(hash = "") {
+  async function visit(hash = "", later = () => () => {}) {
     const tab = browser.openTab();
     tabs.push(tab);
     const page = { saved: null, trouble: null };
@@ -46,7 +47,7 @@ function openBrowser() {
       shelf,
       versions: opened.versions,
       page: { watch: () => () => {} },
-      later: () => () => {},
+      later,
       onSaved: (saved) => (page.saved = saved),
     });
     const rename = (title) => {
@@ -208,4 +209,18 @@ test("a stored notebook of version 1 opens, even beyond the limits of links and 
     stored.replace('"text"', '"film"'),
   ])
     expect(readStored(damaged)).toBeNull();
+});
+
+test("steady typing is saved within two seconds, as one version", async () => {
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] });
+  onTestFinished(() => vi.useRealTimers());
+  const { browser, settle, visit } = openBrowser();
+  const page = await visit("", afterPause);
+  for (let nowMs = 0; nowMs < 6_000; nowMs += 200) {
+    page.draft.rename(String(nowMs));
+    await settle();
+    if (nowMs >= 2_000) expect(nowMs - Number(await page.titles())).toBeLessThanOrEqual(2_000);
+    vi.advanceTimersByTime(200);
+  }
+  expect(browser.kept().edits).toHaveLength(1);
 });

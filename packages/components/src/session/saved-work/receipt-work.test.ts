@@ -109,6 +109,15 @@ test.each([
   expect(restore({ ...answer, ...fields }, restore(answer).work).remarks).toContain(remark);
 });
 
+test("20,000 unknown tasks get one remark, and the known one is restored", () => {
+  const unknown = Array.from({ length: 20_000 }, (_, place) => ({ ...answer, exercise: `x${place}` }));
+  const { remarks, work } = restore({ version: 3, assignment: "one", answers: [...unknown, answer] });
+  expect(remarks).toBe(
+    "This course does not have 20,000 of the receipt’s tasks, so their answers are left out: votes/x0, votes/x1, votes/x2, votes/x3, votes/x4, …",
+  );
+  expect(shown(work)).toEqual(["votes/vote: code"]);
+});
+
 test.each([
   [{ version: 5 }, "versions 1 to 4"],
   [{ version: "length" }, "“version”"],

@@ -2,9 +2,18 @@ import { shortcutMessages } from "@lightcone/base";
 import { useEffect, useId, useRef, useState } from "react";
 import { areSingleKeysOn, turnSingleKeys } from "./single-keys.ts";
 import { useMessages } from "../page/language.tsx";
+import { ErrorBoundary } from "../error-boundary.tsx";
 
 /** Lists all shortcuts. Escape closes it and returns the focus. */
-export function ShortcutDialog({ onClose }: { readonly onClose: () => void }) {
+export function ShortcutDialog(props: { readonly onClose: () => void }) {
+  return (
+    <ErrorBoundary onClose={props.onClose}>
+      <Dialog {...props} />
+    </ErrorBoundary>
+  );
+}
+
+function Dialog({ onClose }: { readonly onClose: () => void }) {
   const t = useMessages(shortcutMessages);
   const dialog = useRef<HTMLDialogElement>(null);
   const title = useId();

@@ -6,6 +6,7 @@ import { isEntryPointFile } from "./imported-sources.ts";
 import type { Opened } from "./source-view.tsx";
 import { keepLoading } from "../../session/loading/loader.ts";
 import { NotLoaded } from "../not-loaded.tsx";
+import { ErrorBoundary } from "../error-boundary.tsx";
 
 const texts = {
   title: "Source code (read only)",
@@ -18,7 +19,15 @@ const texts = {
 export type SourceDialogProps = { readonly opened: Opened; readonly onClose: () => void };
 
 /** Shows source code of the course's packages. Escape closes it and returns the focus. */
-export function SourceDialog({ opened, onClose }: SourceDialogProps) {
+export function SourceDialog(props: SourceDialogProps) {
+  return (
+    <ErrorBoundary onClose={props.onClose}>
+      <Dialog {...props} />
+    </ErrorBoundary>
+  );
+}
+
+function Dialog({ opened, onClose }: SourceDialogProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   const title = useId();
   const [sources, setSources] = useState<Sources | "failed" | null>(null);

@@ -1,0 +1,13 @@
+import { restoreMessages, translator } from "@lightcone/base";
+import { expect, test, vi } from "vitest";
+import { noWork } from "../../session/saved-work/work.ts";
+import { writeWorkFile } from "../../session/saved-work/work-file.ts";
+import { readImport } from "./read-import.ts";
+
+test("a file above the limit is refused without being read", async () => {
+  const arrayBuffer = vi.fn(() => new Blob([writeWorkFile(noWork, new Date(0))]).arrayBuffer());
+  const read = (size: number) => readImport({ size, arrayBuffer }, noWork, translator(restoreMessages));
+  expect(await read(100_000_001)).toEqual({ problems: [expect.stringContaining("limit of 100 MB")] });
+  expect(arrayBuffer).not.toHaveBeenCalled();
+  expect(await read(100_000_000)).toEqual({ file: noWork, remarks: [] });
+});
