@@ -22,12 +22,16 @@ export const workMessages = {
       "Your saved work cannot be read: the browser refuses to store data, as some browsers do in private windows. You see the lesson’s own code, and your changes may not be saved.",
     unreadFull:
       "Your saved work cannot be read: the browser has no space left for this site. You see the lesson’s own code, and your changes may not be saved.",
+    unreadNotLoaded:
+      "Your saved work cannot be read yet, because a download has failed. Check your connection. The page tries again at your next click.",
     unreadOlderTab:
       "Your saved work cannot be read: another tab has an older version of this page open; reload that tab. You see the lesson’s own code, and your changes may not be saved.",
     unsavedRefused:
       "Your changes are not saved: the browser refuses to store data, as some browsers do in private windows. They last until you close this page. Export them to keep them.",
     unsavedFull:
       "Your changes are not saved: the browser has no space left for this site. They last until you close this page. Export them to keep them.",
+    unsavedNotLoaded:
+      "Your changes are not saved yet, because a download has failed. Check your connection. The page tries again at your next click.",
     unsavedOlderTab:
       "Your changes are not saved: another tab has an older version of this page open; reload that tab. They last until you close this page. Export them to keep them.",
   },

@@ -294,11 +294,13 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
         if (lessons.some(isOurs)) void refresh();
       });
       const endWatching = page.watch({ left: leave, seen: () => void refresh() });
+      const endWaiting = keeper.onLateStore(() => void refresh());
       void keeper.recover();
       void refresh();
       return () => {
         endListening();
         endWatching();
+        endWaiting();
         leave();
       };
     },
@@ -306,8 +308,18 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
 }
 
 const troubleMessages = {
-  read: { full: "unreadFull", older: "unreadOlderTab", refused: "unreadRefused" },
-  write: { full: "unsavedFull", older: "unsavedOlderTab", refused: "unsavedRefused" },
+  read: {
+    full: "unreadFull",
+    older: "unreadOlderTab",
+    notLoaded: "unreadNotLoaded",
+    refused: "unreadRefused",
+  },
+  write: {
+    full: "unsavedFull",
+    older: "unsavedOlderTab",
+    notLoaded: "unsavedNotLoaded",
+    refused: "unsavedRefused",
+  },
 } as const;
 
 /** A key of the messages about saved work. */
@@ -317,6 +329,7 @@ export type StorageTrouble = Extract<keyof typeof workMessages.english, `${"unre
 export function storageTrouble(trouble: Trouble): StorageTrouble | null {
   if (trouble === null) return null;
   const kind = trouble.cause instanceof Error ? trouble.cause.name : "";
-  const { full, older, refused } = troubleMessages[trouble.failed];
+  const { full, older, notLoaded, refused } = troubleMessages[trouble.failed];
+  if (kind === "LoadError") return notLoaded;
   return kind === "QuotaExceededError" ? full : kind === "OlderPageError" ? older : refused;
 }

@@ -49,7 +49,13 @@ export function FailureNotice({ message, anchor, actions, onClose, ref, onRetry 
   );
   if (onClose === undefined) return notice;
   return (
-    <dialog ref={showModal} className="lc-not-shown-dialog" {...t.label("part")} onClose={onClose}>
+    <dialog
+      ref={showModal}
+      className="lc-not-loaded-dialog"
+      {...t.label("part")}
+      onClose={onClose}
+      onKeyDown={(event) => event.stopPropagation()}
+    >
       {notice}
     </dialog>
   );

@@ -9,6 +9,9 @@ import { NotebookEditor } from "./notebook-editor.tsx";
 import { openRoute, type Opened } from "./opening.ts";
 import { routeOf } from "./routes.ts";
 import { openShelf } from "../../session/own-notebook/shelf.ts";
+import { NotLoaded } from "../../ui/not-loaded.tsx";
+import { useLoaded } from "../../ui/use-loaded.ts";
+import { keepLoading } from "../../session/loading/loader.ts";
 
 export type NotebookPageProps = {
   readonly urls: Urls;
@@ -19,8 +22,10 @@ export type NotebookPageProps = {
 /** The page `/notebook/`. It opens the notebook that the address names after `#`. */
 export function NotebookPage({ urls, release }: NotebookPageProps) {
   const [trouble, setTrouble] = useState<StorageTrouble | null>(null);
+  const [place] = useState(inBrowser);
+  const store = useLoaded(true, place.store);
   const [shelf] = useState(() =>
-    openShelf(inBrowser(), (cause) =>
+    openShelf(place, (cause) =>
       setTrouble(storageTrouble(cause === null ? null : { failed: "write", cause })),
     ),
   );
@@ -35,7 +40,9 @@ export function NotebookPage({ urls, release }: NotebookPageProps) {
     const follow = async () => {
       const visit = (visits += 1);
       await recovered;
-      const opened = await openRoute(routeOf(location.hash), shelf);
+      const route = routeOf(location.hash);
+      if (route.kind === "saved") await arrivalOf(place.store);
+      const opened = await openRoute(route, shelf);
       if (visit !== visits) return;
       setOpen((before) => ({ visit: (before?.visit ?? 0) + 1, opened, leftOut: [] }));
       scrollTo(0, 0);
@@ -49,12 +56,14 @@ export function NotebookPage({ urls, release }: NotebookPageProps) {
       visits += 1;
       removeEventListener("hashchange", onChange);
     };
-  }, [shelf]);
+  }, [shelf, place]);
+  useEffect(() => shelf.onLateStore(() => {}), [shelf]);
 
   if (open === null)
     return (
       <div className="lc-own-notebook">
         <h1>Notebook</h1>
+        {store === "failed" && <NotLoaded />}
         <noscript>The notebook needs JavaScript, because its cells run in your browser.</noscript>
       </div>
     );
@@ -69,3 +78,7 @@ export function NotebookPage({ urls, release }: NotebookPageProps) {
     />
   );
 }
+
+/** Resolves when a download has succeeded, after however many attempts. */
+const arrivalOf = (get: () => Promise<object>) =>
+  new Promise<void>((resolve) => keepLoading(get, (outcome) => outcome !== "failed" && resolve()));

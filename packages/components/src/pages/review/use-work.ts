@@ -23,11 +23,13 @@ export function useWork() {
       });
     const endListening = keeper.listen(refresh);
     const endWatching = pageLife.watch({ left: keeper.leave, seen: refresh });
+    const endWaiting = keeper.onLateStore(refresh);
     void keeper.recover();
     refresh();
     return () => {
       endListening();
       endWatching();
+      endWaiting();
     };
   }, [keeper]);
 

@@ -1,3 +1,4 @@
+import { keepLoading } from "../loading/loader.ts";
 import type { Journal } from "./journal.ts";
 import type { Tabs } from "./tabs.ts";
 import { apply, rowOf, withoutShortLived, type Change, type Work } from "./work.ts";
@@ -19,6 +20,11 @@ export type Keeper = {
   leave(): void;
   /** Writes the changes that closed pages left in the journal. */
   recover(): Promise<void>;
+  /**
+   * If the store's code arrives only after a failed download, writes the waiting changes and calls back. Returns a function that
+   * ends this.
+   */
+  onLateStore(callback: () => void): () => void;
   /** Calls back when another tab changes lessons; returns a function that ends this. */
   listen: Tabs["listen"];
 };
@@ -83,6 +89,16 @@ export function createKeeper({ store, tabs, journal, onOutcome }: KeeperParts): 
     recover() {
       forgetNotes = journal.forget;
       return keep(journal.read());
+    },
+    onLateStore(callback) {
+      let hasFailed = false;
+      return keepLoading(store, (outcome) => {
+        if (outcome === "failed") hasFailed = true;
+        else if (hasFailed) {
+          if (unconfirmed.length === 0) onOutcome(null);
+          void keep([]).then(callback);
+        }
+      });
     },
     listen: tabs.listen,
   };

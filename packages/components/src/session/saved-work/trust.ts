@@ -41,7 +41,7 @@ export function createTrust(lesson: string, formerSlugs: readonly string[], text
 
   function mark(slug: string, cell: string, where: Foreign): void {
     if (slug === lesson && where === "aside") shownHere.delete(cell);
-    if (slug === lesson && where === "shown") shownHere.add(cell);
+    if ([lesson, ...formerSlugs].includes(slug) && where === "shown") shownHere.add(cell);
     if (texts?.set(keyOf("foreign", slug, cell), where) === false) storesMarks = false;
   }
 
@@ -94,7 +94,8 @@ export function createTrust(lesson: string, formerSlugs: readonly string[], text
         const row = change.put;
         const cell = "cell" in row ? row.cell : row.id;
         if ("cell" in row && !row.isAside) mark(row.lesson, cell, "shown");
-        else if (!markOf(row.lesson, cell)) mark(row.lesson, cell, "aside");
+        else if (!markOf(row.lesson, cell) && !(row.lesson === lesson && shownHere.has(cell)))
+          mark(row.lesson, cell, "aside");
       }
     },
     /** Any version that the reader chooses may be the foreign one, or a merge with it. */

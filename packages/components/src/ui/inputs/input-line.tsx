@@ -8,6 +8,7 @@ import { valueText, valueOf } from "../../session/inputs.ts";
 import { useTextLanguage, useMessages } from "../page/language.tsx";
 import { Label } from "../label.tsx";
 import { withFormulas } from "../page/formulas.tsx";
+import { ErrorBoundary } from "../error-boundary.tsx";
 
 export type InputLineProps = {
   /** The id of the control. */
@@ -20,7 +21,15 @@ export type InputLineProps = {
 };
 
 /** An input with its label, value and reset button. On paper and without scripts, the value replaces the control. */
-export function InputLine({ id, input, value, onReset, children }: InputLineProps) {
+export function InputLine(props: InputLineProps) {
+  return (
+    <ErrorBoundary>
+      <Line {...props} />
+    </ErrorBoundary>
+  );
+}
+
+function Line({ id, input, value, onReset, children }: InputLineProps) {
   const t = useMessages(cellMessages);
   const isAlive = useIsHydrated();
   const language = useTextLanguage();

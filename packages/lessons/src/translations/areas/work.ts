@@ -24,12 +24,16 @@ export const work = shipped(workMessages, {
       "Deine gespeicherte Arbeit lässt sich nicht lesen: Der Browser verweigert das Speichern, wie es manche Browser in privaten Fenstern tun. Du siehst den Code der Lektion, und deine Änderungen werden vielleicht nicht gespeichert.",
     unreadFull:
       "Deine gespeicherte Arbeit lässt sich nicht lesen: Der Browser hat keinen Platz mehr für diese Website. Du siehst den Code der Lektion, und deine Änderungen werden vielleicht nicht gespeichert.",
+    unreadNotLoaded:
+      "Deine gespeicherte Arbeit lässt sich noch nicht lesen, weil ein Download fehlgeschlagen ist. Prüfe deine Verbindung. Die Seite versucht es beim nächsten Klick erneut.",
     unreadOlderTab:
       "Deine gespeicherte Arbeit lässt sich nicht lesen: In einem anderen Tab ist eine ältere Version dieser Seite offen; lade ihn neu. Du siehst den Code der Lektion, und deine Änderungen werden vielleicht nicht gespeichert.",
     unsavedRefused:
       "Deine Änderungen werden nicht gespeichert: Der Browser verweigert das Speichern, wie es manche Browser in privaten Fenstern tun. Sie gehen verloren, wenn du diese Seite schließt. Exportiere sie, um sie zu behalten.",
     unsavedFull:
       "Deine Änderungen werden nicht gespeichert: Der Browser hat keinen Platz mehr für diese Website. Sie gehen verloren, wenn du diese Seite schließt. Exportiere sie, um sie zu behalten.",
+    unsavedNotLoaded:
+      "Deine Änderungen sind noch nicht gespeichert, weil ein Download fehlgeschlagen ist. Prüfe deine Verbindung. Die Seite versucht es beim nächsten Klick erneut.",
     unsavedOlderTab:
       "Deine Änderungen werden nicht gespeichert: In einem anderen Tab ist eine ältere Version dieser Seite offen; lade ihn neu. Sie gehen verloren, wenn du diese Seite schließt. Exportiere sie, um sie zu behalten.",
   },
@@ -54,12 +58,16 @@ export const work = shipped(workMessages, {
       "No se puede leer tu trabajo guardado: el navegador no permite almacenar datos, como ocurre a veces en las ventanas privadas. Ves el código de la lección, y puede que tus cambios no se guarden.",
     unreadFull:
       "No se puede leer tu trabajo guardado: el navegador no tiene más espacio para este sitio. Ves el código de la lección, y puede que tus cambios no se guarden.",
+    unreadNotLoaded:
+      "Aún no se puede leer tu trabajo guardado porque falló una descarga. Comprueba tu conexión. La página lo intentará de nuevo con tu próximo clic.",
     unreadOlderTab:
       "No se puede leer tu trabajo guardado: otra pestaña tiene abierta una versión anterior de esta página; recárgala. Ves el código de la lección, y puede que tus cambios no se guarden.",
     unsavedRefused:
       "Tus cambios no se guardan: el navegador no permite almacenar datos, como ocurre a veces en las ventanas privadas. Se perderán al cerrar esta página. Expórtalos para conservarlos.",
     unsavedFull:
       "Tus cambios no se guardan: el navegador no tiene más espacio para este sitio. Se perderán al cerrar esta página. Expórtalos para conservarlos.",
+    unsavedNotLoaded:
+      "Tus cambios aún no se han guardado porque falló una descarga. Comprueba tu conexión. La página lo intentará de nuevo con tu próximo clic.",
     unsavedOlderTab:
       "Tus cambios no se guardan: otra pestaña tiene abierta una versión anterior de esta página; recárgala. Se perderán al cerrar esta página. Expórtalos para conservarlos.",
   },
