@@ -1,6 +1,16 @@
 /** Replaces `#monaco` of the components: it loads the files that `bundle.mjs` has made. */
+import { loadModule } from "@lightcone/components/loading";
 import "./dist/monaco-library.css";
 
 const script = new URL("./dist/monaco-library.js", import.meta.url);
 
-export const { language, monaco, typescript } = await import(/* turbopackIgnore: true */ script.href);
+export let language;
+export let monaco;
+export let typescript;
+
+export async function downloadLibrary() {
+  const { evaluate } = await loadModule(script.href);
+  return async (nextStep) => {
+    ({ language, monaco, typescript } = await evaluate(nextStep));
+  };
+}

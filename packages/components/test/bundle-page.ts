@@ -61,11 +61,14 @@ async function bundlePages() {
 
 const workers = ["monaco-editor/language/typescript/ts.worker", "monaco-editor/editor/editor.worker"];
 
+/** As on the site, a worker reports that it has started. */
+const footer = { js: 'postMessage("started");' };
+
 /** Handles workers that are named by URL, as the site's bundler does. */
 const workersHere: Plugin = {
   name: "workers",
   setup: ({ onLoad }) =>
-    onLoad({ filter: /load-monaco\.ts$/ }, async ({ path }) => ({
+    onLoad({ filter: /monaco[\\/]workers\.ts$/ }, async ({ path }) => ({
       contents: (await readFile(path, "utf8")).replace(
         /new URL\("(monaco-editor\/[\w/.]+)", import\.meta\.url\)/g,
         'new URL("/$1.js", location.href)',
@@ -93,7 +96,7 @@ async function bundleMonaco(imported: readonly string[]): Promise<Map<string, Se
   const options = { ...common, entryPoints: byPath(imported), loader: { ".ttf": "file" } } as const;
   const key = createHash("sha256")
     .update(manifest)
-    .update(JSON.stringify([version, options, workers]))
+    .update(JSON.stringify([version, options, workers, footer]))
     .digest("hex");
   const folder = join(modules, ".cache/lightcone", `monaco-${key.slice(0, 16)}`);
   if (!existsSync(folder)) {
@@ -101,7 +104,7 @@ async function bundleMonaco(imported: readonly string[]): Promise<Map<string, Se
     const outdir = await mkdtemp(`${folder}-`);
     await Promise.all([
       build({ ...options, outdir }),
-      build({ ...common, splitting: false, entryPoints: byPath(workers), outdir }),
+      build({ ...common, splitting: false, entryPoints: byPath(workers), footer, outdir }),
     ]);
     // Another process may have been faster.
     await rename(outdir, folder).catch(() => rm(outdir, { recursive: true }));

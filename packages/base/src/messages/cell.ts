@@ -68,6 +68,9 @@ export const cellMessages = {
     editorLoading: "The editor is loading…",
     typesLoading: "Escape leaves the editor. Types are loading…",
     typesFailed: "Tab or Escape leaves the editor. Types could not be loaded.",
+    editorIncomplete:
+      "Escape leaves the editor. A download failed, so type errors and suggestions may be missing or wrong.",
+    editorRetry: "Check your connection. A click or Enter tries again.",
     leaveLightEditor: "Tab or Escape leaves the editor.",
     leaveEditor: "Escape leaves the editor; so does Ctrl+M and then Tab.",
     leaveEditorOnMac: "Escape leaves the editor; so does ⌃⇧M and then Tab.",

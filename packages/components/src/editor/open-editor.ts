@@ -3,15 +3,16 @@
  * the reader pauses, Monaco replaces it and keeps the text, the undo history and the selection.
  */
 import { prefersLightEditor } from "./choose-editor.ts";
+import { keepLoading, load } from "../session/loading/loader.ts";
 import type { Editor, EditorHint, EditorOptions, Mark, Project, StepMark } from "../ui/editor.ts";
 import { lightEditor } from "./light/light-editor.ts";
-import type { monacoEditor } from "./monaco/monaco-editor.ts";
+import type * as monacoCode from "./monaco/monaco-editor.ts";
 import { watchForPauses } from "./pauses.ts";
 import { withInput, type UndoHistory } from "./undo-history.ts";
 
-type Monaco = typeof monacoEditor;
+type Monaco = typeof monacoCode;
 
-/** The sentence under an editor, and whether this editor stays. */
+/** The sentence under an editor, and whether its loading has ended, well or badly. */
 export type EditorStatus = { readonly hint: EditorHint; readonly isFinal: boolean };
 
 type OnStatus = (status: EditorStatus) => void;
@@ -20,18 +21,41 @@ type OnStatus = (status: EditorStatus) => void;
 const loaded = new WeakMap<Project, Monaco>();
 
 export function openEditor(element: HTMLElement, options: EditorOptions, onStatus: OnStatus): Editor {
-  const kind = prefersLightEditor() ? lightEditor : loaded.get(options.project);
-  element.toggleAttribute("data-stands-in", kind === undefined);
-  if (kind === undefined) return standIn(element, options, onStatus);
-  onStatus({ hint: kind.leaving, isFinal: true });
-  return kind.mount(element, options);
+  const isLight = prefersLightEditor();
+  const monaco = loaded.get(options.project);
+  element.toggleAttribute("data-stands-in", !isLight && monaco === undefined);
+  if (isLight) {
+    onStatus({ hint: lightEditor.leaving, isFinal: true });
+    return lightEditor.mount(element, options);
+  }
+  return monaco === undefined
+    ? standIn(element, options, onStatus)
+    : mountMonaco(monaco, element, options, onStatus);
+}
+
+function mountMonaco(
+  { monacoEditor, watchMissingParts }: Monaco,
+  element: HTMLElement,
+  options: EditorOptions,
+  onStatus: OnStatus,
+) {
+  const editor = monacoEditor.mount(element, options);
+  const endWatching = watchMissingParts((isMissing) =>
+    onStatus({ hint: isMissing ? "editorIncomplete" : monacoEditor.leaving, isFinal: true }),
+  );
+  return {
+    ...editor,
+    dispose() {
+      endWatching();
+      editor.dispose();
+    },
+  };
 }
 
 function standIn(element: HTMLElement, options: EditorOptions, onStatus: OnStatus): Editor {
   const { cell, project } = options;
-  const { histories, monaco } = waitFor(project);
+  const { histories, prepare } = waitFor(project);
   const light = lightEditor.mount(element, options);
-  onStatus({ hint: "typesLoading", isFinal: false });
   const waiting = new AbortController();
   let editor: Editor = light;
   let marks: readonly Mark[] = [];
@@ -46,26 +70,39 @@ function standIn(element: HTMLElement, options: EditorOptions, onStatus: OnStatu
   const onInput = (event: Event) =>
     record((event.target as HTMLTextAreaElement).value, (event as InputEvent).inputType);
   element.addEventListener("input", onInput, { signal: waiting.signal, capture: true });
-  element.addEventListener("keydown", indentWithTab, { signal: waiting.signal });
 
-  function handOver(kind: Monaco) {
+  function showLoading() {
+    element.addEventListener("keydown", indentWithTab, { signal: waiting.signal });
+    onStatus({ hint: "typesLoading", isFinal: false });
+  }
+  function showFailure() {
+    if (waiting.signal.aborted) return;
+    element.removeEventListener("keydown", indentWithTab);
+    onStatus({ hint: "typesFailed", isFinal: true });
+  }
+  function handOver(monaco: Monaco) {
+    if (waiting.signal.aborted) return;
     const view = light.view();
-    const next = kind.mount(element, options);
+    const next = mountMonaco(monaco, element, options, onStatus);
     light.dispose();
     element.removeAttribute("data-stands-in");
     next.resume(view);
     next.mark(marks);
     next.markStep(step);
     editor = next;
-    return kind.leaving;
+    waiting.abort();
   }
-  void monaco
-    .then((kind) => (waiting.signal.aborted ? kind.leaving : handOver(kind)))
-    .catch((): EditorHint => "typesFailed")
-    .then((hint) => {
-      if (!waiting.signal.aborted) onStatus({ hint, isFinal: true });
-      waiting.abort();
-    });
+  showLoading();
+  const stopLoading = keepLoading(
+    () => downloadMonaco(project),
+    (monaco) => {
+      if (monaco === "failed") return showFailure();
+      showLoading();
+      prepare(monaco)
+        .then(() => handOver(monaco))
+        .catch(showFailure);
+    },
+  );
 
   return {
     setValue(source) {
@@ -86,6 +123,7 @@ function standIn(element: HTMLElement, options: EditorOptions, onStatus: OnStatu
     focus: () => editor.focus(),
     type: (typed) => editor.type(typed),
     dispose() {
+      stopLoading();
       waiting.abort();
       editor.dispose();
     },
@@ -100,7 +138,11 @@ function indentWithTab(event: KeyboardEvent): void {
 }
 
 /** The editors of a project wait together, because a cell and its workbench share one text and one history. */
-type Wait = { readonly histories: Map<string, UndoHistory>; readonly monaco: Promise<Monaco> };
+type Wait = {
+  readonly histories: Map<string, UndoHistory>;
+  /** Resolves at a pause of the reader, when Monaco can take over. */
+  readonly prepare: (monaco: Monaco) => Promise<void>;
+};
 
 const waits = new WeakMap<Project, Wait>();
 
@@ -108,22 +150,26 @@ function waitFor(project: Project): Wait {
   const known = waits.get(project);
   if (known !== undefined) return known;
   const histories = new Map<string, UndoHistory>();
-  // After a failure, the next editor tries again.
-  const wait = { histories, monaco: loadMonaco(project, histories).finally(() => waits.delete(project)) };
+  const pauses = watchForPauses();
+  let prepared: Promise<void> | undefined;
+  async function prepare(monaco: Monaco) {
+    try {
+      await monaco.prepare(project, pauses.nextStep);
+      await pauses.next();
+      monaco.adoptHistories(project, histories);
+      loaded.set(project, monaco);
+    } finally {
+      pauses.end();
+      waits.delete(project);
+    }
+  }
+  const wait: Wait = { histories, prepare: (monaco) => (prepared ??= prepare(monaco)) };
   waits.set(project, wait);
   return wait;
 }
 
-async function loadMonaco(project: Project, histories: Wait["histories"]): Promise<Monaco> {
-  const pauses = watchForPauses();
-  try {
-    const { monacoEditor, loadTypes, adoptHistories } = await import("./monaco/monaco-editor.ts");
-    await loadTypes(project); // until then, every import would be underlined
-    await pauses.next();
-    adoptHistories(project, histories);
-    loaded.set(project, monacoEditor);
-    return monacoEditor;
-  } finally {
-    pauses.end();
-  }
+async function downloadMonaco(project: Project): Promise<Monaco> {
+  const monaco = await load(() => import("./monaco/monaco-editor.ts"));
+  await monaco.download(project);
+  return monaco;
 }

@@ -37,3 +37,19 @@ test.each([
   await vi.advanceTimersByTimeAsync(500);
   expect(onPause).toHaveBeenCalled();
 });
+
+test("long work lets a key arrive, and goes on only after the reader has stopped typing", async () => {
+  const onStep = vi.fn();
+  const { nextStep } = watchForPauses();
+  setTimeout(send("keydown"));
+  void nextStep().then(onStep);
+  await vi.advanceTimersByTimeAsync(350);
+  expect(onStep).not.toHaveBeenCalled();
+  await vi.advanceTimersByTimeAsync(50);
+  expect(onStep).toHaveBeenCalledTimes(1);
+
+  await nextStep().then(onStep); // a short step needs no timer
+  vi.advanceTimersByTime(50);
+  void nextStep().then(onStep);
+  expect(vi.getTimerCount(), "a long one does").toBe(1);
+});

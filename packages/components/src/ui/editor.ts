@@ -104,6 +104,7 @@ export type EditorHint =
   | "editorLoading"
   | "typesLoading"
   | "typesFailed"
+  | "editorIncomplete"
   | "leaveLightEditor"
   | "leaveEditor"
   | "leaveEditorOnMac";

@@ -19,11 +19,11 @@ async function provideCompletionItems(
   model: monaco.editor.ITextModel,
   { lineNumber, column }: monaco.Position,
 ): Promise<monaco.languages.CompletionList> {
-  const project = cellAt(model.uri)?.project.of;
-  const exported = await project?.entryPoints.exports().catch(() => null);
+  const project = cellAt(model.uri)?.project;
+  const exported = await project?.exports();
   if (exported == null || model.isDisposed()) return { suggestions: [] };
   const before = model.getLineContent(lineNumber).slice(0, column - 1);
-  const lesson = project!.cells();
+  const lesson = project!.of.cells();
 
   const specifier = /\b(?:from|import)\s*["']([^"']*)$/.exec(before)?.[1];
   if (specifier !== undefined) {
@@ -42,11 +42,9 @@ async function provideCompletionItems(
   };
 }
 
-const { CompletionItemKind } = monaco.languages;
-
 const moduleItem = (name: string, range: monaco.IRange): Item => ({
   label: name,
-  kind: CompletionItemKind.Module,
+  kind: monaco.languages.CompletionItemKind.Module,
   insertText: name,
   range,
 });
@@ -61,7 +59,9 @@ function nameItem(
   const place = monaco.Range.fromPositions(model.getPositionAt(start), model.getPositionAt(start + length));
   return {
     label: { label: name, description: module.replace(/^@?lightcone\//, "") },
-    kind: isType ? CompletionItemKind.Interface : CompletionItemKind.Function,
+    kind: isType
+      ? monaco.languages.CompletionItemKind.Interface
+      : monaco.languages.CompletionItemKind.Function,
     detail: `import from "${module}"`,
     documentation: says,
     sortText: `z${rank}${name}`, // names that the cell already has come first

@@ -43,6 +43,7 @@ const words: Readonly<Record<string, string>> = {
 };
 
 let isFollowing = false;
+let appliedTheme = "";
 
 /** Gives all editors the colors of the page around `element`, now and whenever the theme changes. */
 export function followTheme(element: HTMLElement): void {
@@ -67,12 +68,16 @@ function apply(probe: HTMLElement): void {
     });
   const all = Object.fromEntries(found(colors));
   const accent = all["editorCursor.foreground"];
-  monaco.editor.defineTheme("lightcone", {
+  const theme: monaco.editor.IStandaloneThemeData = {
     base: isDark(all["editor.background"]) ? "vs-dark" : "vs",
     inherit: true,
     colors: accent === undefined ? all : { ...all, "editor.selectionBackground": `${accent}33` },
     rules: found(words).map(([token, color]) => ({ token, foreground: color.slice(1) })),
-  });
+  };
+  // Monaco rewrites a style sheet for each definition, and the browser then styles the whole page again.
+  if (JSON.stringify(theme) === appliedTheme) return;
+  appliedTheme = JSON.stringify(theme);
+  monaco.editor.defineTheme("lightcone", theme);
   monaco.editor.setTheme("lightcone");
 }
 

@@ -27,14 +27,14 @@ async function fixesOf(
         .map((marker) => model.getValueInRange(marker)),
     ),
   ];
-  const project = cellAt(model.uri)?.project.of;
+  const project = cellAt(model.uri)?.project;
   const names = namesAt(markers);
   if (project === undefined || names.length === 0) return [];
-  const exported = await project.entryPoints.exports().catch(() => null);
+  const exported = await project.exports();
   if (exported === null || model.isDisposed()) return [];
 
   const source = model.getValue();
-  const all = importables(exported, project.cells(), source);
+  const all = importables(exported, project.of.cells(), source);
   const fix = (title: string, { start, length, text }: Edit) => {
     const range = monaco.Range.fromPositions(model.getPositionAt(start), model.getPositionAt(start + length));
     const edits = [{ resource: model.uri, versionId: model.getVersionId(), textEdit: { range, text } }];

@@ -1,48 +1,55 @@
-/** Monaco with TypeScript only, workers from the site's own origin, and the compiler options of CI. */
+/** Monaco with TypeScript only, and the compiler options of CI. No module may use it before `startMonaco` has finished. */
 import { missingAnnotations } from "@lightcone/lessons/lenient-types";
-import { language, monaco, typescript } from "#monaco";
+import { downloadLibrary, language, monaco, typescript } from "#monaco";
+import type { NextStep } from "../pauses.ts";
 import { compilerOptions } from "./virtual-files.ts";
+import { provideWorkers } from "./workers.ts";
 
-export { monaco, typescript };
+export { downloadLibrary, monaco, typescript };
 
-// The site provides each worker as one finished file. Workers that Next bundles share an address, apart from its fragment, and
-// WebKit confuses them if a service worker answers.
-const workers = new Map([
-  ["typescript", new URL("monaco-editor/language/typescript/ts.worker", import.meta.url)],
-  ["editor", new URL("monaco-editor/editor/editor.worker", import.meta.url)],
-]);
+let started: Promise<void> | undefined;
 
-// By itself, Monaco would create workers from a blob, which the content security policy forbids.
-globalThis.MonacoEnvironment = {
-  getWorker: (_id, label) =>
-    new Worker(/* turbopackIgnore: true */ (workers.get(label) ?? workers.get("editor")!).href, {
-      type: "module",
-    }),
-};
+/** Evaluates and configures Monaco, once. */
+export async function startMonaco(nextStep: NextStep): Promise<void> {
+  const evaluate = await downloadLibrary();
+  async function start() {
+    provideWorkers();
+    await evaluate(nextStep);
+    configureCompiler();
+    await nextStep();
+    extendGrammar(); // this also starts Monaco's services
+    await nextStep();
+  }
+  await (started ??= start());
+}
 
-const { typescriptDefaults } = typescript;
-typescriptDefaults.setCompilerOptions(compilerOptions as typescript.CompilerOptions);
-typescriptDefaults.setDiagnosticsOptions({
-  onlyVisible: true,
-  noSuggestionDiagnostics: true,
-  diagnosticCodesToIgnore: missingAnnotations,
-});
-// Monaco's own versions of these do not know that a cell's module is only a copy of the cell.
-typescriptDefaults.setModeConfiguration({
-  ...typescriptDefaults.modeConfiguration,
-  definitions: false,
-  references: false,
-  rename: false,
-  hovers: false,
-});
+function configureCompiler(): void {
+  const { typescriptDefaults } = typescript;
+  typescriptDefaults.setCompilerOptions(compilerOptions as typescript.CompilerOptions);
+  typescriptDefaults.setDiagnosticsOptions({
+    onlyVisible: true,
+    noSuggestionDiagnostics: true,
+    diagnosticCodesToIgnore: missingAnnotations,
+  });
+  // Monaco's own versions of these do not know that a cell's module is only a copy of the cell.
+  typescriptDefaults.setModeConfiguration({
+    ...typescriptDefaults.modeConfiguration,
+    definitions: false,
+    references: false,
+    rename: false,
+    hovers: false,
+  });
+}
 
-// The page colors called functions and literals, which Monaco's grammar does not distinguish.
-const { common, ...others } = language.tokenizer;
-const known: monaco.languages.IMonarchLanguageRule[] = [
-  [/(?:true|false|null|undefined)\b/, "number"],
-  [/[a-z_$][\w$]*(?=\()/, { cases: { "@keywords": "keyword", "@default": "function" } }],
-];
-monaco.languages.setMonarchTokensProvider("typescript", {
-  ...language,
-  tokenizer: { ...others, common: [...known, ...common!] },
-});
+/** The page colors called functions and literals, which Monaco's grammar does not distinguish. */
+function extendGrammar(): void {
+  const { common, ...others } = language.tokenizer;
+  const known: monaco.languages.IMonarchLanguageRule[] = [
+    [/(?:true|false|null|undefined)\b/, "number"],
+    [/[a-z_$][\w$]*(?=\()/, { cases: { "@keywords": "keyword", "@default": "function" } }],
+  ];
+  monaco.languages.setMonarchTokensProvider("typescript", {
+    ...language,
+    tokenizer: { ...others, common: [...known, ...common!] },
+  });
+}

@@ -8,28 +8,19 @@ import {
   type WantedPlace,
 } from "../../ui/editor.ts";
 import { showFrameAround } from "../frame.ts";
+import type { NextStep } from "../pauses.ts";
 import type { UndoHistory } from "../undo-history.ts";
 import { provideAutoImport } from "./auto-import.ts";
 import { provideDefinitions } from "./definitions.ts";
 import { followTheme } from "./follow-theme.ts";
 import { provideHovers } from "./hovers.ts";
 import { provideImportFixes } from "./import-fixes.ts";
-import { monaco } from "./load-monaco.ts";
+import { downloadLibrary, monaco, startMonaco } from "./load-monaco.ts";
 import { provideRename } from "./rename.ts";
 import { stepMarker } from "./step-decorations.ts";
-import { follow, openProject, replay, warnOfTypes } from "./virtual-project.ts";
+import { downloadTypes, follow, openProject, replay } from "./virtual-project.ts";
 
-provideDefinitions();
-provideHovers();
-provideAutoImport();
-provideImportFixes();
-provideRename();
-// Ctrl+. stops a run, so Quick Fix needs a key of its own.
-monaco.editor.addKeybindingRule({
-  keybinding: monaco.KeyMod.Alt | monaco.KeyCode.Enter,
-  command: "editor.action.quickFix",
-  when: "textInputFocus",
-});
+export { watchMissingParts } from "./missing-parts.ts";
 
 /** The cursor, the scroll position and the folded parts of each text, for its next editor. */
 const views = new WeakMap<monaco.editor.ITextModel, monaco.editor.ICodeEditorViewState | null>();
@@ -53,11 +44,50 @@ const nothingIsOpen = [
   .map((key) => `!${key}`)
   .join(" && ");
 
-/** Loads the sources of the packages that the cells of a project import. Never rejects. */
-export async function loadTypes(project: Project): Promise<void> {
+/** Downloads what an editor needs, and evaluates nothing. Without the types, every import would be underlined. */
+export async function download(project: Project): Promise<void> {
+  await Promise.all([downloadLibrary(), downloadTypes(project)]);
+}
+
+let warmedUp: Promise<void> | undefined;
+
+/** Does in short steps what the first editor of a project would otherwise do in one long task. */
+export async function prepare(project: Project, nextStep: NextStep): Promise<void> {
+  await startMonaco(nextStep);
   const virtual = openProject(project);
-  await virtual.update().catch(warnOfTypes);
+  void virtual.update();
   virtual.close();
+  await (warmedUp ??= addFeatures(nextStep).then(() => warmUp(nextStep)));
+}
+
+async function addFeatures(nextStep: NextStep): Promise<void> {
+  await nextStep();
+  provideDefinitions();
+  provideHovers();
+  provideAutoImport();
+  provideImportFixes();
+  provideRename();
+  // Ctrl+. stops a run, so Quick Fix needs a key of its own.
+  monaco.editor.addKeybindingRule({
+    keybinding: monaco.KeyMod.Alt | monaco.KeyCode.Enter,
+    command: "editor.action.quickFix",
+    when: "textInputFocus",
+  });
+}
+
+/** The first editor adds style sheets, measures its font and starts further services. One outside of the page can do that in steps. */
+async function warmUp(nextStep: NextStep): Promise<void> {
+  const element = document.querySelector<HTMLElement>(".lc-editor");
+  if (element === null) return;
+  const options = { ...appearance(element), ...input, model: null };
+  followTheme(element);
+  await nextStep();
+  const editor = monaco.editor.create(document.createElement("div"), options);
+  await nextStep();
+  const model = monaco.editor.createModel("");
+  editor.setModel(model);
+  editor.dispose();
+  model.dispose();
 }
 
 /** Gives cells the undo histories that they had in the light editor. */
@@ -78,20 +108,17 @@ export const monacoEditor: EditorKind<Editor & { resume(view: View): void }> = {
     followTheme(element);
     const virtual = openProject(project);
     const model = virtual.modelOf(cell)!;
-    virtual.update().catch(warnOfTypes);
+    void virtual.update();
     model.updateOptions({
       tabSize: 2,
       bracketColorizationOptions: { enabled: false, independentColorPoolPerBracketType: false },
     });
     const editor = monaco.editor.create(element, {
       ...appearance(element),
+      ...input,
       ...(fillsPane && forLongCode),
       model,
       ariaLabel: label,
-      // A page cannot detect a screen reader, so Monaco must always expose its text.
-      accessibilitySupport: "on",
-      // Keyboard extensions such as Vimium leave the keys to a text area, but not to a `div` with an edit context.
-      editContext: false,
     });
     const field = editor.getDomNode()?.querySelector("textarea");
     field?.setAttribute("aria-describedby", describedBy);
@@ -179,6 +206,14 @@ function resume(
   editor.render();
   scrollTo({ left: scrollX, top: scrollY, behavior: "instant" }); // the reader may have scrolled away from the focus
 }
+
+const input: monaco.editor.IEditorOptions = {
+  // A page cannot detect a screen reader, so Monaco must always expose its text.
+  accessibilitySupport: "on",
+  // Keyboard extensions such as Vimium leave the keys to a text area, but not to a `div` with an edit context.
+  editContext: false,
+  pasteAs: { enabled: false }, // code is always pasted as plain text, and at once
+};
 
 /** Code in the editor looks as it did on the page: same font, size, line height and margins. */
 function appearance(element: HTMLElement): monaco.editor.IStandaloneEditorConstructionOptions {

@@ -7,3 +7,8 @@ import "monaco-editor/languages/definitions/typescript/register";
 export * as monaco from "monaco-editor/editor";
 export { language } from "monaco-editor/languages/definitions/typescript/typescript";
 export * as typescript from "monaco-editor/languages/features/typescript/register";
+
+type Evaluate = (nextStep: () => Promise<void>) => Promise<void>;
+
+/** On the site, the other exports are undefined until the result has been called and awaited. Here they are simply imported. */
+export const downloadLibrary = async (): Promise<Evaluate> => async () => {};

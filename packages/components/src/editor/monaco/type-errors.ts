@@ -1,13 +1,18 @@
 import { missingAnnotations } from "@lightcone/lessons/lenient-types";
 import type { Project, TypeProblem } from "../../ui/editor.ts";
-import { monaco, type typescript } from "./load-monaco.ts";
+import { watchForPauses } from "../pauses.ts";
+import { monaco, startMonaco, type typescript } from "./load-monaco.ts";
 import { folderOf } from "./virtual-files.ts";
 import { openProject } from "./virtual-project.ts";
+
+export { downloadLibrary } from "./load-monaco.ts";
 
 let checks = 0;
 
 /** The type errors of a source among the other cells of its project, with or without an open editor. */
 export async function typeErrorsOf(project: Project, cell: string, source: string): Promise<TypeProblem[]> {
+  const pauses = watchForPauses();
+  await startMonaco(pauses.nextStep).finally(pauses.end);
   const virtual = openProject(project);
   // Each check has its own file, because the language service remembers files by name and version.
   // It lies beside the cell's file, so that imports of a lab's supplied files work.

@@ -1,10 +1,12 @@
 import { untypedProtocols } from "@lightcone/lessons/lenient-types";
 import { projectNeeds } from "@lightcone/notebook/module-names";
 import { rootModule, rootSource } from "@lightcone/notebook/root-module";
+import type { EntryPoints } from "../../session/entry-points/entry-points.ts";
 import { isEntryPointFile } from "../../ui/sources/imported-sources.ts";
 import type { Project } from "../../ui/editor.ts";
 import { changeBetween, type UndoHistory } from "../undo-history.ts";
 import { monaco, typescript } from "./load-monaco.ts";
+import { loadPart } from "./missing-parts.ts";
 import { folderOf, virtualFiles } from "./virtual-files.ts";
 
 /** The files of a lesson that its editors need: all cells with their current code, and the sources of the packages. */
@@ -12,8 +14,10 @@ export type VirtualProject = {
   readonly of: Project;
   /** The text of a cell; null if there is no such cell. The text and the cell follow each other. */
   modelOf(cell: string): monaco.editor.ITextModel | null;
-  /** Brings all files up to date. Rejects if the sources of the packages cannot be loaded. */
+  /** Brings all files up to date. Resolves when the sources of the packages have arrived too. */
   update(): Promise<void>;
+  /** The names that packages export; null while they cannot be loaded. */
+  exports(): Promise<Awaited<ReturnType<EntryPoints["exports"]>> | null>;
   /** The language service, once it has the current text of this file and of all others. */
   currentService(uri: monaco.Uri): Promise<typescript.TypeScriptWorker>;
   close(): void;
@@ -55,6 +59,9 @@ function create(of: Project): VirtualProject {
   const folder = folderOf(slug);
   const libraries = new Map<string, { readonly text: string; dispose(): void }>();
   const models = new Map<string, monaco.editor.ITextModel>();
+  const closed = new AbortController();
+  let updated = Promise.resolve();
+  let areExportsMissing = false;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   const put = (path: string, text: string) => {
@@ -70,11 +77,12 @@ function create(of: Project): VirtualProject {
       const model = models.get(id);
       if (model !== undefined) follow(model, source);
     }
-    return addEntryPoints(of);
+    // Updates wait for each other, so that only one of them repeats a failed download.
+    return (updated = updated.then(() => loadPart(() => addEntryPoints(of), closed.signal)));
   };
   const unsubscribe = subscribe(() => {
     clearTimeout(timer);
-    timer = setTimeout(() => void update().catch(warnOfTypes), pauseMs);
+    timer = setTimeout(() => void update(), pauseMs);
   });
   const createModel = (cell: string, source: string) => {
     const uri = monaco.Uri.parse(`${folder}/${cell}.ts`);
@@ -89,6 +97,14 @@ function create(of: Project): VirtualProject {
   return {
     of,
     update,
+    async exports() {
+      if (areExportsMissing) return null; // Monaco would hold back all other suggestions for each new attempt
+      return of.entryPoints.exports().catch(() => {
+        areExportsMissing = true;
+        void loadPart(of.entryPoints.exports, closed.signal).then(() => (areExportsMissing = false));
+        return null;
+      });
+    },
     modelOf(cell) {
       const source = cells().find(({ id }) => id === cell)?.source;
       return source === undefined ? null : (models.get(cell) ?? createModel(cell, source));
@@ -101,6 +117,7 @@ function create(of: Project): VirtualProject {
       return service;
     },
     close() {
+      closed.abort();
       unsubscribe();
       clearTimeout(timer);
       for (const part of [...libraries.values(), ...models.values()]) part.dispose();
@@ -146,10 +163,6 @@ function pushStep(model: monaco.editor.ITextModel, source: string): boolean {
   return true;
 }
 
-/** Without the sources of packages, cells can still be edited. */
-export const warnOfTypes = (cause: unknown): void =>
-  console.warn("The types of the course's packages could not be loaded.", cause);
-
 /** Adds a file to the virtual disk, once: all lessons share the sources of packages. */
 function addFile(path: string, text: string): void {
   if (typescript.typescriptDefaults.getExtraLibs()[path]?.content === text) return;
@@ -157,12 +170,12 @@ function addFile(path: string, text: string): void {
   typescript.typescriptDefaults.addExtraLib(text, path);
 }
 
-/** Adds the sources of the packages that cells mention. */
-async function addEntryPoints({ entryPoints, cells, files = [], implied = [] }: Project): Promise<void> {
-  const [provided, sources] = await Promise.all([
-    entryPoints.provided(),
-    entryPoints.sourcesOf([...cells(), ...files, ...implied]),
-  ]);
+/** Downloads the declarations of the globals, and the sources of the packages that cells mention. */
+export const downloadTypes = ({ entryPoints, cells, files = [], implied = [] }: Project) =>
+  Promise.all([entryPoints.provided(), entryPoints.sourcesOf([...cells(), ...files, ...implied])]);
+
+async function addEntryPoints(project: Project): Promise<void> {
+  const [provided, sources] = await downloadTypes(project);
   addFile("file:///provided.d.ts", provided);
   addFile("file:///untyped-protocols.d.ts", untypedProtocols);
   addFile(`file:///node_modules/${rootModule}/index.ts`, rootSource());

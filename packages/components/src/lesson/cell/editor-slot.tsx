@@ -72,7 +72,13 @@ export function EditorSlot({ cell, name, source, wanted, fillsPane = false, onLe
       <div className="lc-editor" ref={host} data-ready={status.isFinal} />
       {isPrinting && <CodeLines source={source} marks={marks} />}
       <p className="lc-editor-hint" id={hint}>
-        {t.node(status.hint)}
+        {status.hint === "typesFailed" || status.hint === "editorIncomplete" ? (
+          <span role="alert">
+            {t.node(status.hint)} {t.node("editorRetry")}
+          </span>
+        ) : (
+          t.node(status.hint)
+        )}
       </p>
     </>
   );

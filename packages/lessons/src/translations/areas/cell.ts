@@ -73,6 +73,9 @@ export const cell = shipped(cellMessages, {
     editorLoading: "Der Editor wird geladen …",
     typesLoading: "Mit Esc verlässt du den Editor. Typen werden geladen …",
     typesFailed: "Mit Tab oder Esc verlässt du den Editor. Die Typen konnten nicht geladen werden.",
+    editorIncomplete:
+      "Mit Esc verlässt du den Editor. Ein Download ist fehlgeschlagen, daher können Typfehler und Vorschläge fehlen oder falsch sein.",
+    editorRetry: "Prüfe deine Verbindung. Mit einem Klick oder Enter versuchst du es erneut.",
     leaveLightEditor: "Mit Tab oder Esc verlässt du den Editor.",
     leaveEditor: "Mit Esc verlässt du den Editor, ebenso mit Strg+M und dann Tab.",
     leaveEditorOnMac: "Mit Esc verlässt du den Editor, ebenso mit ⌃⇧M und dann Tab.",
@@ -186,6 +189,9 @@ export const cell = shipped(cellMessages, {
     editorLoading: "Cargando el editor…",
     typesLoading: "Sal del editor con Esc. Cargando los tipos…",
     typesFailed: "Sal del editor con Tab o Esc. No se pudieron cargar los tipos.",
+    editorIncomplete:
+      "Sal del editor con Esc. Falló una descarga, así que los errores de tipos y las sugerencias pueden faltar o ser incorrectos.",
+    editorRetry: "Comprueba tu conexión. Haz clic o pulsa Intro para intentarlo de nuevo.",
     leaveLightEditor: "Sal del editor con Tab o Esc.",
     leaveEditor: "Sal del editor con Esc, o con Ctrl+M y luego Tab.",
     leaveEditorOnMac: "Sal del editor con Esc, o con ⌃⇧M y luego Tab.",
