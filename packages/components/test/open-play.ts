@@ -100,6 +100,7 @@ export async function openPlay(cell: string, { browser = fakeBrowser(), faults }
   return {
     session,
     player,
+    sandbox,
     requests,
     play,
     game,

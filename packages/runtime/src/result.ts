@@ -164,4 +164,6 @@ export type Ask = {
   readonly shown: number;
   /** The question, as plain data that the library understands. */
   readonly question: unknown;
+  /** The code of modules that only the answer needs. The sandbox adds them to a worker that is already running. @internal */
+  readonly entryPoints?: readonly { readonly name: string; readonly code: string }[] | undefined;
 };

@@ -77,3 +77,25 @@ test("MODULE-3 a cell cannot access the variable that contains the entry points"
   expect(await run("typeof LIGHTCONE_ENTRY_POINTS", [entryPoint])).toBe('value: "undefined"');
   expect(await run('(0, eval)("typeof LIGHTCONE_ENTRY_POINTS")', [entryPoint])).toBe('value: "undefined"');
 });
+
+test("ASK-3 a question adds its entry point to the kept worker, once, and out of the reach of cells", async () => {
+  const code = `function (module, require) {
+    let count = require("toy-core").six;
+    module.exports = { answer: () => ++count };
+  }`;
+  const ask = { shown: 0, question: null, entryPoints: [{ name: "toy-other", code }] };
+  const rerun = (source: string, more = {}) =>
+    page.evaluate((request) => globalThis.sandbox.rerun(request), {
+      chain: [{ id: "a", source }],
+      seed: 1,
+      budget: 10,
+      ...more,
+    });
+
+  await rerun("void Promise.resolve().then(() => (globalThis.Function = null));");
+  for (const data of [7, 8])
+    expect((await rerun('show("picture");', { ask })).outputs).toMatchObject([{ shown: { data } }]);
+  expect(formatResult(await rerun('import { answer } from "toy-other"; answer()'))).toContain(
+    "is not loaded",
+  );
+});

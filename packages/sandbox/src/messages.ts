@@ -199,7 +199,13 @@ const cell = z.object({
   privateNames: z.optional(z.array(z.string())),
 }) satisfies z.ZodMiniType<CellSource>;
 
-const ask = z.object({ shown: count, question: z.unknown() }) satisfies z.ZodMiniType<Ask>;
+const entryPoint = z.object({ name: z.string(), code: z.string() }) satisfies z.ZodMiniType<EntryPointCode>;
+
+const ask = z.object({
+  shown: count,
+  question: z.unknown(),
+  entryPoints: z.optional(z.array(entryPoint)),
+}) satisfies z.ZodMiniType<Ask>;
 
 const request = z.object({
   chain: z.array(cell).check(z.minLength(1)),
@@ -211,8 +217,6 @@ const request = z.object({
   listsHandlerErrors: z.optional(z.boolean()),
   ask: z.optional(ask),
 }) satisfies z.ZodMiniType<RunRequest>;
-
-const entryPoint = z.object({ name: z.string(), code: z.string() }) satisfies z.ZodMiniType<EntryPointCode>;
 
 const pending = z.object({
   work: count,

@@ -8,6 +8,7 @@ import {
   type WarmRealm,
 } from "@lightcone/runtime";
 import { limits } from "./limits.ts";
+import { addEntryPoints } from "./open-entry-points.ts";
 import { removeGlobals } from "./removed-globals.ts";
 import type { FromWorker, ToHelper, ToResident, ToSpare, ToWorker } from "./messages.ts";
 import { outputGate } from "./output-gate.ts";
@@ -119,6 +120,7 @@ function attempt(
     passed += 1;
     if (passed > sentOutputs) post({ type: "output", output: sent });
   };
+  addEntryPoints(request.ask?.entryPoints);
   post({ type: "progress", events: 0 }); // the cells begin now, so the time limit starts here
   const { result, pending } = attemptChain(request, { ...host, emit }, answers);
   const { error, events } = result;
@@ -150,6 +152,7 @@ function help({ request, answers }: Task<"help">, host: Host, post: Post, port: 
   const { isView } = ArrayBuffer;
   const { hasOwn } = Object;
   const isRound = (asked: ToHelper): asked is Round => hasOwn(asked, "messages");
+  addEntryPoints(request.ask?.entryPoints);
   const reached = reachWork(request, host, answers);
   port.onmessage = (event) => {
     const asked = apply(dataOf, event, []) as ToHelper;

@@ -65,7 +65,7 @@ describe("a figure", () => {
     const page = await open(fakeBrowser(), []);
     const onEffect = vi.fn();
     await page.type("idea", mine);
-    await page.after(() => page.session.run("idea", onEffect));
+    await page.after(() => page.session.run("idea", { onEffect }));
     expect(onEffect.mock.calls).toEqual([["near"]]);
     expect(page.values()).toEqual(["recorded", "20", "recorded"]);
     await page.after(() => figures.forEach(page.session.watch));
@@ -79,7 +79,7 @@ describe("a figure", () => {
     const page = await open(fakeBrowser(), []);
     const onEffect = vi.fn();
     await page.run("idea", mine);
-    await page.after(() => page.session.run("idea", onEffect));
+    await page.after(() => page.session.run("idea", { onEffect }));
     expect(onEffect.mock.calls).toEqual([["near"]]);
   });
 

@@ -13,7 +13,7 @@ import { createPlays } from "./play/plays.ts";
 import { recordedEnding, type RecordedChoice } from "./recorded-choices.ts";
 import { expectationOf, rehearsalOf } from "./rehearsal.ts";
 import { createRelations } from "./relations.ts";
-import { createRunner } from "./runner.ts";
+import { createRunner, type RunOptions } from "./runner.ts";
 import { createSavedWork, storageTrouble } from "./saved-work.ts";
 import type { LessonSession, SessionParts } from "./session.ts";
 import { createStore } from "./store.ts";
@@ -90,9 +90,9 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
   }
 
   /** A run that the reader asks for always uses the reader's code. */
-  function runAsked(cell: string): Promise<void> {
+  function runAsked(cell: string, options?: RunOptions): Promise<void> {
     store.dispatch({ type: "switched", cell, showsLesson: false });
-    return runner.run(cell);
+    return runner.run(cell, options);
   }
 
   /** Counts the reader's runs and stops: `runAll` ends when the reader asks for something else. */
@@ -126,11 +126,11 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
       runner.prepare(sourcesSeenBy(lesson.cells, store.get(), cell), () =>
         rehearsalOf(lesson, parts, store, cell),
       ),
-    run(cell, onEffect) {
+    run(cell, { onEffect, ...options } = {}) {
       asked += 1;
       savedWork.save(); // save first: the run may crash the page
       void relations.relate();
-      void runAsked(cell).then(() => {
+      void runAsked(cell, options).then(() => {
         if (following.haltIfCutShort(cell)) return;
         const run = store.get().cells[cell]?.run;
         const nearest =

@@ -46,7 +46,8 @@ test("an attack brings the opponent's code, and its signal ends it and the quest
   await settled();
   stopper.abort();
   expect([(await first).type, (await ask()).type, requests.length]).toEqual(["refused", "refused", 1]);
-  expect(JSON.stringify(brought)).toContain("attack");
+  expect(requests[0].ask.entryPoints).toMatchObject([{ name: "attack" }]);
+  expect(brought, "other entry points would cost a new worker").toEqual(["numbers,sum,alone"]);
 });
 
 describe("a run", () => {

@@ -24,6 +24,13 @@ export type AskOptions = {
   readonly signal?: AbortSignal;
 };
 
+export type RunOptions = {
+  /** A cell that is not a check runs in the worker that is kept for inputs and questions. */
+  readonly sharesWorker?: boolean;
+  /** The cell shares that worker, and the page draws it together with its neighbors. */
+  readonly isOneOfMany?: boolean;
+};
+
 /** The code that runs need, loaded at the first run. */
 export type RunnerParts = {
   readonly notebook: () => Promise<Notebook>;
@@ -78,10 +85,9 @@ export type Runner = {
   prepare(sources: readonly CellSource[], foresee?: () => Promise<Forecast | null>): void;
   /**
    * Runs a cell after the reader's earlier runs and questions. It replaces an earlier run of the same cell, and an automatic
-   * run gives way to it. Never rejects: an error is the result. With `isOneOfMany`, a cell that is not a check runs in the
-   * worker that is kept between runs, and the page draws it together with its neighbors.
+   * run gives way to it. Never rejects: an error is the result.
    */
-  run(id: string, options?: { readonly isOneOfMany: boolean }): Promise<void>;
+  run(id: string, options?: RunOptions): Promise<void>;
   /**
    * Answers a question about the picture that a cell shows now, after the jobs before it. Never rejects: the answer then says
    * what went wrong.
@@ -106,21 +112,20 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
   /** The cell whose automatic run was visible when newer values superseded it. Its next one is visible from the start. */
   let slowCell: string | null = null;
   let sentRequests = 0;
-  /** The code that questions have needed. Later jobs bring it too, because any other set of modules costs a new worker. */
-  const askedFor = new Map<string, CellSource>();
   const queue = createJobQueue();
   const seeds = rememberFailingSeeds();
   const limits = createTimeLimits();
   const isSeen = (id: string) => runIn(store.get(), id)?.phase === "running";
 
-  /** Null if something could not be loaded. */
-  async function load(sources: readonly CellSource[]) {
+  /** `imports` are those of a question. Null if something could not be loaded. */
+  async function load(sources: readonly CellSource[], imports: readonly CellSource[] = []) {
     const own = (sandbox ??= parts.sandbox());
     try {
       const loaded = await Promise.all([
         jobs.tools(sources),
         own,
-        parts.entryPoints([...sources, ...askedFor.values()]),
+        parts.entryPoints(sources),
+        imports.length > 0 ? parts.entryPoints([...sources, ...imports]) : [],
       ]);
       live = loaded[1];
       return loaded;
@@ -156,8 +161,8 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
     if (forecast && sentRequests === sentBefore) tell(entryPoints, forecast);
   }
 
-  const loadUnless = (signal: AbortSignal, sources: readonly CellSource[]) =>
-    signal.aborted ? null : Promise.race([load(sources), whenAborted(signal)]);
+  const loadUnless = (signal: AbortSignal, ...needs: Parameters<typeof load>) =>
+    signal.aborted ? null : Promise.race([load(...needs), whenAborted(signal)]);
 
   /** The signal stops the sandbox only during this request, so it can never hit another job. */
   async function send(id: string, signal: AbortSignal, request: () => Promise<CellResult>) {
@@ -201,7 +206,10 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
     store.dispatch({ type: "ended", cell: id, ...ending }, delayMs);
   }
 
-  async function run(id: string, { isOneOfMany = false } = {}): Promise<void> {
+  async function run(
+    id: string,
+    { isOneOfMany = false, sharesWorker = isOneOfMany }: RunOptions = {},
+  ): Promise<void> {
     const job = jobs.run(id); // the code as it is now, even if the reader goes on typing while the job waits
     if (job === null) return;
     queue.interrupt((other) => other.kind === "rerun" || isRunOf(id)(other), "replaced");
@@ -211,14 +219,15 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
     const isCheck = exerciseOfTest(id) !== null;
     return queue.add({ id, kind: "run" }, async (signal) => {
       const attempt = (way: "run" | "rerun") => {
-        const delayMs = way === "rerun" ? untilNextDrawing() : isCheck ? 0 : shortRunMs;
+        const delayMs = isOneOfMany && way === "rerun" ? untilNextDrawing() : isCheck ? 0 : shortRunMs;
         if (!signal.aborted) store.dispatch({ type: "started", cell: id }, delayMs);
         return perform(id, job, way, signal);
       };
-      const shared = isOneOfMany && !isCheck ? await attempt("rerun") : null;
+      const shared = sharesWorker && !isCheck ? await attempt("rerun") : null;
       // An earlier cell may have filled the memory of a shared worker, or kept it busy with promises.
       if (shared === null || shared.result.error?.kind === "crashed") end(id, await attempt("run"), signal);
-      else end(id, shared, signal, signal.aborted ? 0 : untilNextDrawing());
+      else if (isOneOfMany) end(id, shared, signal, signal.aborted ? 0 : untilNextDrawing());
+      else end(id, shared, signal);
     });
   }
 
@@ -255,16 +264,22 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
     unwanted?.addEventListener("abort", () => queue.interrupt((other) => other === own, "stopped"));
     const onProgress = (_: number, status?: string) => status !== undefined && onStatus?.(status);
     return queue.add(own, async (signal) => {
-      const loaded = await loadUnless(signal, [...job.sources, ...importsFor(ask)]);
+      const loaded = await loadUnless(signal, job.sources, importsFor(ask));
       if (signal.aborted) return interrupted;
       if (loaded === null)
         return unanswered(`${notLoaded} Check your connection and try again, or reload the page.`);
-      for (const source of importsFor(ask)) askedFor.set(source.id, source);
-      const [tools, sandbox, entryPoints] = loaded;
+      const [tools, sandbox, entryPoints, withImports] = loaded;
+      // Among the entry points of the run, this code would cost a new worker.
+      const forAnswer = withImports.filter(({ name }) => !entryPoints.some((known) => known.name === name));
+      const withCode = forAnswer.length > 0 ? { ...ask, entryPoints: forAnswer } : ask;
       const way = job.sharesWorker ? "rerun" : "run";
       const execute: Execute = (request) =>
         send(id, signal, () =>
-          sandbox[way]({ ...request, ...usedSeeds, ask }, { onProgress, ...limits.of(request) }, entryPoints),
+          sandbox[way](
+            { ...request, ...usedSeeds, ask: withCode },
+            { onProgress, ...limits.of(request) },
+            entryPoints,
+          ),
         );
       return answerIn(await job.perform(execute, tools));
     });

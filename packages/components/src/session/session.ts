@@ -5,7 +5,7 @@ import type { Shown } from "./result.ts";
 import type { Lesson } from "./lesson.ts";
 import type { Plays } from "./play/plays.ts";
 import type { RecordedChoice } from "./recorded-choices.ts";
-import type { Ask, AskOptions, RunnerParts } from "./runner.ts";
+import type { Ask, AskOptions, RunnerParts, RunOptions } from "./runner.ts";
 import type { InputOptions, SavedWork, SavedWorkParts } from "./saved-work.ts";
 import type { Store } from "./store.ts";
 
@@ -40,7 +40,7 @@ export type CellSession = Omit<Session, "cells"> & {
    * Runs a cell after the jobs before it. If it only defines names, the nearest cell that shows its effect runs next,
    * and `onEffect` gets that cell.
    */
-  run(cell: string, onEffect?: (cell: string) => void): void;
+  run(cell: string, options?: RunOptions & { readonly onEffect?: (cell: string) => void }): void;
   /** Stops the run of one cell or test. The jobs behind it go on. */
   stopRun(id: string): void;
   /** Runs the cells in order, until the reader runs something else or stops. */

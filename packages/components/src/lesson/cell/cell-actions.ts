@@ -24,14 +24,15 @@ export function useRunActions(
     run.phase === "running" && (!run.isAutomatic || changedCode(drawnOutput(state, id), id).length === 0);
   return {
     run() {
-      session.run(id, (effect) => {
+      const onEffect = (effect: string) => {
         showEffect(effect, root.current);
         // The new result may begin with an error, and have another height.
         if (isBehindCode(session.store.get(), effect))
           void endOfRun(session.store, effect).then(() =>
             requestAnimationFrame(() => showEffect(effect, root.current)),
           );
-      });
+      };
+      session.run(id, { onEffect });
       if (editing && matchMedia(phone).matches)
         void endOfRun(session.store, id).then(() => showOwnResult(id, root.current));
     },

@@ -28,7 +28,8 @@ export function useAttack(id: string, { onGame, isNeeded = true }: AttackOptions
   const game = games.find(({ repairCell }) => repairCell === id) ?? games[0];
   if (game === undefined) return null;
   const attack = async () => {
-    if (game.cell !== id && !shownOutput(session.store.get(), id).isCurrent) session.run(id);
+    if (game.cell !== id && !shownOutput(session.store.get(), id).isCurrent)
+      session.run(id, { sharesWorker: true });
     if (isLesson(session) && runSetAside(session.store.get(), game.cell))
       session.showLesson(game.cell, false);
     onGame?.(game.cell);

@@ -118,9 +118,9 @@ export function createOwnSession(draft: DraftStore, parts: OwnSessionParts): Cel
     save,
     open: (cell) => store.dispatch({ type: "opened", cell }),
     prepare: () => runner.prepare(sourcesSeenBy(cells, store.get(), null)),
-    run(cell) {
+    run(cell, options) {
       beforeRun();
-      void runner.run(cell);
+      void runner.run(cell, options);
     },
     async runAll() {
       const request = beforeRun();

@@ -1,7 +1,7 @@
 import { onNode } from "@lightcone/diagrams/executions";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { courier } from "../../../test/examples/games.ts";
-import { openPlay } from "../../../test/open-play.ts";
+import { openPlay, savedFaults } from "../../../test/open-play.ts";
 import { sceneOf } from "./scene.ts";
 
 /** A sends again after a minute, far beyond the end of the run. */
@@ -45,4 +45,21 @@ test("a play holds an attack that no menu offers: a stall of any length at any e
     expect(position().isOutsideRules).toBeFalsy();
     expect(arrivals()).toEqual(expected);
   }
+});
+
+test.each([
+  ["lesson", {}],
+  ["notebook", { faults: savedFaults() }],
+])("in a %s, an attack on an edit needs no new worker, and Run still gets one", async (_, storage) => {
+  const page = await openPlay("loss", storage);
+  const inNewWorker = vi.spyOn(page.sandbox, "run");
+  page.session.edit("courier", courier(2));
+  await page.settle();
+  void page.player.search("attack");
+  await page.settle();
+  expect(page.play().result.verdict.headline).toBe("Your code lost in two moves.");
+  expect(inNewWorker).not.toHaveBeenCalled();
+  page.session.run("loss");
+  await page.settle();
+  expect(inNewWorker).toHaveBeenCalledOnce();
 });

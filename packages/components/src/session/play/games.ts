@@ -83,7 +83,8 @@ export async function requestSearch(
   };
   plays.setSearchRequest(request);
   if (!isReady()) {
-    session.run(game.cell);
+    // After a run with a worker of its own, the search would wait for another one to start.
+    session.run(game.cell, { sharesWorker: true });
     await endOfRun(store, game.cell);
   }
   if (plays.searchRequest() !== request) return { hasFailed: false };
