@@ -29,6 +29,7 @@ export { labNames } from "./labs/names.ts";
 export type { Lab, LabStage } from "./labs/types.ts";
 export { labSlug, sumOfPoints } from "@lightcone/notebook/exercises";
 export { inputId } from "@lightcone/notebook/inputs";
+export { outlineTests } from "@lightcone/notebook/labs";
 export { isError } from "./diagnostics/problem.ts";
 export { ownerOf, tasksOf, type Task } from "./assignments/tasks.ts";
 export { combinationsOf, type Combination } from "./text/choices.ts";

@@ -1,4 +1,4 @@
-export { parseCell, type Cell, type ParsedCell } from "./parse-cell.ts";
+export { parseCell, rememberParsed, type Cell, type ParsedCell } from "./parse-cell.ts";
 export { forbiddenImport } from "./allowed-imports.ts";
 export { exerciseOfTest } from "./exercises/environment.ts";
 export type { Declaration } from "./declarations.ts";

@@ -33,9 +33,11 @@ const mostRemembered = 500;
 
 /** Parses a cell written in TypeScript. Never throws: a syntax error is returned with its position. */
 export function parseCell(source: string): ParsedCell {
-  const known = remembered.get(source);
-  if (known !== undefined) return known;
-  const parsed = parseCode(source, "cell");
+  return remembered.get(source) ?? rememberParsed(source, parseCode(source, "cell"));
+}
+
+/** Keeps a result of `parseCell`, which may come from another realm. */
+export function rememberParsed(source: string, parsed: ParsedCell): ParsedCell {
   if (remembered.size >= mostRemembered) remembered.clear();
   remembered.set(source, parsed);
   return parsed;

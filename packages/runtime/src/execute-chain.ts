@@ -1,5 +1,6 @@
 import { exerciseOfTest } from "@lightcone/notebook";
 import { hasPositions } from "./compile.ts";
+import { readCompiledChain } from "./compiled-chain.ts";
 import { openDivider } from "./division/divider.ts";
 import type { Answer, Divide, Work } from "./division/work.ts";
 import { evaluate } from "./evaluate.ts";
@@ -166,7 +167,7 @@ function askingOf({ ask, budget: limit }: RunRequest, { library, onProgress }: H
 class Suspension extends Error {}
 
 function run(
-  { chain, seed, budget, failingSeeds, seedOffset, excusedChecks }: RunRequest,
+  { chain, compiled, seed, budget, failingSeeds, seedOffset, excusedChecks }: RunRequest,
   host: Host,
   openEntryPoints: () => ReturnType<Library["doors"]>,
   context: Pick<
@@ -176,7 +177,7 @@ function run(
 ): CellError | null {
   try {
     const entryPoints = openEntryPoints();
-    const prepared = prepare(chain, entryPoints, host.library);
+    const prepared = prepare(chain, entryPoints, host.library, compiled ? readCompiledChain(chain, compiled) : null);
     if ("error" in prepared) return prepared.error;
     const { realm, warmRealm = host.standing ?? null } = host;
     const { scripts = {}, classes = [] } = host.library;

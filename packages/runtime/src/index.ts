@@ -1,5 +1,6 @@
 export type * from "./result.ts";
 export type * from "./library.ts";
+export { compileChain } from "./compiled-chain.ts";
 export { type Attempt, attemptChain } from "./division/attempt-chain.ts";
 export * from "./division/index.ts";
 export { type Reached, reachWork } from "./division/reach-work.ts";

@@ -1,10 +1,10 @@
 import { forbiddenImport, notebook, servicesModule, type Import } from "@lightcone/notebook";
 import { mayImport } from "@lightcone/notebook/module-names";
+import { compileCell, type CompiledChain } from "./compiled-chain.ts";
 import type { Library } from "./library.ts";
 import { link } from "./link.ts";
-import { withCountedRounds } from "./loops/count-rounds.ts";
 import type { CellError, CellSource } from "./result.ts";
-import { type Bindings, bindingsFor, forServices } from "./services.ts";
+import { type Bindings, bindingsFor } from "./services.ts";
 import { transpile, type Transpiled } from "./transpile.ts";
 
 /** A parsed cell, with the values that it imports. */
@@ -21,18 +21,20 @@ export type Prepared = {
 export function prepare(
   chain: readonly CellSource[],
   entryPoints: ReturnType<Library["doors"]>,
-  { names, scripts = {} }: Pick<Library, "names" | "scripts">,
+  library: Pick<Library, "names" | "scripts">,
+  compiled: CompiledChain | null = null,
 ):
   | { readonly cells: readonly Prepared[]; readonly bindings: Bindings | null }
   | { readonly error: CellError } {
+  const { names, scripts = {} } = library;
   const problem = notebook(chain).problems[0];
   if (problem !== undefined) {
     const { kind, ...rest } = problem;
     return { error: { kind: kind === "syntax" ? "syntax" : "name", ...rest } };
   }
   const cells: Prepared[] = [];
-  for (const source of chain) {
-    const result = transpile(source);
+  for (const [place, source] of chain.entries()) {
+    const result = compiled ? ({ ok: true, transpiled: compiled.cells[place]! } as const) : transpile(source);
     if (!result.ok) return { error: result.error };
     const { imports, references } = result.transpiled.cell;
     const forbidden =
@@ -55,21 +57,19 @@ export function prepare(
     cells.map(({ transpiled }) => transpiled),
     { entryPoints, scripts },
   );
-  return {
-    cells: cells.map((cell) => ({ ...cell, transpiled: compiled(cell.transpiled, bindings !== null) })),
-    bindings,
-  };
+  const isAsync = bindings !== null;
+  if (compiled === null)
+    return { cells: cells.map((cell) => ({ ...cell, transpiled: compileCell(cell.transpiled, isAsync) })), bindings };
+  // The compiler does not know whether a module of the course imports the services.
+  return compiled.isAsync === isAsync ? { cells, bindings } : prepare(chain, entryPoints, library);
 }
-
-const compiled = (cell: Transpiled, isAsync: boolean) =>
-  withCountedRounds(isAsync ? forServices(cell) : cell);
 
 /** Compiles one cell of a chain that has run before, so that `prepare` finds the result. It runs nothing. */
 export function precompile(cell: CellSource, chain: readonly CellSource[]): void {
   const result = transpile(cell);
   const isAsync = chain.some(({ source }) => mayImport(source, servicesModule));
   try {
-    if (result.ok) compiled(result.transpiled, isAsync);
+    if (result.ok) compileCell(result.transpiled, isAsync);
   } catch {
     // If a run needs this code, it reports the error.
   }

@@ -151,6 +151,10 @@ export type RunRequest = {
   readonly sharesData?: boolean | undefined;
   /** Whether pictures list the errors of their services. A page asks for them if the reader has edited code; a recording never does. */
   readonly listsHandlerErrors?: boolean | undefined;
+  /** Asks the sandbox to keep the compiled cells, because further runs have most of them too. @internal */
+  readonly sharesCode?: boolean | undefined;
+  /** The result of `compileChain` for this very chain, which then needs no parsing. Only a host adds it. @internal */
+  readonly compiled?: string | undefined;
   /** Missing if the run is for the outputs. */
   readonly ask?: Ask | undefined;
 };

@@ -5,7 +5,7 @@ import { moduleName } from "@lightcone/notebook/module-names";
 import { compile, helperName } from "@lightcone/services/compile";
 import type { Exports, Script } from "./library.ts";
 import type { Realm } from "./realm/realm.ts";
-import type { Transpiled } from "./transpile.ts";
+import { rewritten, type Transpiled } from "./transpile.ts";
 
 export type Bindings = ReadonlyMap<string, unknown>;
 
@@ -14,13 +14,16 @@ type Modules = {
   readonly scripts: Readonly<Record<string, Script>>;
 };
 
+export const modulesImportedBy = (cells: readonly Transpiled[]): Set<string> =>
+  new Set(cells.flatMap(({ cell }) => cell.imports.map(({ module }) => moduleName(module))));
+
 /** The names for the code of these cells; null unless one of them imports the services, directly or through a course's module. */
 export function bindingsFor(
   cells: readonly Transpiled[],
   { entryPoints, scripts }: Modules,
 ): Bindings | null {
   if (!Object.hasOwn(entryPoints, servicesModule)) return null;
-  const imported = new Set(cells.flatMap(({ cell }) => cell.imports.map(({ module }) => moduleName(module))));
+  const imported = modulesImportedBy(cells);
   for (const name of imported)
     if (Object.hasOwn(scripts, name))
       for (const [, needed] of String(scripts[name]).matchAll(/\brequire\("([^"]+)"\)/g))
@@ -41,17 +44,8 @@ export function forServices(transpiled: Transpiled): Transpiled {
 
 function compiledCell(transpiled: Transpiled): Transpiled {
   const siteOf = (line: number) => `line ${line} of ${transpiled.id}`;
-  const { code, originalOf } = compile(transpiled.code, { siteOf, isShared: true });
-  const startOf = (text: string, line: number) =>
-    text.split("\n", line - 1).reduce((sum, { length }) => sum + length + 1, 0);
-  return {
-    ...transpiled,
-    code,
-    placeOf(line, column) {
-      const offset = originalOf(startOf(code, line) + column - 1);
-      return transpiled.placeOf(line, Math.max(1, offset - startOf(transpiled.code, line) + 1));
-    },
-  };
+  const { code, changes } = compile(transpiled.code, { siteOf, isShared: true });
+  return rewritten(transpiled, code, changes);
 }
 
 const rememberedScripts = new WeakMap<Script, string>();

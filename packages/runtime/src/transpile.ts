@@ -1,7 +1,8 @@
 import { parseCell, type Cell, type CellProblem, type Import, type Position } from "@lightcone/notebook";
+import type { Change } from "@lightcone/services/compile";
 import { transform } from "sucrase";
-import { readColumns, sourceColumn, type Columns } from "./columns.ts";
 import type { CellError, CellSource } from "./result.ts";
+import { lineStartsOf, placesIn, type SourceMap } from "./source-map.ts";
 
 /** A cell as the body of a JavaScript function, with the same lines as its source. */
 export type Transpiled = CellSource & {
@@ -11,6 +12,8 @@ export type Transpiled = CellSource & {
    */
   readonly code: string;
   readonly cell: Cell;
+  /** @internal */
+  readonly map: SourceMap;
   /** Converts a position in the code to the position in the source. Both count from 1. */
   placeOf(line: number, column: number): Position;
 };
@@ -39,24 +42,26 @@ function transpileUncached({ id, source }: CellSource): TranspileResult {
   const parsed = parseCell(source);
   if (!parsed.ok) return { ok: false, error: syntaxError(id, parsed.problem) };
   const { cell } = parsed;
-  const inserted = insertReturn(withoutImports(source, cell.imports), cell);
+  const { text, inserted } = insertReturn(withoutImports(source, cell.imports), cell);
   try {
-    const { code, sourceMap } = transform(inserted.text, {
+    const { code, sourceMap } = transform(text, {
       transforms: ["typescript"],
       disableESTransforms: true,
       keepUnusedImports: true,
       filePath: "cell",
       sourceMapOptions: { compiledFilename: "cell" },
     });
-    let columns: Columns | null = null;
-    const placeOf = (line: number, column: number): Position => {
-      columns ??= readColumns(sourceMap?.mappings ?? "");
-      return inserted.placeOf({ line, column: sourceColumn(columns, line - 1, column - 1) + 1 });
-    };
-    return { ok: true, transpiled: { id, source, code, cell, placeOf } };
+    const map = { inserted, mappings: sourceMap?.mappings ?? "", lineStarts: lineStartsOf(code), rewrites: [] };
+    return { ok: true, transpiled: { id, source, code, cell, map, placeOf: placesIn(code, map) } };
   } catch (error) {
     return { ok: false, error: syntaxError(id, problemOf(error)) };
   }
+}
+
+/** The same cell with other code, which these changes have made of its own. */
+export function rewritten(transpiled: Transpiled, code: string, changes: readonly Change[]): Transpiled {
+  const map = { ...transpiled.map, rewrites: [...transpiled.map.rewrites, changes] };
+  return { ...transpiled, code, map, placeOf: placesIn(code, map) };
 }
 
 const syntaxError = (cell: string, problem: CellProblem): CellError => ({ kind: "syntax", cell, ...problem });
@@ -71,21 +76,18 @@ function withoutImports(source: string, imports: readonly Import[]): string {
 
 const opening = "return [(";
 
-/** Makes the code return its last expression. `placeOf` corrects the columns that this shifts. */
+/** Makes the code return its last expression. */
 function insertReturn(source: string, { lastExpression, declares }: Cell) {
   const values = declares.filter(({ kind }) => kind !== "type").map(({ name }) => name);
   const names = `{ ${values.join(", ")} }`;
   if (lastExpression === null)
-    return { text: `${source}\nreturn [void 0, ${names}];`, placeOf: (position: Position) => position };
+    return { text: `${source}\nreturn [void 0, ${names}];`, inserted: null };
   const { start, end } = lastExpression;
   const before = source.slice(0, start).split("\n");
   const first = { line: before.length, column: (before.at(-1)?.length ?? 0) + 1 };
   return {
     text: `${source.slice(0, start)}${opening}${source.slice(start, end)}), ${names}]${source.slice(end)}`,
-    placeOf({ line, column }: Position): Position {
-      if (line !== first.line || column < first.column) return { line, column };
-      return { line, column: Math.max(first.column, column - opening.length) };
-    },
+    inserted: { ...first, length: opening.length },
   };
 }
 

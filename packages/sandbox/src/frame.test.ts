@@ -61,6 +61,7 @@ function stage(spawn = (): FakeWorker => new FakeWorker()) {
 }
 
 const ready = { type: "ready" };
+const hint = (chain: readonly unknown[]) => ({ type: "expect", chain });
 const value = { type: "output", output: { kind: "value", text: "42" } };
 const done = { type: "done", error: null, events: 9 };
 const attempt = (answers: readonly unknown[] = [], sentOutputs = 0) => ({
@@ -124,7 +125,7 @@ describe("the frame", () => {
     post({ type: "run", request, entryPoints: null, stays: false });
     post({ type: "end" });
     await hears(ready, ready);
-    expect(workers.map(({ hints }) => hints)).toEqual([[], [{ type: "expect", chain: request.chain }], []]);
+    expect(workers.map(({ hints }) => hints)).toEqual([[hint([])], [hint(request.chain)], [hint([])]]);
   });
 
   test("PREP-3 the waiting worker and its replacement hear of the expected cells, and get no task", async () => {
@@ -133,8 +134,10 @@ describe("the frame", () => {
     post({ type: "prepare", rehearsal: null, entryPoints: [{ name: "@toys/dice", code: "function () {}" }] });
     post({ type: "ping" });
     await hears(ready, { type: "pong" });
-    const waiting = { hints: [{ type: "expect", chain: request.chain }], tasks: [] };
-    expect(workers).toMatchObject([waiting, waiting]);
+    expect(workers).toMatchObject([
+      { hints: [hint([]), hint(request.chain)], tasks: [] },
+      { hints: [hint(request.chain)], tasks: [] },
+    ]);
   });
 
   test("it forwards the messages of the worker until the run ends", async () => {

@@ -1,4 +1,5 @@
 import type { RunRequest } from "@lightcone/runtime";
+import { openCompiler } from "./compiler.ts";
 import {
   areSameEntryPoints,
   type EntryPointCode,
@@ -75,19 +76,19 @@ type Spawn = (entryPoints: readonly EntryPointCode[]) => Worker;
 export function serve(page: MessagePort, spawn: Spawn, helpers: number): void {
   let entryPoints: readonly EntryPointCode[] = []; // those of the latest run, because the next one probably needs the same
   let latest: RunRequest["chain"] = [];
-  let expected: RunRequest["chain"] | null = null; // the cells that the page has announced, or that last ran without an error
+  let expected: RunRequest["chain"] = []; // the cells that the page has announced, or that last ran without an error
   let spare: Worker | null = null;
   let run: Run | null = null;
+  let sharesCode = false; // such runs follow one another at once and need no parser, so warming up would only delay them
   const resident = openResident();
+  const compiler = openCompiler(() => spawn(entryPoints));
 
   const send = (message: FromFrame) => {
-    if (message.type === "done" && message.error === null) expected = latest;
+    if (message.type === "done" && message.error === null && !sharesCode) expected = latest;
     page.postMessage(message);
   };
 
-  const announce = () => {
-    if (expected !== null) spare?.postMessage({ type: "expect", chain: expected } satisfies ToSpare);
-  };
+  const announce = () => spare?.postMessage({ type: "expect", chain: expected } satisfies ToSpare);
   const prepare = () => {
     try {
       spare = spawn(entryPoints);
@@ -95,7 +96,7 @@ export function serve(page: MessagePort, spawn: Spawn, helpers: number): void {
         spare?.terminate();
         spare = null;
       };
-      announce();
+      if (!sharesCode) announce();
     } catch {
       spare = null; // the run that needs one will report the error
     }
@@ -146,12 +147,15 @@ export function serve(page: MessagePort, spawn: Spawn, helpers: number): void {
       rehearsals.cancel();
       run?.end();
       latest = request.chain;
-      expected = null;
+      expected = [];
+      sharesCode = request.sharesCode === true;
       adopt(message.entryPoints);
       if (!stays) resident.leave();
-      run = stays ? stay(request) : startRun({ request, helpers, spawn: take, send });
+      const begin = sharesCode ? compiler.run : startRun;
+      run = stays ? stay(request) : begin({ request, helpers, spawn: take, send });
     } else if (message?.type === "prepare" && run === null) {
       adopt(message.entryPoints);
+      if (message.shared !== undefined) compiler.expect(message.shared);
       if (message.expected !== undefined) {
         expected = message.expected;
         announce();

@@ -38,7 +38,7 @@ export const areSameEntryPoints = (
  * From the page to the frame. `run` includes the code of the entry points that its cells import, because the frame has no
  * network; null stands for the entry points of the previous run. With `stays`, it uses a worker that is kept for the next
  * such run. `end` means that the run is over: the frame kills its worker and starts a new one. `prepare` announces the
- * entry points of the next run, and may have a chain for the kept worker to rehearse, and one for the waiting worker to compile.
+ * entry points of the next run, and may have the parts of a `Forecast`.
  */
 export type ToFrame =
   | {
@@ -51,6 +51,7 @@ export type ToFrame =
       readonly type: "prepare";
       readonly rehearsal: RunRequest | null;
       readonly expected?: readonly CellSource[] | undefined;
+      readonly shared?: readonly CellSource[] | undefined;
       readonly entryPoints: readonly EntryPointCode[] | null;
     }
   | { readonly type: "end" }
@@ -59,7 +60,7 @@ export type ToFrame =
 /**
  * From the frame to a new worker, with the port for its answers. `attempt` runs a chain with the given answers for its
  * works, without reporting the first `sentOutputs` outputs again. `help` computes parts of the first work without an
- * answer. `stay` runs a chain and then waits for others.
+ * answer. `stay` runs a chain and then waits for others. `compile` answers each chain on the port with its code, and runs none.
  */
 export type ToWorker =
   | {
@@ -69,9 +70,10 @@ export type ToWorker =
       readonly sentOutputs: number;
     }
   | { readonly type: "help"; readonly request: RunRequest; readonly answers: readonly Answer[] }
-  | { readonly type: "stay"; readonly request: RunRequest };
+  | { readonly type: "stay"; readonly request: RunRequest }
+  | { readonly type: "compile" };
 
-/** From the frame to a worker that has no task yet: the cells that the next run probably has. */
+/** From the frame to a worker that has no task yet: it should warm up, for a run that probably has these cells. */
 export type ToSpare = { readonly type: "expect"; readonly chain: readonly CellSource[] };
 
 /** From the frame to a resident worker, on its port: another chain to run. */
@@ -215,6 +217,7 @@ const request = z.object({
   excusedChecks: z.optional(z.array(z.string())),
   sharesData: z.optional(z.boolean()),
   listsHandlerErrors: z.optional(z.boolean()),
+  sharesCode: z.optional(z.boolean()),
   ask: z.optional(ask),
 }) satisfies z.ZodMiniType<RunRequest>;
 
@@ -264,6 +267,7 @@ export const toFrame = z.discriminatedUnion("type", [
     type: z.literal("prepare"),
     rehearsal: z.nullable(request),
     expected: z.optional(z.array(cell)),
+    shared: z.optional(z.array(cell)),
     entryPoints: z.nullable(z.array(entryPoint)),
   }),
   z.object({ type: z.literal("end") }),

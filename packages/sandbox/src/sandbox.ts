@@ -32,12 +32,14 @@ export type Sandbox = {
   dispose(): void;
 };
 
-/** What the page knows about the next run. Both parts make a similar chain quick. */
+/** What the page knows about the next run. All parts make a similar chain quick. */
 export type Forecast = {
   /** The worker of `rerun` runs this request and discards its result. Any run ends a rehearsal. */
   readonly rehearsal?: RunRequest;
   /** The worker of the next `run` compiles these cells, and does not run them. */
   readonly expected?: readonly CellSource[];
+  /** The sandbox compiles these cells for all requests with `sharesCode`, and does not run them. */
+  readonly shared?: readonly CellSource[];
 };
 
 export type RunListener = {

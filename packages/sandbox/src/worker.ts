@@ -1,5 +1,6 @@
 import {
   attemptChain,
+  compileChain,
   type Library,
   openWarmRealm,
   reachWork,
@@ -12,7 +13,7 @@ import { addEntryPoints } from "./open-entry-points.ts";
 import { removeGlobals } from "./removed-globals.ts";
 import type { FromWorker, ToHelper, ToResident, ToSpare, ToWorker } from "./messages.ts";
 import { outputGate } from "./output-gate.ts";
-import { type Samples, warmUp } from "./warm-up.ts";
+import { type Samples, type WarmUp, warmUp } from "./warm-up.ts";
 
 export { courseScripts, openEntryPoints } from "./open-entry-points.ts";
 
@@ -36,8 +37,8 @@ type Post = (message: FromWorker | Int32Array) => void;
 type Task<Type extends ToWorker["type"]> = Extract<ToWorker, { type: Type }>;
 
 /**
- * The whole program of a worker: it runs one chain of cells with the given library, or helps with its work, and then
- * waits to be killed.
+ * The whole program of a worker: it runs one chain of cells with the given library, helps with its work, or compiles for
+ * other workers, and then waits to be killed.
  *
  * It communicates only through the port that it receives with its task, and the learner's code cannot reach that port.
  * Only a closure refers to it, its `postMessage` is bound before any cell runs, and the frame ignores the worker's
@@ -60,11 +61,16 @@ export function startWorker(
   // Preparing the realm and freezing the library take longer than a short run, so the worker does both while it waits.
   const prepared = { library, realm: globalThis, warmRealm: openWarmRealm(library, globalThis) };
 
+  let warming: WarmUp | null = null;
   const start = ({ data: task, ports: [port] }: MessageEvent<ToWorker | ToSpare>) => {
-    if (task.type === "expect") return warming.expect(task.chain);
+    if (task.type === "expect") {
+      warming ??= warmUp({ always: samples, byWord: samplesByWord }, runSample, timers);
+      return warming.expect(task.chain);
+    }
     if (port === undefined) return;
     removeEventListener("message", start);
-    warming.end();
+    warming?.end();
+    if (task.type === "compile") return compile(port);
     const post: Post = port.postMessage.bind(port);
     const host: Host = {
       ...prepared,
@@ -84,7 +90,6 @@ export function startWorker(
       { ...prepared, onProgress: throttled(discard, now) },
       discard,
     );
-  const warming = warmUp({ always: samples, byWord: samplesByWord }, runSample, timers);
 }
 
 const discard: Post = () => {};
@@ -141,6 +146,10 @@ function stay({ request }: ToResident, host: Host, post: Post, port: MessagePort
     else post({ type: "spoiled" });
   };
   run(request);
+}
+
+function compile(port: MessagePort): void {
+  port.onmessage = ({ data }: MessageEvent<RunRequest["chain"]>) => port.postMessage(compileChain(data));
 }
 
 const failed = { kind: "failed" } as const;

@@ -2,6 +2,7 @@ import type { AssignmentData, Part } from "@lightcone/components/assignment";
 import {
   exerciseTest,
   inputId,
+  outlineTests,
   publishedCode,
   type Assignment,
   type LessonIR,
@@ -96,7 +97,7 @@ function labPart(tasks: readonly Extract<Task, { lab: unknown }>[], { translatio
     href: address(labPath(lab.name)),
     start: lab.start.text,
     tasks: tasks.map(({ points, stages }) => ({ points, stages: stages.map(({ number }) => ({ number })) })),
-    tests: lab.tests,
+    tests: outlineTests(lab.tests),
     stages: lab.stages.slice(0, last).map(({ id, title, checks }) => ({ id, title, checks })),
   };
 }

@@ -1,5 +1,5 @@
 import type { LabData } from "@lightcone/components/lab";
-import { ownerOf, type Lab } from "@lightcone/lessons";
+import { outlineTests, ownerOf, type Lab } from "@lightcone/lessons";
 import { labHtml } from "@lightcone/lessons/compile";
 import { address } from "../address.ts";
 import type { ReadCourse } from "../content.ts";
@@ -43,7 +43,7 @@ export async function labData(
     title: lab.title,
     overviewHtml: await html(`${reading}\n\n${lab.overview.text}${partOf}${creditMarkdown(lab.reuse)}`),
     start: lab.start.text,
-    tests: lab.tests,
+    tests: outlineTests(lab.tests),
     stages: await Promise.all(stages),
     assignments: assigned.map(({ id, title }) => ({ title, href: address(assignmentPath(id)) })),
     course: course.title,

@@ -8,6 +8,11 @@ import { readModule, replaced, type Module } from "./read-module.ts";
 /** `cell` is the path of the file. */
 export type FileProblem = CellProblem & { readonly cell: string };
 
+/** The parts of a `Module` that linking needs. */
+export type Outline = Omit<Module, "cell"> & {
+  readonly cell: { readonly imports: readonly Import[]; readonly declares: readonly { readonly name: string }[] };
+};
+
 /** Gives the path of the file that a relative import means. */
 export type Resolve = (module: string, importer: string) => string;
 
@@ -32,16 +37,26 @@ export function filesNeededBy(
   files: Readonly<Record<string, string>>,
   resolve: Resolve = pathOf,
 ): Map<string, Module> | FileProblem {
-  const modules = new Map<string, Module>();
+  return modulesNeededBy(entries, Object.keys(files), (path) => readModule(files[path]!), resolve);
+}
+
+/** Like `filesNeededBy`, for the files with these `paths`, some of which may have been read before. */
+export function modulesNeededBy<Read extends Outline>(
+  entries: readonly string[],
+  paths: readonly string[],
+  read: (path: string) => Read | CellProblem,
+  resolve: Resolve,
+): Map<string, Read> | FileProblem {
+  const modules = new Map<string, Read>();
   function add(path: string, importers: readonly string[]): FileProblem | null {
     if (modules.has(path)) return null;
-    const module = readModule(files[path]!);
+    const module = read(path);
     if ("message" in module) return { ...module, cell: path };
     for (const statement of module.cell.imports.filter(isRelative)) {
       if (isOfTypes(statement, module.source)) continue;
       const target = resolve(statement.module, path);
       const at = { cell: path, line: statement.line, column: statement.column };
-      if (!Object.hasOwn(files, target))
+      if (!paths.includes(target))
         return {
           ...at,
           message: `There is no file ${target} to import.`,
@@ -86,7 +101,7 @@ export const exportsName = (path: string): string =>
   `${exportsPrefix}${path.replace(/\W/g, (sign) => `$${sign.charCodeAt(0)}$`)}`;
 
 /** The cell of a file. Its relative imports become constants, which read the objects that the cells of other files share. */
-export function cellOf(path: string, { source, cell }: Module, resolve: Resolve): CellText {
+export function cellOf(path: string, { source, cell }: Outline, resolve: Resolve): CellText {
   const linked = cell.imports.filter(isRelative).reduceRight((text, statement) => {
     const from = exportsName(resolve(statement.module, path));
     const definitions = valuesIn(statement).map(

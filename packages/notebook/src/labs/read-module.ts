@@ -3,6 +3,7 @@ import { parseCell, parseCode, type Cell } from "../parse-cell.ts";
 import type { CellProblem } from "../rules.ts";
 import { problemOfError } from "../syntax-problem.ts";
 import { child, children, nameOf, parseProgram, positionOf, type Node } from "../syntax.ts";
+import { remembering } from "./remembering.ts";
 
 /** A TypeScript module in the form of a cell. */
 export type Module = {
@@ -15,6 +16,12 @@ export type Module = {
 
 /** Reads a module, or returns the reason why it cannot run as a cell. */
 export function readModule(text: string): Module | CellProblem {
+  return moduleOf(text);
+}
+
+const moduleOf = remembering(parseModule);
+
+function parseModule(text: string): Module | CellProblem {
   let statements: readonly Node[];
   try {
     statements = children(parseProgram(text), "body");

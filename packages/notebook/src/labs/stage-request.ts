@@ -8,13 +8,15 @@ import {
   cellOf,
   exportsName,
   exportsPrefix,
-  filesNeededBy,
   isRelative,
+  modulesNeededBy,
   pathOf,
   type FileProblem,
 } from "./link-files.ts";
+import type { OutlinedTests } from "./outlined-tests.ts";
 import { resolverOf, type OwnFiles } from "./own-files.ts";
 import { readModule, type Module } from "./read-module.ts";
+import { remembering } from "./remembering.ts";
 import { sharedVariable } from "./shared-variable.ts";
 
 /** A request for the runtime, or the error that prevents the run. */
@@ -42,11 +44,14 @@ export function stageRequest(
       importProblem(tests, module) ??
       reservedName(module) ??
       (cell === labAnswer ? missingExport(tests, module) : null) ??
-      sharedVariable(module.source, { isService: impliedImports(tests).length > 0 });
+      (impliedImports(tests).length > 0 ? sharedByServices : sharedByNodes)(module.source);
     if (problem !== null) return { error: { ...problem, kind: "name", cell } };
   }
   const resolve = resolverOf(tests, own);
-  const modules = filesNeededBy([labAnswer, checks], { ...tests.files, ...written }, resolve);
+  const { files, outlines = {} }: OutlinedTests = tests;
+  const texts: Readonly<Record<string, string>> = { ...files, ...written };
+  const read = (path: string) => outlines[path] ?? readModule(texts[path]!);
+  const modules = modulesNeededBy([labAnswer, checks], Object.keys({ ...outlines, ...texts }), read, resolve);
   if ("message" in modules) return { error: { ...modules, kind: "name" } };
   const source = `import { judge } from "lightcone/checkers/judge";
 judge(${exportsName(checks)}.checks(${exportsName(labAnswer)}), ${JSON.stringify({ stopAtFailure: true, ...seeds })});`;
@@ -59,6 +64,9 @@ judge(${exportsName(checks)}.checks(${exportsName(labAnswer)}), ${JSON.stringify
     budget: Math.ceil(tests.budget * Math.max(1, seeds.seedFactor ?? 1)),
   };
 }
+
+const sharedByNodes = remembering(sharedVariable);
+const sharedByServices = remembering((source) => sharedVariable(source, { isService: true }));
 
 function furtherFile(tests: LabTests, { source, cell }: Module): CellProblem | null {
   const supplied = suppliedFiles(tests).map(([path]) => path);

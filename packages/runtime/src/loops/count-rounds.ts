@@ -1,6 +1,6 @@
 /** Makes the loops of a cell count their rounds. The counters are local variables, so a short loop calls nothing. */
 import { isNode, type Node, parseBody } from "../locate/sites.ts";
-import type { Transpiled } from "../transpile.ts";
+import { rewritten, type Transpiled } from "../transpile.ts";
 import { firstRounds, watchName } from "./watch.ts";
 
 /** A text that is added before the character at this offset. It has no line break, so all lines stay. */
@@ -28,17 +28,8 @@ function counted(transpiled: Transpiled): Transpiled {
   const pieces = additions.map(
     ({ offset, text }, at) => code.slice(additions[at - 1]?.offset, offset) + text,
   );
-  return {
-    ...transpiled,
-    code: pieces.join("") + code.slice(additions.at(-1)!.offset),
-    placeOf(line, column) {
-      const start = code.split("\n", line - 1).reduce((sum, { length }) => sum + length + 1, 0);
-      let at = start + column - 1;
-      for (const { offset, text } of additions)
-        if (offset >= start && offset < at) at = Math.max(offset, at - text.length);
-      return transpiled.placeOf(line, at - start + 1);
-    },
-  };
+  const changes = additions.map(({ offset, text }) => [offset, offset, text.length] as const);
+  return rewritten(transpiled, pieces.join("") + code.slice(additions.at(-1)!.offset), changes);
 }
 
 /** The additions in the order of their offsets. */

@@ -1,7 +1,7 @@
 /** The engine itself says what a program must do: each one runs natively and compiled, and the logs must be equal. */
 import { expect, test } from "vitest";
 import { lastState, runOf } from "../../test/compiled.ts";
-import { compile } from "./compile.ts";
+import { originalOffset, compile } from "./compile.ts";
 
 /** Shows in which round of promise jobs each other line is logged. */
 const ticking = "void (async () => { for (let round = 0; round < 14; round++) log(await round) })();";
@@ -101,8 +101,8 @@ test.each(Object.entries(programs))("compiled code does what the engine does: %s
 
 test.each(Object.entries(programs))("the lines stay, and each word can be found again: %s", (_, program) => {
   const source = `async function main() {\n${program}\n}`;
-  const { code, originalOf } = compile(source, { siteOf: () => null, isShared: true });
+  const { code, changes } = compile(source, { siteOf: () => null, isShared: true });
   expect(code.split("\n")).toHaveLength(source.split("\n").length);
   for (const { index } of code.matchAll(/\blog\(/g))
-    expect(source.slice(originalOf(index))).toMatch(/^log\(/);
+    expect(source.slice(originalOffset(index, changes))).toMatch(/^log\(/);
 });

@@ -4,7 +4,7 @@
  */
 import { parse } from "acorn";
 import { entranceOf, generatorAround, tagOf, tagsOfClass } from "./async-texts.ts";
-import { Edits, type Slices } from "./edits.ts";
+import { type Change, Edits, type Slices } from "./edits.ts";
 import { asyncMark, helperName } from "./marks.ts";
 import { positionsIn } from "./positions.ts";
 import {
@@ -23,6 +23,7 @@ import {
 } from "./tree.ts";
 
 export { helperName };
+export { type Change, originalOffset } from "./edits.ts";
 export { placeInStack } from "./place-in-stack.ts";
 
 export type CompileOptions = {
@@ -30,14 +31,14 @@ export type CompileOptions = {
   readonly siteOf: (line: number, column: number) => string | null;
   /** Whether several nodes use the same instance of this code, so that they could share its variables. */
   readonly isShared: boolean;
-  /** Replaces single tokens of the code, without parsing it again. `originalOf` does not count these changes. */
+  /** Replaces single tokens of the code, without parsing it again. `changes` does not list them. */
   readonly rewrite?: (program: Node) => Slices;
 };
 
 export type Compiled = {
   readonly code: string;
-  /** The offset in the given code for one in the compiled code. */
-  originalOf(offset: number): number;
+  /** What has become of the given code, from left to right. */
+  readonly changes: readonly Change[];
 };
 
 /** A function with its variables. `owner` becomes the statement that remembers which node called it, if an inner function asks. */
@@ -272,7 +273,7 @@ export function compile(code: string, { siteOf, isShared, rewrite }: CompileOpti
   }
 
   visit(program, null);
-  return { code: edits.result, originalOf: (offset) => edits.originalOf(offset) };
+  return { code: edits.result, changes: edits.changes };
 }
 
 const unlabeled = (node: Node): Node =>

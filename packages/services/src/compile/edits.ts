@@ -29,13 +29,20 @@ export class Edits {
     return pieces.join("") + code.slice(edits.at(-1)?.end);
   }
 
-  /** The offset in the original text for one in the result. */
-  originalOf(offset: number): number {
-    let shift = 0;
-    for (const { start, end, text } of this.edits) {
-      if (offset - shift < start + text.length) return Math.min(offset - shift, start);
-      shift += text.length - (end - start);
-    }
-    return offset - shift;
+  get changes(): Change[] {
+    return this.edits.map(({ start, end, text }) => [start, end, text.length]);
   }
+}
+
+/** The original text between two offsets has become a text of this length. */
+export type Change = readonly [start: number, end: number, length: number];
+
+/** The offset in the original text for one in the result of these changes. */
+export function originalOffset(offset: number, changes: readonly Change[]): number {
+  let shift = 0;
+  for (const [start, end, length] of changes) {
+    if (offset - shift < start + length) return Math.min(offset - shift, start);
+    shift += length - (end - start);
+  }
+  return offset - shift;
 }

@@ -1,4 +1,4 @@
-/** How the pages of labs and assignments judge a stage. They load this file at the first check. */
+/** How the pages of labs and assignments judge a stage. They load this file when they need it. */
 import {
   judgeWithExcuses,
   labAnswer,
@@ -10,6 +10,8 @@ import { stageRequest } from "@lightcone/notebook/labs";
 import type { CellResult } from "../result.ts";
 import { judgmentIn } from "../judgment.ts";
 import { failure, type Execute } from "../runner.ts";
+
+export { cellsOfTests } from "@lightcone/notebook/labs";
 
 export type StageCheck = {
   readonly tests: LabTests;
@@ -27,7 +29,7 @@ export function judgeStage(check: StageCheck, execute: Execute): Promise<CellRes
   async function judge(code: string, excusedChecks?: readonly string[]): Promise<CellResult> {
     const request = stageRequest(tests, checks, code, seeds);
     if ("error" in request) return failure(testId(labAnswer), request.error);
-    return execute({ ...request, ...(excusedChecks && { excusedChecks }) });
+    return execute({ ...request, sharesCode: true, ...(excusedChecks && { excusedChecks }) });
   }
   if (reference === null) return judge(answer);
   return judgeWithExcuses(

@@ -6,7 +6,7 @@ import { createSavedWork, storageTrouble } from "../saved-work.ts";
 import type { CourseSession, SessionParts } from "../session.ts";
 import { createStore } from "../store.ts";
 import { answerIn, receiptOf, runOf, statusOf, testOf, type LabData, type StageData } from "./lab.ts";
-import { stageJobs } from "./stage-jobs.ts";
+import { stageJobs, withFiles } from "./stage-jobs.ts";
 
 /** A session with one cell, the answer, which the checks of each stage judge. */
 export type LabSession = CourseSession & {
@@ -30,6 +30,17 @@ export function createLabSession(lab: LabData, parts: SessionParts): LabSession 
   const jobs = stageJobs(lab, () => checked, store);
   const runner = createRunner(jobs, store, parts);
 
+  /** While the reader types, the sandbox compiles the lab's files and warms up a worker. It does not get the answer. */
+  let isPrepared = false;
+  function prepare() {
+    isPrepared = true;
+    const sources = withFiles(lab, [{ id: labAnswer, source: answerIn(store.get()) }]);
+    runner.prepare(sources, async () => {
+      const tools = await jobs.tools(sources); // the runner has loaded them
+      return { shared: tools.cellsOfTests(lab.tests), expected: [] };
+    });
+  }
+
   /** Counts checks and stops: a check ends when the reader asks for something else. */
   let asked = 0;
   async function checkStage(goal: StageData) {
@@ -41,6 +52,7 @@ export function createLabSession(lab: LabData, parts: SessionParts): LabSession 
     const complete = ({ id }: StageData) => savedWork.complete(id, receiptOf(lab, answer));
     for (const stage of checkingOrder(lab.stages, goal)) {
       if (stage === goal || !passes(stage)) await runner.run(testOf(stage));
+      isPrepared = false;
       if (asked !== request || !passes(stage)) return;
       // The earlier stages come in order, so each of them is passed even if a later one fails.
       if (stage !== goal && !store.get().done[stage.id]) complete(stage);
@@ -57,7 +69,10 @@ export function createLabSession(lab: LabData, parts: SessionParts): LabSession 
     plays: createPlays(),
     savedWork,
     cells: () => cells,
-    edit: savedWork.type,
+    edit(...change) {
+      savedWork.type(...change);
+      if (!isPrepared) prepare();
+    },
     save: savedWork.save,
     checkStage,
     ask: runner.ask,

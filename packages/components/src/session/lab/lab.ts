@@ -4,9 +4,9 @@ import {
   labSlug,
   receiptFormat,
   testId,
-  type LabTests,
   type Receipt2,
 } from "@lightcone/notebook/exercises";
+import type { OutlinedTests } from "@lightcone/notebook/labs";
 import { judgmentIn } from "../judgment.ts";
 import type { LessonState, Run } from "../lesson-state.ts";
 
@@ -16,7 +16,7 @@ export type LabData = {
   readonly title: string;
   readonly overviewHtml: string;
   readonly start: string;
-  readonly tests: LabTests;
+  readonly tests: OutlinedTests;
   readonly stages: readonly StageData[];
   /** The assignments that give points for its stages. */
   readonly assignments: readonly { readonly title: string; readonly href: string }[];

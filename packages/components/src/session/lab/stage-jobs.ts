@@ -12,17 +12,13 @@ export function stageJobs(lab: LabData, answer: () => string, store: Store): Job
   const { tests, stages } = lab;
   const { reference } = stages.at(-1)!;
   const stageOf = (id: string) => stages.find((stage) => testOf(stage) === id)!;
-  const withFiles = (chain: readonly CellSource[]) => [
-    ...chain,
-    ...[...Object.values(tests.files), "lightcone/checkers/judge"].map((source) => ({ id: "", source })),
-  ];
   return {
     tools: () => load(() => import("./judge-stage.ts")),
     run(id) {
       const check = { tests, checks: stageOf(id).checks, answer: answer(), reference };
       const chain = [{ id: labAnswer, source: check.answer }];
       return {
-        sources: withFiles(chain),
+        sources: withFiles(lab, chain),
         own: chain,
         async perform(execute, { judgeStage }) {
           const result = { ...(await judgeStage(check, execute)), cell: id };
@@ -35,7 +31,7 @@ export function stageJobs(lab: LabData, answer: () => string, store: Store): Job
       const last = runOf(store.get(), stage);
       const chain = last.phase === "ended" ? last.chain : [];
       return {
-        sources: withFiles(chain),
+        sources: withFiles(lab, chain),
         async perform(execute, { judgeStage }) {
           const [judged] = chain;
           if (judged === undefined) return cannotRepeat;
@@ -48,6 +44,13 @@ export function stageJobs(lab: LabData, answer: () => string, store: Store): Job
       };
     },
   };
+}
+
+/** These cells and the lab's files, for finding the modules that a check imports. */
+export function withFiles({ tests }: LabData, chain: readonly CellSource[]): CellSource[] {
+  const outlined = Object.values(tests.outlines ?? {}).map(({ source }) => source);
+  const sources = [...Object.values(tests.files), ...outlined, "lightcone/checkers/judge"];
+  return [...chain, ...sources.map((source) => ({ id: "", source }))];
 }
 
 /**

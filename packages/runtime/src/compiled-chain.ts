@@ -1,0 +1,46 @@
+/**
+ * Compiles cells in one realm, for runs in others. Only a text passes between them, so runs that share their code share
+ * nothing else.
+ */
+import { rememberParsed, servicesModule } from "@lightcone/notebook";
+import { withCountedRounds } from "./loops/count-rounds.ts";
+import type { CellSource } from "./result.ts";
+import { forServices, modulesImportedBy } from "./services.ts";
+import { placesIn } from "./source-map.ts";
+import { transpile, type Transpiled } from "./transpile.ts";
+
+/** `cells` has the order of the chain. `isAsync`: they are compiled for services. */
+export type CompiledChain = { readonly isAsync: boolean; readonly cells: readonly Transpiled[] };
+
+type Written = { readonly isAsync: boolean; readonly cells: readonly Pick<Transpiled, "code" | "cell" | "map">[] };
+
+/** A cell with the code that runs. */
+export const compileCell = (cell: Transpiled, isAsync: boolean): Transpiled =>
+  withCountedRounds(isAsync ? forServices(cell) : cell);
+
+/** The field `compiled` for a request with this chain. It runs nothing. Undefined after an error, which the run reports. */
+export function compileChain(chain: readonly CellSource[]): string | undefined {
+  const transpiled = chain.map(transpile).flatMap((result) => (result.ok ? [result.transpiled] : []));
+  if (transpiled.length < chain.length) return undefined;
+  const isAsync = modulesImportedBy(transpiled).has(servicesModule);
+  try {
+    const cells = transpiled.map((each) => {
+      const { code, cell, map } = compileCell(each, isAsync);
+      return { code, cell, map };
+    });
+    return JSON.stringify({ isAsync, cells } satisfies Written);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Reads what `compileChain` has written for this chain. Afterwards, nothing in this realm parses its cells. */
+export function readCompiledChain(chain: readonly CellSource[], text: string): CompiledChain {
+  const written = JSON.parse(text) as Written;
+  const cells = chain.map(({ id, source }, place) => {
+    const { code, cell, map } = written.cells[place]!;
+    rememberParsed(source, { ok: true, cell });
+    return { id, source, code, cell, map, placeOf: placesIn(code, map) };
+  });
+  return { isAsync: written.isAsync, cells };
+}
