@@ -12,7 +12,10 @@ import { transpile, type Transpiled } from "./transpile.ts";
 /** `cells` has the order of the chain. `isAsync`: they are compiled for services. */
 export type CompiledChain = { readonly isAsync: boolean; readonly cells: readonly Transpiled[] };
 
-type Written = { readonly isAsync: boolean; readonly cells: readonly Pick<Transpiled, "code" | "cell" | "map">[] };
+type Written = {
+  readonly isAsync: boolean;
+  readonly cells: readonly Pick<Transpiled, "code" | "cell" | "map">[];
+};
 
 /** A cell with the code that runs. */
 export const compileCell = (cell: Transpiled, isAsync: boolean): Transpiled =>

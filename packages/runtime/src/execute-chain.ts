@@ -177,7 +177,12 @@ function run(
 ): CellError | null {
   try {
     const entryPoints = openEntryPoints();
-    const prepared = prepare(chain, entryPoints, host.library, compiled ? readCompiledChain(chain, compiled) : null);
+    const prepared = prepare(
+      chain,
+      entryPoints,
+      host.library,
+      compiled ? readCompiledChain(chain, compiled) : null,
+    );
     if ("error" in prepared) return prepared.error;
     const { realm, warmRealm = host.standing ?? null } = host;
     const { scripts = {}, classes = [] } = host.library;

@@ -59,7 +59,10 @@ export function prepare(
   );
   const isAsync = bindings !== null;
   if (compiled === null)
-    return { cells: cells.map((cell) => ({ ...cell, transpiled: compileCell(cell.transpiled, isAsync) })), bindings };
+    return {
+      cells: cells.map((cell) => ({ ...cell, transpiled: compileCell(cell.transpiled, isAsync) })),
+      bindings,
+    };
   // The compiler does not know whether a module of the course imports the services.
   return compiled.isAsync === isAsync ? { cells, bindings } : prepare(chain, entryPoints, library);
 }

@@ -26,7 +26,10 @@ export function placesIn(code: string, { inserted, mappings, lineStarts, rewrite
   let columns: Columns | null = null;
   return (line: number, columnInCode: number): Position => {
     columns ??= readColumns(mappings);
-    const offset = rewrites.reduceRight(originalOffset, (lineStartsOf(code)[line - 1] ?? 0) + columnInCode - 1);
+    const offset = rewrites.reduceRight(
+      originalOffset,
+      (lineStartsOf(code)[line - 1] ?? 0) + columnInCode - 1,
+    );
     const column = sourceColumn(columns, line - 1, Math.max(0, offset - (lineStarts[line - 1] ?? 0))) + 1;
     if (line !== inserted?.line || column < inserted.column) return { line, column };
     return { line, column: Math.max(inserted.column, column - inserted.length) };

@@ -51,7 +51,12 @@ function transpileUncached({ id, source }: CellSource): TranspileResult {
       filePath: "cell",
       sourceMapOptions: { compiledFilename: "cell" },
     });
-    const map = { inserted, mappings: sourceMap?.mappings ?? "", lineStarts: lineStartsOf(code), rewrites: [] };
+    const map = {
+      inserted,
+      mappings: sourceMap?.mappings ?? "",
+      lineStarts: lineStartsOf(code),
+      rewrites: [],
+    };
     return { ok: true, transpiled: { id, source, code, cell, map, placeOf: placesIn(code, map) } };
   } catch (error) {
     return { ok: false, error: syntaxError(id, problemOf(error)) };
@@ -80,8 +85,7 @@ const opening = "return [(";
 function insertReturn(source: string, { lastExpression, declares }: Cell) {
   const values = declares.filter(({ kind }) => kind !== "type").map(({ name }) => name);
   const names = `{ ${values.join(", ")} }`;
-  if (lastExpression === null)
-    return { text: `${source}\nreturn [void 0, ${names}];`, inserted: null };
+  if (lastExpression === null) return { text: `${source}\nreturn [void 0, ${names}];`, inserted: null };
   const { start, end } = lastExpression;
   const before = source.slice(0, start).split("\n");
   const first = { line: before.length, column: (before.at(-1)?.length ?? 0) + 1 };

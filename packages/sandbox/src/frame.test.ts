@@ -290,3 +290,51 @@ describe("the frame", () => {
     expect(workers.map((worker) => worker.tasks)).toEqual([[], []]);
   });
 });
+
+describe("runs that share code", () => {
+  const shared = { ...request, sharesCode: true };
+  const run = { type: "run", request: shared, entryPoints: [], stays: false };
+
+  /** A frame whose first run waits for the compiler. */
+  async function compiling() {
+    const frame = stage();
+    frame.post(run);
+    frame.post({ type: "ping" });
+    await frame.hears(ready, { type: "pong" });
+    const compiler = frame.workers[1]!;
+    return { ...frame, compiler, port: await compiler.port };
+  }
+
+  test("CODE-1 each gets a new worker, and its code from one that never runs a cell", async () => {
+    const { workers, post, hears, port } = await compiling();
+    port.onmessage = ({ data: [{ id }] }) => port.postMessage(`code of ${id}`);
+    await workers[0]!.port;
+    post({ type: "end" });
+    post({ type: "prepare", rehearsal: null, entryPoints: null, shared: [{ id: "other", source: "" }] });
+    post(run);
+    await hears(ready);
+    await workers[2]!.port;
+    const tasks = [{ ...attempt(), request: { ...shared, compiled: "code of a" } }];
+    expect(workers).toMatchObject([
+      { tasks, isTerminated: true },
+      { tasks: [{ type: "compile" }], isTerminated: false },
+      { tasks, hints: [] },
+    ]);
+  });
+
+  test("CODE-2 if the compiler crashes, the run's own worker compiles", async () => {
+    const { workers, compiler } = await compiling();
+    compiler.onerror!({ message: "out of memory" });
+    expect(workers[0]!.tasks).toEqual([{ ...attempt(), request: shared }]);
+  });
+
+  test("CODE-2 a run that ends before it has its code never begins, and the next one has a new compiler", async () => {
+    const { workers, post, hears, compiler } = await compiling();
+    post({ type: "end" });
+    post(run);
+    post({ type: "ping" });
+    await hears(ready, { type: "pong" });
+    expect(compiler.isTerminated).toBe(true);
+    expect(workers.flatMap(({ tasks }) => tasks)).toEqual([{ type: "compile" }, { type: "compile" }]);
+  });
+});

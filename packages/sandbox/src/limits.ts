@@ -84,8 +84,11 @@ function measure(value: unknown, put: Put): Measured | null {
   }
 }
 
-/** Thrown if a value is not plain data or is too large. */
-const refusal = new Error("This is not plain data, or it is too large.");
+/**
+ * Thrown if a value is not plain data or is too large. An `Error` would take a stack trace while the worker starts, for which
+ * V8 may parse the whole program three more times.
+ */
+const refusal = Symbol("This is not plain data, or it is too large.");
 
 /** Defines an own property, even if a cell has added setters to prototypes. */
 const define: Put = (object, key, value) =>

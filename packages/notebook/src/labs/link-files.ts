@@ -10,7 +10,10 @@ export type FileProblem = CellProblem & { readonly cell: string };
 
 /** The parts of a `Module` that linking needs. */
 export type Outline = Omit<Module, "cell"> & {
-  readonly cell: { readonly imports: readonly Import[]; readonly declares: readonly { readonly name: string }[] };
+  readonly cell: {
+    readonly imports: readonly Import[];
+    readonly declares: readonly { readonly name: string }[];
+  };
 };
 
 /** Gives the path of the file that a relative import means. */

@@ -1,4 +1,5 @@
 import * as notebook from "@lightcone/notebook";
+import { outlineTests } from "@lightcone/notebook/labs";
 import { expect, test } from "vitest";
 import { fakeBrowser } from "../../../test/fake-browser.ts";
 import { createLabSession } from "./lab-session.ts";
@@ -16,7 +17,7 @@ const lab = {
   name: "set",
   title: "A set",
   start: code("start"),
-  tests: { imports: [], exports: ["server"], files, budget: 100 },
+  tests: outlineTests({ imports: [], exports: ["server"], files, budget: 100 }),
   stages,
   packages: {},
 };
@@ -31,10 +32,12 @@ function openLab(findingOf = (_name: string, _request): object => ({ passes: tru
     const shown = { type: "judgment", data: { passes: finding.passes, findings: [finding] } };
     return { cell: request.chain.at(-1).id, outputs: [{ kind: "shown", shown }], error: null, events: 0 };
   }
+  let prepare;
+  const forecast = new Promise((resolve) => (prepare = (_, given) => given && resolve(given)));
   const tab = fakeBrowser().openTab();
   const session = createLabSession(lab, {
     notebook: async () => notebook,
-    sandbox: async () => ({ run, stop: () => {} }),
+    sandbox: async () => ({ run, prepare, stop: () => {} }),
     entryPoints: async () => [],
     store: async () => tab.store,
     tabs: tab.tabs,
@@ -46,7 +49,7 @@ function openLab(findingOf = (_name: string, _request): object => ({ passes: tru
     await session.checkStage(stage);
     return statusOf(runOf(session.store.get(), stage), answer);
   }
-  return { session, requests, check, done: () => Object.keys(session.store.get().done) };
+  return { session, requests, forecast, check, done: () => Object.keys(session.store.get().done) };
 }
 
 test("the answer is the only cell, and a check also passes the earlier stages", async () => {
@@ -55,6 +58,16 @@ test("the answer is the only cell, and a check also passes the earlier stages", 
   expect(done()).toEqual(["one", "two"]);
   expect(requests).toHaveLength(2);
   expect(Object.keys(session.store.get().cells)).toEqual(["answer"]);
+});
+
+test("an edit lets the sandbox compile the files of all stages, and runs nothing", async () => {
+  const { session, check, requests, forecast } = openLab();
+  session.edit("answer", code("typed"));
+  const { shared, ...rest } = await forecast;
+  expect({ requests, rest }).toEqual({ requests: [], rest: { expected: [] } });
+  await check(code("typed"), stages[1]);
+  expect(requests).toMatchObject([{ sharesCode: true }, { sharesCode: true }]);
+  expect(shared).toEqual([requests[1].chain[1], requests[0].chain[1]]);
 });
 
 test("an answer without its export fails before anything runs", async () => {
