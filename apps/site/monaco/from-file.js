@@ -11,6 +11,10 @@ export let typescript;
 export async function downloadLibrary() {
   const { evaluate } = await loadModule(script.href);
   return async (nextStep) => {
-    ({ language, monaco, typescript } = await evaluate(nextStep));
+    const library = await evaluate(nextStep);
+    // Turbopack overlooks a destructuring assignment, and would export these as constants.
+    language = library.language;
+    monaco = library.monaco;
+    typescript = library.typescript;
   };
 }

@@ -100,7 +100,10 @@ function standIn(element: HTMLElement, options: EditorOptions, onStatus: OnStatu
       showLoading();
       prepare(monaco)
         .then(() => handOver(monaco))
-        .catch(showFailure);
+        .catch((cause: unknown) => {
+          console.warn("Monaco could not be started.", cause);
+          showFailure();
+        });
     },
   );
 
