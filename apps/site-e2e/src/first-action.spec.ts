@@ -141,7 +141,7 @@ test("without a connection, the page says so, and the next try works", async ({ 
   await page.route("**/*.js", (route) => route.abort());
   const cell = course.cell("timeouts");
   await cell.button("Run").click();
-  const alert = cell.locator.getByText("The code that runs cells could not be loaded.");
+  const alert = cell.locator.getByText("This could not be loaded.");
   await expect(alert.first()).toBeVisible();
   await page.unroute("**/*.js");
   await cell.run();

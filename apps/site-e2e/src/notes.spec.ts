@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { serve, serveCourse } from "@lightcone/site-builder";
+import { openBadNetwork } from "./bad-network.ts";
 import { Course, expect, test as base } from "./course.ts";
 import { clearHttpCache, onlyRead, storedAddresses } from "./offline/reader.ts";
 
@@ -141,14 +142,20 @@ test.describe("with a service worker", () => {
   });
 });
 
-test("a dark Mermaid diagram is light on paper", async ({ folder, page }) => {
+test("a dark Mermaid diagram survives a cut download, and is light on paper", async ({ folder, page }) => {
   await appendFile(
     join(folder, "notes/exam.md"),
     fence("mermaid", "flowchart LR\nClient -- asks --> Leader"),
   );
   const served = await serveCourse({ folder, live: true });
   try {
-    await page.goto(`${served.url}lessons/exam/`);
+    const network = await openBadNetwork(served.url);
+    page.once("close", network.close);
+    const fault = network.cut(/media\/mermaid/);
+    await page.goto(`${network.url}lessons/exam/`);
+    await expect(page.locator(".mermaid-diagram [role=alert]")).toContainText("could not be loaded");
+    fault.end();
+    await page.getByRole("button", { name: "Try again" }).click();
     const diagram = page.locator(".mermaid-diagram svg");
     await expect(diagram).toHaveCSS("filter", "none");
     await page.emulateMedia({ media: "print" });

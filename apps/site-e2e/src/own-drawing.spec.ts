@@ -3,6 +3,7 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { serveCourse } from "@lightcone/site-builder";
+import { openBadNetwork } from "./bad-network.ts";
 import { Course, expect, test as base } from "./course.ts";
 
 const lesson = `---
@@ -91,3 +92,21 @@ test("a drawing is served, waits for a prediction, follows a slider and recovers
   await slider.fill("2");
   await expect(dots).toHaveText("●●●●");
 });
+
+for (const [part, word] of [
+  ["its bundle", "too many"],
+  ["the code around it", "cannot show this data"],
+] as const)
+  test(`a drawing appears at the next press if ${part} was cut off`, async ({ page, url }) => {
+    const network = await openBadNetwork(url);
+    const fault = network.cut(word);
+    await page.goto(`${network.url}lessons/votes/`);
+    await page.getByRole("button", { name: "Show it anyway" }).click();
+    const again = page.getByRole("button", { name: "Try again" }).first();
+    await expect(again).toBeVisible();
+    fault.end();
+    await page.getByRole("heading", { level: 1 }).click();
+    await expect(page.locator(".dots")).toHaveText("●●●●●●");
+    await expect(again).toBeHidden();
+    network.close();
+  });

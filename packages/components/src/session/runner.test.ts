@@ -252,7 +252,7 @@ test("reports code that could not be loaded, and the next run tries again", asyn
     return played.sandbox;
   });
   await runner.run("sum");
-  expect(runOf("sum")).toHaveProperty("result.error.hint", expect.stringContaining("connection"));
+  expect(runOf("sum")).toHaveProperty("result.error.message", expect.stringContaining("connection"));
   isOnline = true;
   const second = runner.run("sum");
   await settled();

@@ -12,6 +12,7 @@ import { gatherProgress } from "./progress.ts";
 import type { Store } from "./store.ts";
 import { createTimeLimits } from "./time-limits.ts";
 import { tryLoad } from "./loading/loader.ts";
+import { notLoadedMessage } from "./loading/not-loaded.ts";
 
 /** A question about one of the pictures that a cell shows; see `RunRequest` of the sandbox. */
 export type Ask = NonNullable<RunRequest["ask"]>;
@@ -182,7 +183,7 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
     const loaded = await loadUnless(signal, job.sources);
     if (signal.aborted) return { result: stoppedResult(id), chain: job.own };
     if (loaded === null)
-      return { result: failure(id, error(id, "crashed", notLoaded, tryAgain)), chain: job.own };
+      return { result: failure(id, error(id, "crashed", notLoadedMessage, null)), chain: job.own };
     const [tools, sandbox, entryPoints] = loaded;
     const execute: Execute = async (request) => {
       const progress = gatherProgress((news) => {
@@ -266,8 +267,7 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
     return queue.add(own, async (signal) => {
       const loaded = await loadUnless(signal, job.sources, importsFor(ask));
       if (signal.aborted) return interrupted;
-      if (loaded === null)
-        return unanswered(`${notLoaded} Check your connection and try again, or reload the page.`);
+      if (loaded === null) return unanswered(notLoadedMessage);
       const [tools, sandbox, entryPoints, withImports] = loaded;
       // Among the entry points of the run, this code would cost a new worker.
       const forAnswer = withImports.filter(({ name }) => !entryPoints.some((known) => known.name === name));
@@ -368,10 +368,6 @@ const untilNextDrawing = () => drawingPauseMs - (performance.now() % drawingPaus
  * flicker.
  */
 const quietMs = 300;
-
-const notLoaded = "The code that runs cells could not be loaded.";
-const tryAgain =
-  "Check your connection and run the cell again. If that does not help, reload the page: the course may have a new version. Your code is not lost.";
 
 const error = (cell: string, kind: CellError["kind"], message: string, hint: string | null): CellError => ({
   kind,

@@ -7,6 +7,7 @@ import type { LessonState } from "./lesson-state.ts";
 import type { LongWork } from "./progress.ts";
 import { runSetAside, shownOutput } from "./shown-output.ts";
 import type { LanguageMark } from "./lesson.ts";
+import { isNotLoaded } from "./loading/not-loaded.ts";
 
 type Words = Translator<typeof cellMessages>;
 type English = typeof cellMessages.english;
@@ -127,6 +128,7 @@ export function announcement(state: LessonState, id: string, t = english): Phras
   const { error, outputs } = run.result;
   if (error === null) return phrase(t, "spokenUpToDate", { count: outputs.length });
   if (shownOutput(state, id).from !== "run") return { text: "" }; // the error has left the screen
+  if (isNotLoaded(error)) return phrase(t, "notLoaded");
   const { text } = statusOfEnded(run.result, english); // the error continues the sentence
   return { text: `${text[0]!.toUpperCase()}${text.slice(1)}: ${error.message} ${error.hint ?? ""}`.trim() };
 }

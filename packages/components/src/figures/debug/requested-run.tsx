@@ -13,6 +13,8 @@ import { NotebookContext } from "../../ui/page/context.ts";
 import { runIn } from "../../session/lesson-state.ts";
 import { useMessages } from "../../ui/page/language.tsx";
 import type { Messages } from "../../ui/page/messages.tsx";
+import { isNotLoaded } from "../../session/loading/not-loaded.ts";
+import { NotLoaded } from "../../ui/not-loaded.tsx";
 
 /** One of the runs behind a result, and its title on the page. */
 export type RunRequest = Omit<OpenQuestion, "kind"> & { readonly title: string };
@@ -38,6 +40,7 @@ export function RequestedRun({ request, result, says, onClose }: RequestedRunPro
   const isRunning = useIsRunning();
   const name = usePlayName();
   const [last, setLast] = useState<Answered | null>(null);
+  const [retries, setRetries] = useState(0);
   const { title, of = {}, at } = request;
   const load = useEffectEvent(async (): Promise<Answered["answer"]> => {
     const run = readOpenedRun(await ask!({ kind: "open", of, ...(at && { at }) }));
@@ -51,7 +54,7 @@ export function RequestedRun({ request, result, says, onClose }: RequestedRunPro
     let isWanted = true;
     void load().then((answer) => isWanted && setLast({ request, result, answer }));
     return () => void (isWanted = false);
-  }, [request, result, isRunning]);
+  }, [request, result, isRunning, retries]);
   const answer = last?.request === request && last.result === result ? last.answer : null;
 
   const section = useRef<HTMLElement>(null);
@@ -88,6 +91,9 @@ export function RequestedRun({ request, result, says, onClose }: RequestedRunPro
           </button>
         )}
       </div>
+      {answer?.kind === "refused" && isNotLoaded(answer) && (
+        <NotLoaded onRetry={async () => setRetries(retries + 1)} />
+      )}
       {answer?.kind === "opened" && (
         <InnerRun of={of}>
           <Scene
@@ -104,7 +110,7 @@ export function RequestedRun({ request, result, says, onClose }: RequestedRunPro
 }
 
 function outcome(answer: OpenedRun | Refusal, seed: number | undefined, t: Messages<typeof figureMessages>) {
-  if (answer.kind === "refused") return <span {...t.english}>{answer.message}</span>;
+  if (answer.kind === "refused") return !isNotLoaded(answer) && <span {...t.english}>{answer.message}</span>;
   if (seed === undefined) return "";
   return t.node(answer.failure === null ? "nothingFails" : "runFails");
 }

@@ -1,11 +1,14 @@
-import { languageMarkOf, playerMessages, sceneMessages } from "@lightcone/base";
+import { cellMessages, languageMarkOf, playerMessages, sceneMessages } from "@lightcone/base";
 import type { PlayRefusal } from "../../session/play/play.ts";
 import { useMessages } from "../../ui/page/language.tsx";
+import { isNotLoaded } from "../../session/loading/not-loaded.ts";
 
 /** The reason of a refusal, without the simulator's advice on how to change the code. */
 export function RefusalText({ refusal }: { readonly refusal: PlayRefusal }) {
   const t = useMessages(playerMessages);
   const wording = useMessages(sceneMessages);
+  const common = useMessages(cellMessages);
+  if (isNotLoaded(refusal)) return common.node("notLoaded");
   const { isOfKeptFaults, isTranslated, code } = refusal;
   const text = refusal.reason ?? refusal.message;
   const mark = isTranslated ? { ...wording.mark(), ...languageMarkOf(wording, text) } : t.english;

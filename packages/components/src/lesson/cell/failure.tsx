@@ -1,3 +1,5 @@
+import { cellMessages } from "@lightcone/base";
+import { useMessages } from "../../ui/page/language.tsx";
 import { useNotebook } from "../../ui/page/context.ts";
 import { blockingCell } from "../../session/words.ts";
 import type { CellError } from "../../session/result.ts";
@@ -6,9 +8,11 @@ import { useNamedCells } from "../../ui/page/named-cells.ts";
 import { cellName } from "../../session/cell-name.ts";
 import { LineLink } from "../../ui/page/line-link.tsx";
 import { WithLinks } from "../../ui/page/with-links.tsx";
+import { isNotLoaded } from "../../session/loading/not-loaded.ts";
 
 /** The error of a run: its place, the message, a hint, and links to the API reference. */
 export function Failure({ error, cell }: { readonly error: CellError; readonly cell: string }) {
+  const t = useMessages(cellMessages);
   // A recorded error has no links, because a page loads nothing before the reader acts.
   const isOwn = useNotebook(cell).state.cells[cell]?.run.phase === "ended";
   const links = useLoaded(isOwn, () => import("../reference/error-links.tsx"));
@@ -27,7 +31,11 @@ export function Failure({ error, cell }: { readonly error: CellError; readonly c
       )}
       <p>
         <Place error={error} cell={cell} />
-        <WithLinks text={error.message} here={cell} />
+        {isNotLoaded(error) ? (
+          <span {...t.mark()}>{t.node("notLoaded")}</span>
+        ) : (
+          <WithLinks text={error.message} here={cell} />
+        )}
       </p>
       {error.hint !== null && (
         <p className="lc-hint">

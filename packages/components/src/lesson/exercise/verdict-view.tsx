@@ -25,6 +25,7 @@ import { useInView } from "./use-in-view.ts";
 import { Checklist, opensWithScene } from "../cell/checklist.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
 import { StatusText } from "../cell/status.tsx";
+import { isNotLoaded } from "../../session/loading/not-loaded.ts";
 
 const texts = {
   slow: "The check ran out of time.",
@@ -64,7 +65,7 @@ export function VerdictView({ exercise, test = testId(exercise.id), run, answer 
             run={run}
             hasAdvice={hasAdvice}
             judgment={judgment}
-            headline={error ? spokenError(error, exercise.id, t) : headline}
+            headline={error ? spokenError(error, exercise.id, t, common) : headline}
           />
         )}
       </div>
@@ -156,7 +157,13 @@ function headlineOf(judgment: Judgment | null, t: Words, common: Translator<type
   return isOneLanguage ? { ...count, text: `${start.text} ${count.text}` } : count;
 }
 
-function spokenError({ kind, cell, line, message, hint }: CellError, id: string, t: Words): Phrase {
+function spokenError(
+  { kind, cell, line, message, hint }: CellError,
+  id: string,
+  t: Words,
+  common: Translator<typeof cellMessages>,
+): Phrase {
+  if (isNotLoaded({ message })) return phrase(common, "notLoaded");
   if (kind === "stopped") return verdictPhrase(t, "stopped");
   return { text: `${cell === id && line !== null ? `Line ${line}: ` : ""}${message} ${hint ?? ""}` };
 }
@@ -169,7 +176,9 @@ function ErrorLine({
   readonly id: string;
 }) {
   const t = useMessages(verdictMessages);
+  const common = useMessages(cellMessages);
   const name = cellName(useNamedCells(), cell, id);
+  if (isNotLoaded({ message })) return <StatusText {...phrase(common, "notLoaded")} here={id} />;
   if (kind === "stopped") return t.node("stopped");
   // The test works with the reference solution, so its lines would only distract from the answer.
   if (exerciseOfTest(cell) !== null) {

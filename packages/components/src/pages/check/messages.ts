@@ -4,6 +4,7 @@ import type { CheckedReport, ExamineOptions, ExamineProgress, Report } from "@li
 export type Request = { readonly content: Blob; readonly options: ExamineOptions };
 
 export type Answer =
+  | { readonly kind: "loaded" }
   | { readonly kind: "progress"; readonly progress: ExamineProgress }
   | { readonly kind: "partial"; readonly report: CheckedReport }
   | { readonly kind: "done"; readonly report: Report };

@@ -4,7 +4,9 @@ import {
   type Report,
   stoppedReport,
 } from "@lightcone/diagrams/reports";
+import { notLoadedMessage } from "../../session/loading/not-loaded.ts";
 import { type Answer, refused, type Request } from "./messages.ts";
+import { keepLoading } from "../../session/loading/loader.ts";
 
 export type CheckListener = {
   /** Gets the partial reports of a request, and then its final one. */
@@ -22,8 +24,10 @@ export type RunningChecks = { readonly stop: () => void; readonly cancel: () => 
 const startWorker = (): Checker =>
   new Worker(new URL("./check.worker.ts", import.meta.url), { type: "module" });
 
+const reading = "Reading the file";
+
 const noWorker =
-  "the checker did not start, or ran out of memory. Load the page again while you are online, or use the command `lightcone check-history`";
+  "the checker did not start, or ran out of memory. Check your connection and try again, or use the command `lightcone check-history`";
 
 /** Checks files one after another in a worker. A check cannot be interrupted, so stopping it ends the worker. */
 export function runChecks(
@@ -36,7 +40,17 @@ export function runChecks(
   let partial: CheckedReport | null = null;
   let progress: ExamineProgress | null = null;
 
+  // A slow worker may still arrive. The next check ends it, together with its downloads.
+  let onLoaded = () => {};
+  const loaded = new Promise<void>((resolve) => (onLoaded = resolve));
+  const stopWaiting = keepLoading(
+    () => loaded,
+    (outcome) => outcome === "failed" && listener.onStatus(index, notLoadedMessage),
+  );
+
   const cancel = () => {
+    stopWaiting();
+    onLoaded();
     worker.onmessage = worker.onerror = null;
     worker.terminate();
     index = requests.length;
@@ -57,7 +71,7 @@ export function runChecks(
     partial = null;
     progress = null;
     if (index === requests.length) return stop();
-    listener.onStatus(index, "Reading the file");
+    listener.onStatus(index, reading);
     worker.postMessage(requests[index]);
   };
 
@@ -66,6 +80,10 @@ export function runChecks(
       isCurrent && partial ? stoppedReport(file, partial, progress) : refused(file, noWorker),
     );
   worker.onmessage = ({ data }: MessageEvent<Answer>) => {
+    if (data.kind === "loaded") {
+      onLoaded();
+      return listener.onStatus(index, reading);
+    }
     if (data.kind === "progress") return listener.onStatus(index, (progress = data.progress).status);
     listener.onReport(index, data.report);
     if (data.kind === "partial") return void (partial = data.report);

@@ -2,14 +2,14 @@
  * Repeats the requests for chunks that hang. For an `import()`, a bundler adds scripts and style sheets to the head. It asks again
  * for one that has failed, but waits forever for one that hangs.
  */
-import { noteProgress } from "./limit.ts";
+import { noteProgress, whenSilent } from "./limit.ts";
 import { requestScript, requestText, retryAddress } from "./requests.ts";
 
 type Chunk = {
   readonly element: Element;
   readonly url: string;
   isStalled: boolean;
-  repetition?: AbortController;
+  repetition: { readonly control: AbortController; readonly startedAt: number } | null;
 };
 
 const pending = new Set<Chunk>();
@@ -27,10 +27,10 @@ function watch(element: Node): void {
   if (!(element instanceof Element) || !element.matches("script[src], link[rel=stylesheet][href]")) return;
   const url = element.getAttribute("src") ?? element.getAttribute("href")!;
   if (!new URL(url, location.href).href.startsWith(`${location.origin}/`)) return;
-  const chunk: Chunk = { element, url, isStalled: false };
+  const chunk: Chunk = { element, url, isStalled: false, repetition: null };
   const end = () => {
     pending.delete(chunk);
-    chunk.repetition?.abort();
+    chunk.repetition?.control.abort();
   };
   pending.add(chunk);
   element.addEventListener("load", noteProgress);
@@ -43,13 +43,19 @@ export function markChunksStalled(): void {
 }
 
 export function repeatStalledChunks(): void {
-  for (const chunk of pending) if (chunk.isStalled) void repeat(chunk);
+  for (const chunk of pending) {
+    if (!chunk.isStalled) continue;
+    const { repetition } = chunk;
+    const isStillOpen = () => pending.has(chunk) && chunk.repetition === repetition;
+    if (repetition === null) void repeat(chunk);
+    else whenSilent(repetition.startedAt, () => isStillOpen() && repeat(chunk));
+  }
 }
 
 async function repeat(chunk: Chunk): Promise<void> {
-  chunk.isStalled = false;
-  chunk.repetition?.abort();
-  const { signal } = (chunk.repetition = new AbortController());
+  chunk.repetition?.control.abort();
+  chunk.repetition = { control: new AbortController(), startedAt: performance.now() };
+  const { signal } = chunk.repetition.control;
   const address = retryAddress(chunk.url);
   try {
     // This fills the browser's cache. Unlike an element, it shows progress, and can end if the first request was only slow.
@@ -58,6 +64,6 @@ async function repeat(chunk: Chunk): Promise<void> {
     await requestScript(address, chunk.url);
     pending.delete(chunk);
   } catch {
-    if (!signal.aborted) chunk.isStalled = true;
+    if (!signal.aborted) chunk.repetition = null;
   }
 }

@@ -1,13 +1,10 @@
 /** Loads files by their addresses. Each function rejects if the download fails or hangs, and its next call tries again. */
-import { noteProgress, silenceMs, withinLimit } from "./limit.ts";
+import { noteProgress, whenSilent, withinLimit } from "./limit.ts";
 import { requestScript, requestText, retryAddress } from "./requests.ts";
 import { retryAll } from "./retries.ts";
 
 /** Asks once for a file. The signal aborts when another request for it has succeeded. */
 type Request<T> = (address: string, signal: AbortSignal) => Promise<T>;
-
-/** A text shows its progress, so a new press need not join a request that has been silent for longer. */
-const patienceWithTextMs = 3_000;
 
 const texts = new Map<string, () => Promise<string>>();
 
@@ -19,7 +16,7 @@ export async function loadText(
   init: Pick<RequestInit, "priority" | "cache"> = {},
 ): Promise<string> {
   const request: Request<string> = (address, signal) => requestText(address, { ...init, signal });
-  const attempt = texts.get(url) ?? attemptsAt(url, request, patienceWithTextMs);
+  const attempt = texts.get(url) ?? attemptsAt(url, request, { showsProgress: true });
   texts.set(url, attempt);
   const text = await attempt();
   texts.delete(url);
@@ -48,7 +45,7 @@ function loadProgram<T>(url: string, run: (address: string) => Promise<T>): Prom
 }
 
 /** Returns a function that joins the current attempt, or starts the next one. The first request that succeeds answers all. */
-function attemptsAt<T>(url: string, request: Request<T>, patienceMs = Infinity): () => Promise<T> {
+function attemptsAt<T>(url: string, request: Request<T>, { showsProgress = false } = {}): () => Promise<T> {
   const arrived = new AbortController();
   let deliver: (value: T) => void;
   const delivery = new Promise<T>((resolve) => (deliver = resolve));
@@ -63,9 +60,7 @@ function attemptsAt<T>(url: string, request: Request<T>, patienceMs = Infinity):
     return value;
   }
 
-  return () => {
-    if (arrived.signal.aborted) return delivery;
-    if (current !== null && silenceMs(startedAt!) < patienceMs) return current;
+  function start(): Promise<T> {
     const own = request(startedAt === null ? url : retryAddress(url), arrived.signal).then(onArrival);
     startedAt = performance.now();
     const attempt = withinLimit(Promise.race([delivery, own]));
@@ -73,5 +68,13 @@ function attemptsAt<T>(url: string, request: Request<T>, patienceMs = Infinity):
       if (current === attempt) current = null;
     });
     return (current = attempt);
+  }
+
+  return () => {
+    if (arrived.signal.aborted) return delivery;
+    if (current === null) return start();
+    const joined = current;
+    if (showsProgress) whenSilent(startedAt!, () => current === joined && !arrived.signal.aborted && start());
+    return current;
   };
 }

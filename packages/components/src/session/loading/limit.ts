@@ -3,6 +3,9 @@
 /** A script reports no progress, so this must be enough for a large one on a slow connection. */
 export const limitMs = 20_000;
 
+/** If a request shows its progress and has been silent for this long, a new press does not wait for it. */
+const patienceMs = 3_000;
+
 /** The one error with which the loader rejects. Its message is not for readers. */
 export class LoadError extends Error {
   override readonly name = "LoadError";
@@ -24,8 +27,12 @@ export function noteProgress(): void {
   for (const restart of restarts) restart();
 }
 
-/** For how long nothing has arrived, if a request began at this time. */
-export const silenceMs = (startedAt: number): number => performance.now() - Math.max(startedAt, progressAt);
+/** Calls back once nothing has arrived for `patienceMs` since the start of a request; at once if that is already so. */
+export function whenSilent(startedAt: number, onSilence: () => void): void {
+  const leftMs = Math.max(startedAt, progressAt) + patienceMs - performance.now();
+  if (leftMs <= 0) onSilence();
+  else setTimeout(() => whenSilent(startedAt, onSilence), Math.ceil(leftMs));
+}
 
 /** Settles like `arrival`, or calls `onStall` and rejects when nothing has arrived for `limitMs`. */
 export function withinLimit<T>(arrival: Promise<T>, onStall?: () => void): Promise<T> {

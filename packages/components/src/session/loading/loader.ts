@@ -33,14 +33,16 @@ export type OnDemand<T> = {
 export function onDemand<T>(get: () => Promise<T>): OnDemand<T> {
   let value: T | null = null;
   let loading: Promise<T> | null = null;
-  const share = () =>
-    (loading ??= load(async () => {
+  function share() {
+    if (loading !== null && value === null) repeatStalledChunks();
+    return (loading ??= load(async () => {
       const arrived = value ?? (await get());
       return (value ??= arrived);
     }).catch((cause: unknown) => {
       loading = null;
       throw cause;
     }));
+  }
   return { now: () => value, load: share, prefetch: () => void share().catch(ignore) };
 }
 

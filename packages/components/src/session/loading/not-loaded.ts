@@ -1,0 +1,8 @@
+import { cellMessages } from "@lightcone/base";
+
+/** The message of a run, a move or a search whose code did not arrive. Their public types have no field that could say so. */
+export const notLoadedMessage = cellMessages.english.notLoaded;
+
+/** Whether a view should show the translated notice in place of this failure. */
+export const isNotLoaded = ({ message }: { readonly message: string }): boolean =>
+  message === notLoadedMessage;
