@@ -3,6 +3,7 @@ import type { Page } from "@playwright/test";
 import { cpuClock } from "../chromium.ts";
 
 type Cost = {
+  readonly wallMs: number;
   /** All threads of the page, its frames and its workers. */
   readonly cpuMs: number;
   /** The page's own thread. */
@@ -31,15 +32,16 @@ export async function profile<Phase extends string>(
 ): Promise<Record<Phase, Cost>> {
   const browser = page.context().browser()!;
   const clock = await cpuClock(browser, "renderer");
+  const read = async () => ({ wallMs: performance.now(), cpuMs: await clock() });
   const names = Object.keys(phases) as Phase[];
-  const readings = [await clock()];
+  const readings = [await read()];
   let trace: Buffer;
   await browser.startTracing(page, { categories });
   try {
     for (const name of names) {
       await phases[name]();
       await page.evaluate((mark) => void performance.mark(mark), `end of ${name}`);
-      readings.push(await clock());
+      readings.push(await read());
     }
   } finally {
     trace = await browser.stopTracing();
@@ -48,7 +50,11 @@ export async function profile<Phase extends string>(
   const ends = names.map((phase) => traceEvents.find(({ name }) => name === `end of ${phase}`)!);
   const costs = names.map((name, i): [Phase, Cost] => [
     name,
-    { cpuMs: readings[i + 1]! - readings[i]!, ...threadTimes(traceEvents, ends[i - 1]?.ts ?? 0, ends[i]!) },
+    {
+      wallMs: readings[i + 1]!.wallMs - readings[i]!.wallMs,
+      cpuMs: readings[i + 1]!.cpuMs - readings[i]!.cpuMs,
+      ...threadTimes(traceEvents, ends[i - 1]?.ts ?? 0, ends[i]!),
+    },
   ]);
   return Object.fromEntries(costs) as Record<Phase, Cost>;
 }

@@ -84,7 +84,7 @@ async function typing(reader: Reader): Promise<Figures> {
       await page.waitForFunction(() => stopwatch.isInEditor());
     },
     typing: () => page.keyboard.type(`${lines[0]}\n`, { delay: keyMs }),
-    pause: () => cell.locator("[data-ready=true] .monaco-editor .view-line").first().waitFor(),
+    pause: () => page.waitForFunction(() => stopwatch.isInMonaco(), null, { polling: 50 }),
     inMonaco: () => page.keyboard.type(`${lines[1]}\n`, { delay: keyMs }),
   });
   for (const hasText of lines) await cell.locator(".monaco-editor .view-line", { hasText }).waitFor();
@@ -94,6 +94,7 @@ async function typing(reader: Reader): Promise<Figures> {
     "before Edit, longest task": costs.reading.longestTaskMs,
     "until Monaco is ready, longest task": Math.max(...untilMonaco.map((cost) => cost.longestTaskMs)),
     "until Monaco is ready, page's thread": untilMonaco.reduce((sum, cost) => sum + cost.threadMs, 0),
+    "from the last key to Monaco, wait": costs.pause.wallMs,
     "typing in Monaco, longest task": costs.inMonaco.longestTaskMs,
   };
 }

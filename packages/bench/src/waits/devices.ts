@@ -48,9 +48,9 @@ export async function inNewProfile<Result extends object>(
   device: Device,
   visit: (tab: Tab) => Promise<Result>,
 ): Promise<Result> {
+  const context = await browser.newContext(device.screen);
   const host = await hostOf(place);
   const proxy = device.network && (await behindNetwork(host.url, device.network));
-  const context = await browser.newContext(device.screen);
   try {
     const page = await context.newPage();
     const session = await context.newCDPSession(page);
@@ -64,8 +64,7 @@ export async function inNewProfile<Result extends object>(
     if (result === null) throw new Error(`The visit did not end within ${visitLimitMs / 1000} s.`);
     return result;
   } finally {
-    await context.close();
     proxy?.close();
-    await host.close();
+    await Promise.all([context.close(), host.close()]); // an open host would keep the process alive
   }
 }

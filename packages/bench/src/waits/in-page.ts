@@ -94,6 +94,8 @@ export const stopwatch = {
     time(() => typedText().includes(character), since === "action" ? nextAction() : Promise.resolve(0));
   },
   isInEditor: () => document.activeElement?.matches(editable) === true,
+  isInMonaco: () =>
+    document.querySelector("[data-ready=true] .monaco-editor:focus-within .view-line") !== null,
   /** Returns whether a lab's editor has taken the focus. On a phone, it is behind a tab. */
   focusEditor() {
     document.querySelector<HTMLElement>("[role=tab][aria-controls$=code][aria-selected=false]")?.click();

@@ -53,10 +53,14 @@ function edit(path: string): Visit {
     const button = page.locator(".lc-cell button:text-is('Edit'):visible").first();
     await read(reader, button);
     await page.evaluate((typed) => stopwatch.expectTyped(typed, "action"), character);
+    const startMs = performance.now();
     await press(reader, button);
     await page.waitForFunction(() => stopwatch.isInEditor());
     await page.keyboard.press(character);
-    return { typing: await waitMs(page) };
+    const typing = await waitMs(page);
+    if (await page.evaluate(() => matchMedia("(pointer: coarse)").matches)) return { typing };
+    await page.waitForFunction(() => stopwatch.isInMonaco());
+    return { typing, Monaco: performance.now() - startMs };
   };
 }
 
