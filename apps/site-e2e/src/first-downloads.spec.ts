@@ -12,7 +12,7 @@ const module = /protocols-ping/;
 // With a data saver, nothing loads before the press.
 test.use({ isLight: true });
 
-test("a page recovers from cut styles, scripts, modules and a cut sandbox, without a reload @quick", async ({
+test("a page recovers from cut styles, scripts, modules and a refused sandbox, without a reload @quick", async ({
   course,
   page,
   network,
@@ -30,7 +30,6 @@ test("a page recovers from cut styles, scripts, modules and a cut sandbox, witho
     await expect(page.locator("body")).toHaveCSS("margin", "0px");
   });
 
-  const cutSandbox = network.cut(sandbox);
   await test.step("a module", async () => {
     const fault = network.cut(module);
     await cell.run(/^failed/);
@@ -39,28 +38,39 @@ test("a page recovers from cut styles, scripts, modules and a cut sandbox, witho
   });
 
   await test.step("the sandbox", async () => {
-    const before = cutSandbox.hits.length;
-    await cell.button("Run").click();
-    await expect.poll(() => cutSandbox.hits.length).toBeGreaterThan(before);
-    cutSandbox.end();
-    await expect(cell.status).toHaveText("up to date");
+    let requests = 0;
+    await page.route(sandbox, (route) =>
+      ++requests === 1 ? route.abort("connectionreset") : route.continue(),
+    );
+    await cell.run();
+    expect(requests).toBeGreaterThan(1);
   });
 });
 
-for (const [name, files] of Object.entries({ "style sheets": /\.css$/, scripts: "lc-run" }))
-  test(`if its ${name} hang, a page shows its text and a notice until they arrive`, async ({
-    course,
-    page,
-    network,
-  }) => {
-    const fault = network.hang(files);
-    await page.goto(`${network.url}lessons/system-models/`, { waitUntil: "commit" });
-    await expect(noticeIn(page)).toBeInViewport();
-    await expect(page.locator("h1")).toBeVisible();
-    fault.release();
-    await expect(noticeIn(page)).toHaveCount(0);
-    await course.cell("timeouts").run();
-  });
+test("if its style sheets hang, a page shows its text and a notice until they arrive", async ({
+  course,
+  page,
+  network,
+}) => {
+  const fault = network.hang(/\.css$/);
+  await page.goto(`${network.url}lessons/system-models/`, { waitUntil: "commit" });
+  await expect(noticeIn(page)).toBeInViewport();
+  await expect(page.locator("h1")).toBeVisible();
+  fault.release();
+  await expect(noticeIn(page)).toHaveCount(0);
+  await course.cell("timeouts").run();
+});
+
+test("a first script that hangs is requested again", async ({ course, page, network }) => {
+  const fault = network.hang("lc-run");
+  await page.clock.install();
+  await course.open(undefined, "domcontentloaded");
+  await expect.poll(() => fault.hits).not.toEqual([]);
+  fault.end();
+  await page.clock.fastForward(20_000);
+  await course.cell("timeouts").run();
+  await expect(noticeIn(page)).toHaveCount(0);
+});
 
 for (const [name, files] of Object.entries({ "the sandbox": sandbox, "a module": module })) {
   test(`if ${name} hangs, the run ends with a message, and the next one works`, async ({

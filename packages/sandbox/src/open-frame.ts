@@ -67,8 +67,9 @@ export function openFrame(url: string, hear: (received: unknown) => void): Frame
 }
 
 /**
- * A frame does not report a failed download: it loads an error page, which never answers. A real document answers within
- * milliseconds. The wait is counted in parts, so that a busy page loses only one, and it grows with each attempt.
+ * A frame does not report a failed download. It may load an error page, which never answers, while a real document answers within
+ * milliseconds. The wait is counted in parts, so that a busy page loses only one, and it grows with each attempt. A download that
+ * breaks off causes no event at all, so only the host's time limit ends it.
  */
 const answerParts = 4;
 const partMs = 500;

@@ -43,13 +43,15 @@ for (const [name, files] of Object.entries({ "a module": /protocols-ping/, "a la
     await tab.run("timeouts");
   });
 
-test("a run gets a cut sandbox again", async ({ tab, network }) => {
+test("after a cut sandbox, Stop and Run request it anew", async ({ tab, network }) => {
   const fault = network.cut(/generated\/sandbox/);
   await tab.open();
   await tab.press("timeouts", "Run");
   await expect.poll(() => fault.hits).not.toEqual([]);
   fault.end();
-  await tab.status("timeouts").toMatch(/^up to date/);
+  await tab.press("timeouts", "Stop");
+  await tab.status("timeouts").toMatch(/^stopped/);
+  await tab.run("timeouts");
 });
 
 test("a lesson is stored although one request in five fails, and then works offline", async ({

@@ -6,7 +6,8 @@ import { messagesIn } from "../offline/page-messages.ts";
  * they would give up. An element in the body stays there, because React expects it.
  *
  * The notice appears after the fifth error for one file, or if files are missing after 20 seconds. A style sheet that hangs keeps the
- * page blank, but its copy does not.
+ * page blank, but its copy does not. A script that hangs is requested under a second address, because the browser would join equal ones.
+ * Only the first to arrive runs: an element downloads only its first address, and never runs after a move to another document.
  */
 const script = `{
   const notice = document.currentScript.previousSibling.content.firstChild;
@@ -16,13 +17,21 @@ const script = `{
     if (!document.body) addEventListener("DOMContentLoaded", tell);
     else if (pending().length > 0 && !notice.isConnected) document.body.append(notice);
   };
-  const renew = (old) => {
+  const renew = (old, secondAddress) => {
     if (!old.hasAttribute("data-pending")) return;
     const copy = document.createElement(old.localName);
     for (const { name, value } of old.attributes) copy.setAttribute(name, value);
     old.removeAttribute("data-pending");
+    if (secondAddress) copy.src = secondAddress;
     if (old.parentNode === document.head) old.replaceWith(copy);
     else document.head.append(copy);
+    if (!secondAddress) return;
+    copy.src = old.getAttribute("src");
+    new Document().adoptNode(old);
+  };
+  const overtake = (old) => {
+    const address = old.src + "?retry=" + Date.now();
+    fetch(address).then((response) => response.blob()).then(() => renew(old, address), () => {});
   };
   const hear = (type, handle) =>
     document.addEventListener(type, (event) => event.target.matches?.("[data-pending]") && handle(event.target, event), true);
@@ -40,11 +49,14 @@ const script = `{
     setTimeout(retry, Math.min(150 * (2 ** count - 1), 60000));
     for (const type of ["online", "pointerdown", "keydown"]) addEventListener(type, retry, { once: true });
   });
-  const wait = () => setTimeout(() => {
-    pending("link").forEach(renew);
+  const wait = (ms = 20000) => setTimeout(() => {
+    if (pending().length === 0) return;
+    pending("link").forEach((old) => renew(old));
+    pending("script").forEach(overtake);
     tell();
-  }, 20000);
-  if (document.prerendering) document.addEventListener("prerenderingchange", wait);
+    wait(2 * ms);
+  }, ms);
+  if (document.prerendering) document.addEventListener("prerenderingchange", () => wait());
   else wait();
 }`;
 
@@ -61,7 +73,9 @@ const noticeStyle = [
   "background:var(--paper,Canvas)",
 ].join(";");
 
-const firstFile = /(<link\b[^>]*\srel="stylesheet"[^>]*?|<script\b[^>]*\sasync=""[^>]*?)(\/?>)/g;
+/** Only the site's own files count. React escapes `<` in texts, attributes and data, so these cannot match. */
+const firstFile =
+  /(<link rel="stylesheet" href="\/(?!\/)[^>]*?|<script src="\/(?!\/)[^>]*\sasync=""[^>]*?)(\/?>)/g;
 
 /** Makes a page request its style sheets and first scripts until they arrive, and say so if that takes long. */
 export function withFirstFilesRetried(html: string): string {
