@@ -47,11 +47,12 @@ test("a touch wakes only near figures, and far ones work all the same @quick", a
 
   await test.step("a screen reader's click on a far scene counts once, and the focus stays", async () => {
     const top = await page.evaluate(() => scrollY);
-    await activate(gst.scene.button("Inspect"));
-    await expect(gst.scene.moment).toBeVisible();
-    await expect(gst.scene.button("Inspect")).toBeFocused();
-    await activate(gst.scene.button("Inspect"));
-    await expect.poll(() => page.evaluate(() => scrollY)).toBe(top);
+    const progress = gst.scene.locator.locator(".lc-scene-progress");
+    const [step, steps] = (await progress.getAttribute("aria-label"))!.match(/\d+/g)!.map(Number);
+    await activate(gst.scene.button("Back"));
+    await expect(progress).toHaveAccessibleName(`Step ${step! - 1} of ${steps}`);
+    await expect(gst.scene.button("Back")).toBeFocused();
+    expect(await page.evaluate(() => scrollY)).toBe(top);
   });
 
   await test.step("Tab wakes all figures, and the page keeps its height", async () => {
@@ -94,7 +95,7 @@ test("without its code, a figure keeps its picture and says so, and the next pre
   await openAndTouch(course, "lessons/first-run/");
   const table = course.cell("rounds");
   const { scene } = course.cell("register");
-  await table.button("fast").click();
+  await table.button("6").click();
   await expect(table.locator.getByRole("alert")).toContainText("could not be loaded");
   await expect(table.locator.getByRole("table")).toBeVisible();
   await scene.button("Next").click();
@@ -104,7 +105,7 @@ test("without its code, a figure keeps its picture and says so, and the next pre
   await page.unrouteAll();
   await scene.button("Next").click();
   await expect(scene.player).toHaveAttribute("data-step", "1");
-  await expect(table.button("fast")).toHaveAttribute("aria-pressed", "true");
+  await expect(table.button("6")).toHaveAttribute("aria-pressed", "true");
   await expect(page.getByText("could not be loaded")).toHaveCount(0);
   course.messages.length = 0; // the browser reports the requests that failed
 });
