@@ -1,4 +1,5 @@
 /** A reader asks for help, wins, repairs the code and faces the opponent. */
+import { test as onBadNetwork } from "./bad-network.ts";
 import { barriersInBothPalettes } from "./barriers.ts";
 import { type Cell, type Course, expect, test } from "./course.ts";
 import { choose } from "./notebook/notebook.ts";
@@ -24,9 +25,12 @@ async function edit(cell: Cell, before: string, after: string): Promise<void> {
   await editor.fill((await editor.inputValue()).replace(before, after));
 }
 
+const pressAttack = (cell: Cell) =>
+  cell.locator.locator(".lc-bar").getByRole("button", { name: "Attack my code" }).click();
+
 async function attack(cell: Cell, before: string, after: string): Promise<void> {
   await edit(cell, before, after);
-  await cell.locator.locator(".lc-bar").getByRole("button", { name: "Attack my code" }).click();
+  await pressAttack(cell);
 }
 
 test("a hint, the solution, a win, two defeats and a repair @quick", async ({ course, page }) => {
@@ -81,6 +85,24 @@ test("a hint, the solution, a win, two defeats and a repair @quick", async ({ co
   await edit(code, "number = 3", "number = 2");
   await expect(markOf(game)).toHaveText("✓ Repaired earlier");
 });
+
+onBadNetwork(
+  "a repair gets no verdict while code for the attack is missing, and the next press tries again @quick",
+  async ({ course, network }) => {
+    const game = await open(course, "loss");
+    const opponent = network.cut(/diagrams-opponent/);
+    const rules = network.cut('"atEnd","duty"');
+    const code = course.cell("courier");
+    await attack(code, "number = 1", "number = 3");
+    await expect(rowOf(game)).toContainText("The search failed. This could not be loaded.");
+    opponent.end();
+    await pressAttack(code);
+    await expect(rowOf(game)).toContainText("The search failed. The page could not load the last check.");
+    rules.end();
+    await pressAttack(code);
+    await expect(rowOf(game)).toContainText("Your repair held.");
+  },
+);
 
 test("on a phone, the caption of an attack stays in view after the top of the scene has left it", async ({
   course,

@@ -1,5 +1,5 @@
 /** The row below a game: a hint, a search or its verdict, the invitation to the second round, and help with that. */
-import { languageMarkOf, playerMessages } from "@lightcone/base";
+import { cellMessages, languageMarkOf, playerMessages } from "@lightcone/base";
 import type { DOMAttributes } from "react";
 import { cellAnchor, exerciseAnchor } from "../../ui/page/anchors.ts";
 import { useNotebook } from "../../ui/page/context.ts";
@@ -9,6 +9,7 @@ import { showLine } from "../../ui/page/show-line.ts";
 import { StuckButton } from "../../ui/stuck/stuck.tsx";
 import { useStuck } from "../../ui/stuck/use-stuck.ts";
 import { useLoaded } from "../../ui/use-loaded.ts";
+import { isNotLoaded } from "../../session/loading/not-loaded.ts";
 import { type Game, hasEarnedWin, markOf } from "../../session/play/game.ts";
 import type { Purpose } from "../../session/play/games.ts";
 import type { Verdict } from "../../session/play/verdict.ts";
@@ -133,14 +134,21 @@ function actionOf({ play: { result }, player, game, purpose }: RowProps) {
   return { key: "attack" as const, attacks: true, run: () => startSearch(player, game, "attack") };
 }
 
-const Sentences = ({ headline, tone, text = "", isReport, t }: Verdict & Pick<Game, "t">) => (
-  <p>
-    <b data-tone={tone} {...languageMarkOf(t, headline)}>
-      {headline}
-    </b>{" "}
-    <span {...(isReport ? { lang: "en" } : languageMarkOf(t, text))}>{text.slice(0, 600)}</span>
-  </p>
-);
+function Sentences({ headline, tone, text = "", isReport, t }: Verdict & Pick<Game, "t">) {
+  const common = useMessages(cellMessages);
+  return (
+    <p>
+      <b data-tone={tone} {...languageMarkOf(t, headline)}>
+        {headline}
+      </b>{" "}
+      {isNotLoaded({ message: text }) ? (
+        <span {...common.mark()}>{common.node("notLoaded")}</span>
+      ) : (
+        <span {...(isReport ? { lang: "en" } : languageMarkOf(t, text))}>{text.slice(0, 600)}</span>
+      )}
+    </p>
+  );
+}
 
 /** The heading of a scene throughout its second round. */
 export const RoundTask = ({ game }: Pick<RowProps, "game">) => (

@@ -22,10 +22,13 @@ export async function judgeAttack(
   if (finding.kind === "failed") return { kind: "failed", verdict };
   if (finding.kind === "threw" || finding.kind === "unjudged")
     return { kind: "play", verdict, found: finding };
-  const { isRealTry, objection } = await reviewEdits(game, finding);
+  const review = await reviewEdits(game, finding);
+  const isRealTry = review?.isRealTry ?? false;
   if (finding.kind !== "survived") return { kind: "play", verdict, found: finding, isRealTry };
-  if (objection !== null)
-    return { kind: "survived", verdict: { headline: t("notARepair"), text: objection } };
+  if (review === null)
+    return { kind: "failed", verdict: { headline: t("searchFailed"), text: t("checkNotLoaded") } };
+  if (review.objection !== null)
+    return { kind: "survived", verdict: { headline: t("notARepair"), text: review.objection } };
 
   const earnsMark = doubtAbout(finding, game.goal) === null;
   const isSolvedExercise = game.goal.repair?.exercise !== undefined && game.isRepaired;
@@ -42,15 +45,11 @@ export async function judgeAttack(
   return { ...survived, found, verdict: { ...verdict, text: replayWords(found, game), details } };
 }
 
-/** A notebook has no original code to compare with, and awards no marks. */
+/** Null if the code for this did not arrive. A notebook has no original code to compare with, and awards no marks. */
 async function reviewEdits({ session, ownCode, goal, repairCell, t }: Game, finding: Finding) {
   if (!isLesson(session)) return { isRealTry: false, objection: null };
   const rules = await tryLoad(() => import("@lightcone/notebook/game-rules"));
-  if (rules === null)
-    return {
-      isRealTry: false,
-      objection: t("checkNotLoaded"),
-    };
+  if (rules === null) return null;
   const { cells } = session.store.get();
   // A round without a list of attacks may expect its repair in any cell.
   const listsAttacks = finding.kind === "survived" && finding.searches.some(({ events }) => events);
