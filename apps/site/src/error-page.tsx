@@ -15,8 +15,8 @@ export function ErrorPage({ reset }: { readonly reset: () => void }) {
       </h1>
       <p>{text("advice")}</p>
       <p>{text("savedWork")}</p>
-      <p>
-        <button type="button" className="lc-button lc-button-main" onClick={reset}>
+      <p className="lc-choices">
+        <button type="button" className="lc-button" onClick={reset}>
           {text("tryAgain")}
         </button>
       </p>

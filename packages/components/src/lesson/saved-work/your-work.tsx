@@ -39,7 +39,7 @@ export function YourWork({ isExplained }: { readonly isExplained: boolean }) {
 function SavedWork({ trouble, downloadLesson, exportWork }: ReturnType<typeof useDownloads>) {
   const t = useMessages(workMessages);
   const common = useMessages(cellMessages);
-  const { session } = useLesson(null);
+  const { session, state } = useLesson(null);
   const { savedWork } = session;
   const { cutCells } = session.lesson;
   const [note, setNote] = useState<ReactNode>(null);
@@ -47,7 +47,7 @@ function SavedWork({ trouble, downloadLesson, exportWork }: ReturnType<typeof us
   return (
     <section className="lc-your-work" {...t.mark()} {...t.label("yourWork")}>
       <p>
-        <b>{t.node("yourWork")}.</b> {t.node("yourWorkLead")}
+        <b>{t.node("yourWork")}.</b> {state.storageTrouble === null && t.node("yourWorkLead")}
       </p>
       {cutCells !== undefined && <CutEdits cells={cutCells} />}
       <WorkTransfer savedWork={savedWork} trouble={trouble} onExport={exportWork}>

@@ -48,9 +48,11 @@ function YourNotebooks({ shelf }: { readonly shelf: Shelf }) {
       );
     read();
     const end = shelf.listen(read);
+    const endWaiting = shelf.onLateStore(read);
     return () => {
       isGone = true;
       end();
+      endWaiting();
     };
   }, [shelf, changes]);
   if (all.length === 0 && news === "") return null;

@@ -26,7 +26,7 @@ type Draft = Omit<Slide, "notes" | "inputs">;
 const headings = "h1, h2, h3, h4";
 const questions = ".lc-quiz, .lc-drill, .lc-question, .lc-misconception";
 const live = ".lc-cell, .lc-exercise";
-const alone = `${questions}, ${live}, .lc-box, .lc-finding, .lc-figure, summary`;
+const alone = `${questions}, ${live}, .lc-box, .lc-finding, .lc-figure, .lc-not-shown, summary`;
 /** A drawing of an author that follows a cell shares its slide, which has the inputs. */
 const drawing = ".lc-own";
 const asides = "[data-slide=skip], [data-slide=notes]";

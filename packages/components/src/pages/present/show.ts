@@ -22,6 +22,9 @@ export type Show = ReturnType<typeof startShow>;
 
 export const hasCell = ({ blocks }: Slide): boolean => blocks[0]!.matches(".lc-cell, .lc-exercise");
 
+/** The notice of an error boundary has the id of the block that it replaces. */
+const isSameBlock = (a: Element, b: Element) => a === b || (a.id !== "" && a.id === b.id);
+
 /** Smaller type than this share of the usual size would not reach the back row. */
 export const leastShare = 0.76;
 
@@ -83,7 +86,8 @@ export function startShow(
     const slides = readSlides();
     const { id, blocks } = current();
     const same =
-      slides.find((slide) => slide.id === id) ?? slides.find((slide) => slide.blocks[0] === blocks[0]);
+      slides.find((slide) => slide.id === id) ??
+      slides.find((slide) => isSameBlock(slide.blocks[0]!, blocks[0]!));
     at = { ...at, slides, index: same ? slides.indexOf(same) : Math.min(at.index, slides.length - 1) };
   }
   function toggleEditing(): void {
@@ -126,11 +130,14 @@ export function startShow(
     put({});
   }
 
-  const changes = new MutationObserver(() => {
+  const changes = new MutationObserver((records) => {
+    // An error boundary may replace a block at any depth.
+    const isReplaced = current().blocks.some((block) => !block.isConnected);
+    if (!isReplaced && records.every(({ target }) => target !== body)) return;
     readAgain();
     put({});
   });
-  changes.observe(body, { childList: true });
+  changes.observe(body, { childList: true, subtree: true });
   const ended = new AbortController();
   const listeners = {
     pointerdown: ({ target }: Event) => void (isDragging = target instanceof HTMLInputElement),

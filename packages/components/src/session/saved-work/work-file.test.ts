@@ -117,3 +117,8 @@ test("a time that no date can show is refused", () => {
     problems: [expect.stringContaining("savedAt")],
   });
 });
+
+test("a version in quotes is not reported as the version that the page reads", () => {
+  const text = JSON.stringify({ format: "lightcone-saved-work", version: "1" });
+  expect(readWorkFile(text).problems).toEqual([expect.stringContaining('uses version "1"')]);
+});
