@@ -110,7 +110,7 @@ test("without its code, a figure keeps its picture and says so, and the next pre
   course.messages.length = 0; // the browser reports the requests that failed
 });
 
-test("figures wait while the page scrolls, and the browser's search wakes them all", async ({
+test("figures wait while the page scrolls or their text is selected, and a key wakes far ones", async ({
   course,
   page,
 }) => {
@@ -133,7 +133,12 @@ test("figures wait while the page scrolls, and the browser's search wakes them a
 
   const far = course.cell("slow-or-dead").scene.locator;
   await expectServed(far);
-  await page.keyboard.press("ControlOrMeta+f");
+  await far.locator(".lc-scene-caption").evaluate((caption) => getSelection()!.selectAllChildren(caption));
+  await page.keyboard.press("Control");
+  await expectLive(course.cell("safe-and-live").locator);
+  await page.clock.runFor(5_000);
+  await expectServed(far);
+  await page.evaluate(() => getSelection()!.empty());
   await expectLive(far);
 });
 

@@ -7,7 +7,7 @@ import { firstMove } from "../ui/first-move.ts";
 /** The pause after scrolling, and between two figures (milliseconds). */
 const pauseMs = 100;
 
-type Waiting = { isNear: boolean; readonly wake: () => void };
+type Waiting = { readonly element: Element; isNear: boolean; readonly wake: () => void };
 
 const waiting = new Set<Waiting>();
 let isWatching = false;
@@ -18,7 +18,7 @@ let timer: ReturnType<typeof setTimeout> | undefined;
 /** Calls `wake` when it is the turn of this figure. Returns a function that ends the wait. */
 export function waitForTurn(element: Element, wake: () => void): () => void {
   if (!isWatching) watchReader();
-  const figure = { isNear: false, wake };
+  const figure = { element, isNear: false, wake };
   const observer = new IntersectionObserver(
     (entries) => {
       figure.isNear = entries.at(-1)!.isIntersecting;
@@ -40,7 +40,9 @@ function restartPause(): void {
 }
 
 function wakeNext(): void {
-  const figures = [...waiting];
+  // A replacement would remove the reader's selection, or the caret of a screen reader.
+  const caret = getSelection()?.focusNode ?? null;
+  const figures = [...waiting].filter(({ element }) => !element.contains(caret));
   const next = figures.find(({ isNear }) => isNear) ?? (wakesAll ? figures[0] : undefined);
   if (next === undefined) return;
   waiting.delete(next);
@@ -50,7 +52,7 @@ function wakeNext(): void {
 
 /**
  * Tab, a screen reader and the browser's search reach a far figure in one step. They would miss the controls that only the live
- * figure has, or lose their place in its text. So once the reader uses one of them, far figures get their turns too.
+ * figure has, or lose their place in its text. So once the reader navigates by keys, far figures get their turns too.
  */
 function watchReader(): void {
   isWatching = true;
@@ -60,9 +62,10 @@ function watchReader(): void {
     wakesAll = true;
     restartPause();
   };
-  const onKey = ({ key, ctrlKey, metaKey }: KeyboardEvent) => {
+  const onKey = ({ key, target }: KeyboardEvent) => {
+    const isTyping = target instanceof Element && target.closest("input, textarea, .lc-editor") !== null;
     if (key === "Tab") usesPointer = false;
-    if (key === "f" && (ctrlKey || metaKey)) wakeAll();
+    if (!isTyping) wakeAll();
   };
   const options = { capture: true, passive: true };
   for (const type of ["pointermove", "pointerdown"])
@@ -70,7 +73,7 @@ function watchReader(): void {
   addEventListener("keydown", onKey, options);
   // A screen reader keeps most keys to itself, but moves the focus.
   addEventListener("focusin", () => usesPointer || wakeAll(), options);
-  addEventListener("scroll", restartPause, options);
+  for (const type of ["scroll", "selectionchange"]) addEventListener(type, restartPause, options);
   void firstMove().then(() => {
     hasMoved = true;
     restartPause();
