@@ -21,8 +21,10 @@ export type BadNetwork = Awaited<ReturnType<typeof openBadNetwork>>;
 
 type Rule = { readonly files: Files; meet(url: string, response: ServerResponse, rest: Buffer): void };
 
+const isScript = (url: string) => /\.js(\?|$)/.test(url);
+
 const matches = (files: Files, url: string, body: Buffer) =>
-  typeof files === "string" ? /\.js(\?|$)/.test(url) && body.includes(files) : files.test(url);
+  typeof files === "string" ? isScript(url) && body.includes(files) : files.test(url);
 
 /** A fault lasts until the test ends it, because browsers and bundlers repeat some requests by themselves. */
 export async function openBadNetwork(siteUrl: string) {
@@ -30,6 +32,7 @@ export async function openBadNetwork(siteUrl: string) {
   const rules = new Set<Rule>();
 
   async function forward({ url = "/", headers }: IncomingMessage, response: ServerResponse) {
+    if (isScript(url)) delete headers.range; // the rest of a cut script may lack its word
     const request = get(site.origin + url, {
       headers: { ...headers, host: site.host, "accept-encoding": "identity" },
     });

@@ -65,7 +65,13 @@ const kinds = {
     again: ({ page }) => page.evaluate(() => dispatchEvent(new Event("online"))),
     result: "role=menu",
   },
-  "the workbench": { files: chunks, press: click(/workbench/i, cell), result: "dialog .lc-editor" },
+  "the workbench": {
+    path: "notebook/",
+    before: click("Add code"),
+    files: chunks,
+    press: click(/workbench/i),
+    result: "dialog .lc-editor",
+  },
   "the search": { files: "search-excerpt", press: click("Search"), result: ".search-dialog input:focus" },
   "the index of the search": {
     files: /search\.json/,
@@ -81,7 +87,7 @@ const kinds = {
   "the form of an import": {
     files: chunks,
     press: chooseFile({}),
-    result: ".lc-your-work :text('work.json')",
+    result: ".lc-your-work :text('cannot be imported')",
   },
   "the tasks for a receipt": {
     files: /tasks\.json/,
@@ -153,15 +159,13 @@ const kinds = {
     result: ".lc-lab-status :text('Stage 1 fails.')",
   },
   KaTeX: {
-    path: "notebook/",
-    before: click("Add text"),
+    path: "lessons/opponent/",
+    before: (course) =>
+      course.cell("late").write('sent(10).drawn({ moves: { "$x^2$": { lose: "News" } } });'),
     files: "KaTeX parse error",
-    async press({ page }) {
-      await page.keyboard.insertText("$x^2$");
-      await page.keyboard.press("Escape");
-    },
+    press: (course) => course.cell("late").run(/up to date/),
     notice: (page) => page.getByTitle("This could not be loaded."),
-    again: click("Add text"),
+    again: ({ page }) => page.locator("h1").click(),
     result: ".katex",
   },
   "the checker of histories": {
@@ -234,9 +238,19 @@ test("without its recorded choices, a figure runs, and the page asks for them ag
   const fault = network.cut(data);
   await course.open("");
   await expect.poll(() => fault.hits).not.toEqual([]);
-  await page.getByText("the request is lost").click();
+  await page.getByText("the request is lost", { exact: true }).click();
   await expect(course.cell("payment").locator).toContainText("You paid once.");
   expect(fault.hits.at(-1)).toContain("retry=");
+});
+
+test("Stop and Run do not wait for the limit of a script that hangs", async ({ course, network }) => {
+  const fault = network.hang("Cell sandbox");
+  await course.open();
+  await click("Run", cell)(course);
+  await expect.poll(() => fault.hits).not.toEqual([]);
+  fault.end();
+  await click("Stop", cell)(course);
+  await course.cell("timeouts").run();
 });
 
 test("a script that arrives after the limit is used without a press", async ({ course, network, page }) => {

@@ -32,6 +32,12 @@ export function NotLoaded({ onRetry = retryAll, children }: NotLoadedProps) {
   );
 }
 
+/** Only the words, for a place that has its own status and button. */
+export function NotLoadedText() {
+  const t = useMessages(cellMessages);
+  return <span {...t.mark()}>{t.node("notLoaded")}</span>;
+}
+
 /** Takes the place of something that `useLoaded` has not delivered. */
 export function Pending({ outcome }: { readonly outcome: "failed" | null }) {
   const t = useMessages(cellMessages);

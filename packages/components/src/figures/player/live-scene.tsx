@@ -43,7 +43,8 @@ import { usePlay } from "./use-play.ts";
 import { RefusalText } from "./refusal-text.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
 import { TroubleText } from "../trouble-text.tsx";
-import { NotLoaded } from "../../ui/not-loaded.tsx";
+import { NotLoaded, NotLoadedText } from "../../ui/not-loaded.tsx";
+import { isNotLoaded } from "../../session/loading/not-loaded.ts";
 
 export type LiveSceneProps = {
   readonly picture: Picture;
@@ -240,7 +241,7 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
         ) : (
           notice && (
             <p className="lc-scene-note" {...t.english}>
-              {notice.english}
+              {isNotLoaded({ message: notice.english }) ? <NotLoadedText /> : notice.english}
             </p>
           )
         )}

@@ -1,14 +1,14 @@
-import { cellMessages, languageMarkOf, playerMessages, sceneMessages } from "@lightcone/base";
+import { languageMarkOf, playerMessages, sceneMessages } from "@lightcone/base";
 import type { PlayRefusal } from "../../session/play/play.ts";
 import { useMessages } from "../../ui/page/language.tsx";
 import { isNotLoaded } from "../../session/loading/not-loaded.ts";
+import { NotLoadedText } from "../../ui/not-loaded.tsx";
 
 /** The reason of a refusal, without the simulator's advice on how to change the code. */
 export function RefusalText({ refusal }: { readonly refusal: PlayRefusal }) {
   const t = useMessages(playerMessages);
   const wording = useMessages(sceneMessages);
-  const common = useMessages(cellMessages);
-  if (isNotLoaded(refusal)) return common.node("notLoaded");
+  if (isNotLoaded(refusal)) return <NotLoadedText />;
   const { isOfKeptFaults, isTranslated, code } = refusal;
   const text = refusal.reason ?? refusal.message;
   const mark = isTranslated ? { ...wording.mark(), ...languageMarkOf(wording, text) } : t.english;

@@ -1,5 +1,3 @@
-import { cellMessages } from "@lightcone/base";
-import { useMessages } from "../../ui/page/language.tsx";
 import { useNotebook } from "../../ui/page/context.ts";
 import { blockingCell } from "../../session/words.ts";
 import type { CellError } from "../../session/result.ts";
@@ -9,10 +7,10 @@ import { cellName } from "../../session/cell-name.ts";
 import { LineLink } from "../../ui/page/line-link.tsx";
 import { WithLinks } from "../../ui/page/with-links.tsx";
 import { isNotLoaded } from "../../session/loading/not-loaded.ts";
+import { NotLoaded, NotLoadedText } from "../../ui/not-loaded.tsx";
 
 /** The error of a run: its place, the message, a hint, and links to the API reference. */
 export function Failure({ error, cell }: { readonly error: CellError; readonly cell: string }) {
-  const t = useMessages(cellMessages);
   // A recorded error has no links, because a page loads nothing before the reader acts.
   const isOwn = useNotebook(cell).state.cells[cell]?.run.phase === "ended";
   const links = useLoaded(isOwn, () => import("../reference/error-links.tsx"));
@@ -31,11 +29,7 @@ export function Failure({ error, cell }: { readonly error: CellError; readonly c
       )}
       <p>
         <Place error={error} cell={cell} />
-        {isNotLoaded(error) ? (
-          <span {...t.mark()}>{t.node("notLoaded")}</span>
-        ) : (
-          <WithLinks text={error.message} here={cell} />
-        )}
+        {isNotLoaded(error) ? <NotLoadedText /> : <WithLinks text={error.message} here={cell} />}
       </p>
       {error.hint !== null && (
         <p className="lc-hint">
@@ -46,6 +40,7 @@ export function Failure({ error, cell }: { readonly error: CellError; readonly c
         <details.Exception kind={error.kind} callers={error.callers} during={error.during} cell={cell} />
       )}
       {isLoaded(links) && <links.ErrorLinks error={error} />}
+      {details === "failed" && <NotLoaded />}
     </div>
   );
 }

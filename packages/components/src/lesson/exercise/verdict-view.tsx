@@ -26,6 +26,7 @@ import { Checklist, opensWithScene } from "../cell/checklist.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
 import { StatusText } from "../cell/status.tsx";
 import { isNotLoaded } from "../../session/loading/not-loaded.ts";
+import { NotLoadedText } from "../../ui/not-loaded.tsx";
 
 const texts = {
   slow: "The check ran out of time.",
@@ -176,9 +177,8 @@ function ErrorLine({
   readonly id: string;
 }) {
   const t = useMessages(verdictMessages);
-  const common = useMessages(cellMessages);
   const name = cellName(useNamedCells(), cell, id);
-  if (isNotLoaded({ message })) return <StatusText {...phrase(common, "notLoaded")} here={id} />;
+  if (isNotLoaded({ message })) return <NotLoadedText />;
   if (kind === "stopped") return t.node("stopped");
   // The test works with the reference solution, so its lines would only distract from the answer.
   if (exerciseOfTest(cell) !== null) {

@@ -1,6 +1,7 @@
 import { backupMessages, cellMessages, workMessages } from "@lightcone/base";
-import { useState } from "react";
+import { type ReactNode, useState } from "react";
 import { exportWork } from "../../lesson/saved-work/downloads.ts";
+import { LoadError } from "../../session/loading/loader.ts";
 import { store } from "../returning/store.ts";
 import { useMessages } from "../../ui/page/language.tsx";
 
@@ -9,12 +10,14 @@ export function FramedNotice() {
   const common = useMessages(cellMessages);
   const saved = useMessages(workMessages);
   const [isClosed, setClosed] = useState(false);
-  const [hasFailed, setFailed] = useState(false);
-  const save = () => exportWork(async () => (await store()).read()).catch(() => setFailed(true));
+  const [trouble, setTrouble] = useState<ReactNode>(null);
+  const onFailure = (cause: unknown) =>
+    setTrouble(cause instanceof LoadError ? common.node("notLoaded") : t.node("frameSavesNothing"));
+  const save = () => exportWork(async () => (await store()).read()).then(() => setTrouble(null), onFailure);
   if (isClosed) return null;
   return (
     <section className="lc-framed" {...t.mark()} {...t.label("framed")}>
-      <p role="alert">{hasFailed ? t.node("frameSavesNothing") : t.node("keptApart")}</p>
+      <p role="alert">{trouble ?? t.node("keptApart")}</p>
       <div className="lc-choices">
         <a className="lc-button lc-button-main" href={location.href} target="_blank">
           {t.node("ownTab")}

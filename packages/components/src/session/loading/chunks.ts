@@ -9,7 +9,11 @@ type Chunk = {
   readonly element: Element;
   readonly url: string;
   isStalled: boolean;
-  repetition: { readonly control: AbortController; readonly startedAt: number } | null;
+  /** The reader's presses since the chunk was first asked for. */
+  presses: number;
+  /** The start of its latest request. */
+  startedAt: number;
+  repetition?: AbortController;
 };
 
 const pending = new Set<Chunk>();
@@ -27,10 +31,10 @@ function watch(element: Node): void {
   if (!(element instanceof Element) || !element.matches("script[src], link[rel=stylesheet][href]")) return;
   const url = element.getAttribute("src") ?? element.getAttribute("href")!;
   if (!new URL(url, location.href).href.startsWith(`${location.origin}/`)) return;
-  const chunk: Chunk = { element, url, isStalled: false, repetition: null };
+  const chunk: Chunk = { element, url, isStalled: false, presses: 0, startedAt: performance.now() };
   const end = () => {
     pending.delete(chunk);
-    chunk.repetition?.control.abort();
+    chunk.repetition?.abort();
   };
   pending.add(chunk);
   element.addEventListener("load", noteProgress);
@@ -42,20 +46,25 @@ export function markChunksStalled(): void {
   for (const chunk of pending) chunk.isStalled = true;
 }
 
+/** After two presses, such as Stop and Check, the reader has given up waiting. One press may only follow a prefetch. */
+export function countPress(): void {
+  for (const chunk of pending) if (++chunk.presses >= 2) chunk.isStalled = true;
+  repeatStalledChunks();
+}
+
 export function repeatStalledChunks(): void {
   for (const chunk of pending) {
-    if (!chunk.isStalled) continue;
-    const { repetition } = chunk;
-    const isStillOpen = () => pending.has(chunk) && chunk.repetition === repetition;
-    if (repetition === null) void repeat(chunk);
-    else whenSilent(repetition.startedAt, () => isStillOpen() && repeat(chunk));
+    const { isStalled, startedAt } = chunk;
+    if (isStalled)
+      whenSilent(startedAt, () => pending.has(chunk) && chunk.startedAt === startedAt && repeat(chunk));
   }
 }
 
 async function repeat(chunk: Chunk): Promise<void> {
-  chunk.repetition?.control.abort();
-  chunk.repetition = { control: new AbortController(), startedAt: performance.now() };
-  const { signal } = chunk.repetition.control;
+  chunk.repetition?.abort();
+  chunk.repetition = new AbortController();
+  chunk.startedAt = performance.now();
+  const { signal } = chunk.repetition;
   const address = retryAddress(chunk.url);
   try {
     // This fills the browser's cache. Unlike an element, it shows progress, and can end if the first request was only slow.
@@ -64,6 +73,6 @@ async function repeat(chunk: Chunk): Promise<void> {
     await requestScript(address, chunk.url);
     pending.delete(chunk);
   } catch {
-    if (!signal.aborted) chunk.repetition = null;
+    // The chunk stays pending, so the limit tells the reader, and the next press tries again.
   }
 }

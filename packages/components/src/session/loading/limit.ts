@@ -3,7 +3,7 @@
 /** A script reports no progress, so this must be enough for a large one on a slow connection. */
 export const limitMs = 20_000;
 
-/** If a request shows its progress and has been silent for this long, a new press does not wait for it. */
+/** If a request has been silent for this long, a new press does not wait for it. */
 const patienceMs = 3_000;
 
 /** The one error with which the loader rejects. Its message is not for readers. */

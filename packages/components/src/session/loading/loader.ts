@@ -9,6 +9,7 @@ const ignore = () => {};
 
 /** Loads what a press waits for. Rejects if the download fails or hangs, and the next call tries again. */
 export function load<T>(get: () => Promise<T>): Promise<T> {
+  watchReader();
   watchChunks();
   repeatStalledChunks();
   const arrival = get();
@@ -33,16 +34,14 @@ export type OnDemand<T> = {
 export function onDemand<T>(get: () => Promise<T>): OnDemand<T> {
   let value: T | null = null;
   let loading: Promise<T> | null = null;
-  function share() {
-    if (loading !== null && value === null) repeatStalledChunks();
-    return (loading ??= load(async () => {
+  const share = () =>
+    (loading ??= load(async () => {
       const arrived = value ?? (await get());
       return (value ??= arrived);
     }).catch((cause: unknown) => {
       loading = null;
       throw cause;
     }));
-  }
   return { now: () => value, load: share, prefetch: () => void share().catch(ignore) };
 }
 
@@ -74,7 +73,6 @@ export function keepLoading<T>(source: Source<T>, onChange: (outcome: T | "faile
     if (!isEnded) onChange("failed");
   }
   const attempt = (): Promise<void> => wanted.load().then(onValue, onFailure);
-  watchReader();
   void attempt();
   return end;
 }

@@ -1,4 +1,5 @@
 /** Decides when failed downloads are tried again, and when their outcome may move the page. */
+import { countPress } from "./chunks.ts";
 
 /** The next attempts at everything that has failed and is still needed. */
 export const retries = new Set<() => Promise<void>>();
@@ -14,8 +15,13 @@ const longestPressMs = 2_000;
 let pressedAt = -Infinity;
 const awaitingRelease = new Set<() => void>();
 
-const onPress = () => void (pressedAt = performance.now());
-const onKey = ({ key, repeat }: KeyboardEvent) => key === "Enter" && !repeat && void retryAll();
+const onPointerDown = () => void (pressedAt = performance.now());
+const onKey = ({ key, repeat }: KeyboardEvent) => key === "Enter" && !repeat && onPress();
+
+function onPress(): void {
+  countPress();
+  void retryAll();
+}
 
 function onRelease(): void {
   pressedAt = -Infinity;
@@ -27,9 +33,9 @@ function onRelease(): void {
 export function watchReader(): void {
   if (typeof addEventListener === "undefined") return;
   addEventListener("online", retryAll);
-  addEventListener("click", retryAll, true);
+  addEventListener("click", onPress, true);
   addEventListener("keydown", onKey, true);
-  addEventListener("pointerdown", onPress, true);
+  addEventListener("pointerdown", onPointerDown, true);
   addEventListener("pointercancel", onRelease, true);
   addEventListener("click", onRelease, true);
 }
