@@ -2,9 +2,10 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { workspace } from "../checkout.ts";
+import { inFreshCopy } from "../fresh-copy.ts";
 import type { Part } from "../part.ts";
 import { cpuMsOf } from "../preview/cpu-time.ts";
-import { type Case, compareSites } from "../waits/compare-sites.ts";
+import { type Case, compareSites, type Figures } from "../waits/compare-sites.ts";
 import { phone, undisturbed } from "../waits/devices.ts";
 import { check, pasteSolution, solutionFile } from "../waits/lab-steps.ts";
 import { caseOf, reachingMs } from "../waits/reader.ts";
@@ -49,14 +50,17 @@ export const checksInPage = (lab: string): Case =>
 
 const checkByCommand = (lab: string): Case => ({
   title: `lab check ${lab}`,
-  async measure(_, { root }) {
-    const lightcone = (...args: string[]) =>
-      node([join(root, "packages/cli/bin/lightcone.mjs"), ...args], join(root, "content"));
-    await lightcone("--version"); // a clone builds the command at its first use
-    const cpuMsBefore = process.platform === "linux" ? cpuMsOf(process.pid) : null;
-    const startMs = performance.now();
-    await lightcone("lab", "check", lab, solutionFile(root, lab)); // rejects unless all stages pass
-    const wait = performance.now() - startMs;
-    return { ...(cpuMsBefore !== null && { CPU: cpuMsOf(process.pid) - cpuMsBefore }), wait };
-  },
+  // The command cannot be built in the cache, which is below a `node_modules`.
+  measure: (_, { root }) => inFreshCopy(root, (copy) => timeCommand(copy, lab)),
 });
+
+async function timeCommand(root: string, lab: string): Promise<Figures> {
+  const lightcone = (...args: string[]) =>
+    node([join(root, "packages/cli/bin/lightcone.mjs"), ...args], join(root, "content"));
+  await lightcone("--version"); // a clone builds the command at its first use
+  const cpuMsBefore = process.platform === "linux" ? cpuMsOf(process.pid) : null;
+  const startMs = performance.now();
+  await lightcone("lab", "check", lab, solutionFile(root, lab)); // rejects unless all stages pass
+  const wait = performance.now() - startMs;
+  return { ...(cpuMsBefore !== null && { CPU: cpuMsOf(process.pid) - cpuMsBefore }), wait };
+}
