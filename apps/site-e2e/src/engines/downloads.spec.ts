@@ -1,7 +1,10 @@
 /** Each engine reports a broken download in its own way. */
+import { statSync } from "node:fs";
+import { join } from "node:path";
 import { type BadNetwork, openBadNetwork } from "../bad-network.ts";
 import { withoutServiceWorkers } from "../course.ts";
 import { openLossyHost } from "../lossy-host.ts";
+import { folderOf } from "../sites.ts";
 import { expect, test as base } from "./fixtures.ts";
 import { Tab } from "./tab.ts";
 
@@ -67,6 +70,21 @@ test("a lesson is stored although one request in five fails, and then works offl
     host.close();
   }
   expect(host.dropped).not.toEqual([]);
+  const sizes = await driver.evaluate(storedSizes);
+  expect(sizes).not.toEqual([]);
+  const partial = sizes.filter(({ path, size }) => size !== statSync(join(folderOf("root"), path)).size);
+  expect(partial).toEqual([]);
   await tab.reload();
   await tab.run("gst");
 });
+
+/** Runs in the page. */
+async function storedSizes() {
+  const cache = await caches.open((await caches.keys()).find((name) => name.includes(" files "))!);
+  const sizes = [];
+  for (const request of await cache.keys()) {
+    const { size } = await (await cache.match(request))!.blob();
+    sizes.push({ path: new URL(request.url).pathname, size });
+  }
+  return sizes;
+}

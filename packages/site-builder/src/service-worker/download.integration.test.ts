@@ -31,6 +31,7 @@ const faults = {
   "is refused": () => Promise.reject(new TypeError("Failed to fetch")),
   "gets status 503": () => new Response("", { status: 503 }),
   "breaks off": (signal) => begun(signal, (stream) => setTimeout(() => stream.error(new TypeError("Cut")))),
+  "ends early without an error": () => new Response("co", { headers: { "Content-Length": "4" } }),
   "gets no answer": (signal) => new Promise((_, reject) => signal.addEventListener("abort", reject)),
   "hangs halfway": begun,
 };

@@ -44,7 +44,8 @@ export function fetchWhole(url: string, options: RequestInit = {}): Promise<Whol
   let watchdog: Watchdog;
   const result = withRetries((attempt) => {
     watchdog = startWatchdog(attempt * silenceMs);
-    return readWhole(url, options, watchdog).finally(watchdog.stop);
+    const cache = attempt > 1 ? "reload" : "default"; // the browser may have kept the broken copy
+    return readWhole(url, { cache, ...options }, watchdog).finally(watchdog.stop);
   }).finally(() => running.delete(key));
   running.set(key, { result, hurry: () => watchdog.hurry() });
   return result;
@@ -57,9 +58,15 @@ async function readWhole(url: string, options: RequestInit, watchdog: Watchdog):
   for (;;) {
     watchdog.reset();
     const part = (await reader?.read())?.value;
-    if (part === undefined) return { status, headers, body: joined(parts) };
+    if (part === undefined) break;
     parts.push(part);
   }
+  const whole = joined(parts);
+  // WebKitGTK reports no error if a response with `Connection: close` ends early.
+  const isComparable = options.method !== "HEAD" && !headers.has("Content-Encoding");
+  if (isComparable && whole.length < Number(headers.get("Content-Length")))
+    throw new Error(`Only a part of ${url} has arrived.`);
+  return { status, headers, body: whole };
 }
 
 function joined(parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
