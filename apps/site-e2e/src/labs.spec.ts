@@ -9,7 +9,14 @@ import { goOffline, onlyRead, test as offlineTest } from "./offline/reader.ts";
 
 const cwd = join(import.meta.dirname, "../course");
 const solution = readFileSync(join(cwd, "content/labs/set/solution.ts"), "utf8");
-const volatile = solution.replace("[saved]", "[{ values: [] }]");
+
+/** Fails in a realm in which it has run before. Nothing freezes or restores these objects. */
+const leavesMarks = `for (const place of [TextEncoder.prototype, Object.getPrototypeOf(globalThis)]) {
+  if (place.left) throw new Error("An earlier stage has left this.");
+  place.left = true;
+}
+`;
+const volatile = leavesMarks + solution.replace("[saved]", "[{ values: [] }]");
 
 const lightcone = (...args: readonly string[]) =>
   new Promise<string>((resolve) => {
@@ -76,6 +83,12 @@ test("a student passes one stage, fails the next as in the terminal, and hands i
   await page.getByRole("link", { name: "Continue with “Lab: A durable set”" }).click();
   await expect(page.getByLabel("Stage", { exact: true })).toHaveValue("restarts");
   await expect(editorOf(page)).toHaveValue("unfinished(");
+
+  await editorOf(page).fill(`Array.prototype.last = 1;\n${solution}`);
+  await check(page, "Stage 2 fails.");
+  await expect(result).toContainText("not extensible");
+  await editorOf(page).fill(leavesMarks + solution);
+  await check(page, "All stages pass. The lab is complete.");
 });
 
 test("a reference version and a file replace no work, in any tab", async ({ course, page, context }) => {

@@ -1,5 +1,5 @@
 import { webNames } from "@lightcone/notebook";
-import { executeChain } from "@lightcone/runtime";
+import { compileChain, executeChain } from "@lightcone/runtime";
 import { web } from "@lightcone/services";
 import { beforeAll, expect, test } from "vitest";
 import { library } from "./library.ts";
@@ -11,12 +11,14 @@ const running = (services) => `${imports}
 const run = simulate(defineServices({ ${services} }), { nodes: 2, model: systemModel({ timing: synchronous({ deltaMs: 5 }) }) });
 run.worldAt(run.metrics.events - 1).nodes[0].state.got`;
 
+/** Also checks that code which was compiled in advance gives the same result, with the same lines and columns. */
 const run = (sources, scripts = {}) => {
   const chain = sources.map((source, place) => ({ id: "abc"[place], source }));
-  return executeChain(
-    { chain, seed: 1, budget: 1_000 },
-    { library: { ...library, scripts }, realm: globalThis },
-  );
+  const request = { chain, seed: 1, budget: 1_000 };
+  const host = { library: { ...library, scripts }, realm: globalThis };
+  const result = executeChain(request, host);
+  expect(executeChain({ ...request, compiled: compileChain(chain) }, host)).toEqual(result);
+  return result;
 };
 
 const echo = "B: () => (request) => new Response(request.url)";

@@ -132,6 +132,7 @@ export const inside = {
   lightcone: "packages/cli/src/lightcone.ts",
   recorder: "packages/cli/src/dev/recorder.ts",
   thread: "packages/authoring/src/execute/thread.ts",
+  "stage-thread": "packages/authoring/src/labs/stage-thread.ts",
   "history-thread": "packages/cli/src/histories/history-thread.ts",
   "explorer-thread": "packages/cli/src/node/explorer-thread.ts",
   parts: "packages/authoring/src/execute/parts.ts",

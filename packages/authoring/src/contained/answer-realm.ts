@@ -1,7 +1,7 @@
 /** The code that runs beside an answer, in a realm without Node. `bundle.ts` joins it with the library of the cells. */
 import { messageAbout } from "@lightcone/notebook/code-failure";
 import { exerciseOfTest } from "@lightcone/notebook/exercises";
-import { type CellError, executeChain, type Host, type Library } from "@lightcone/runtime";
+import { type CellError, type CellResult, executeChain, type Host, type Library } from "@lightcone/runtime";
 import { judgmentIn } from "../exercises/judgment.ts";
 import "./newer-methods.ts";
 import { webGlobals } from "./web-globals.ts";
@@ -12,20 +12,32 @@ const { parse, stringify } = JSON;
 /** The characters of all evidence in a result. Quoted again, they still fit the limit of the process. */
 const mostEvidence = 2_000_000;
 
-/** Loads the library, and defines the global `takeJudge`, which the process calls once before any code of the answer runs. */
+/**
+ * Loads the library, and defines the global `takeJudge`, which the process calls once before any code of the answer runs.
+ * With `isWhole`, the judge returns the whole `CellResult`, and not only what grading needs.
+ */
 export async function offerJudge(load: () => Promise<Library>) {
   Object.assign(globalThis, webGlobals);
   const [loaded] = await Promise.allSettled([load()]);
-  const takeJudge = () => {
+  const takeJudge = ({ isWhole = false } = {}) => {
     Reflect.deleteProperty(globalThis, "takeJudge");
     if (loaded.status === "rejected") throw loaded.reason;
-    return judge.bind(null, loaded.value);
+    return (json: string, outside: Outside) => {
+      const request: TestRequest = parse(json);
+      const result = run(loaded.value, request, outside);
+      return isWhole ? stringify(result) : forGrading(request, result);
+    };
   };
   Object.assign(globalThis, { takeJudge });
 }
 
 /** Functions of the outer realm. The answer must reach neither them nor their errors. */
-export type Outside = { onProgress(): void; onLongLoop(hint: string): void; now(): number };
+export type Outside = {
+  onProgress(status?: string): void;
+  /** `json` is the whole `LongLoop`. */
+  onLongLoop(hint: string, json: string): void;
+  now(): number;
+};
 
 function shielded<Value>(call: () => Value): Value | null {
   try {
@@ -43,26 +55,27 @@ function errorText(error: CellError, test: string): string {
     : message;
 }
 
-/** @param json The request. */
-function judge(standard: Library, json: string, outside: Outside) {
-  const onProgress = () => void shielded(() => outside.onProgress());
+function run(standard: Library, request: TestRequest, outside: Outside): CellResult {
+  const onProgress: Host["onProgress"] = (_, status) => void shielded(() => outside.onProgress(status));
   const loopListener: Host["loopListener"] = {
     now: () => shielded(() => outside.now()) ?? 0,
-    onLongLoop: ({ hint }) => void shielded(() => outside.onLongLoop(hint ?? "")),
+    onLongLoop: (loop) => void shielded(() => outside.onLongLoop(loop.hint ?? "", stringify(loop))),
   };
-  const request: TestRequest = parse(json);
   const scripts = Object.entries(request.scripts ?? {}).map(([name, { code }]) => [
     name,
     new Function(`return (${code})`)(),
   ]);
   const library = { ...standard, scripts: Object.fromEntries(scripts) };
-  const { cell, outputs, error } = executeChain(request, {
+  return executeChain(request, {
     library,
     realm: globalThis,
     isDisposable: true,
     onProgress,
     loopListener,
   });
+}
+
+function forGrading(request: TestRequest, { cell, outputs, error }: CellResult): string {
   const judgment = judgmentIn({ outputs, error });
   if (judgment === null)
     return stringify({ error: error ? errorText(error, cell) : "the test returns no judgment." });

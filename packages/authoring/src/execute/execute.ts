@@ -27,6 +27,8 @@ export type ExecuteOptions = {
   readonly cache?: ResultCache | undefined;
   /** How to divide long work of a cell, such as a sweep. The results do not depend on it. */
   readonly division?: Partial<Division>;
+  /** With a script from `openBundles`, each chain has a new realm, and its work is not divided. @internal */
+  readonly realmScript?: ((request: RunRequest) => Promise<string>) | undefined;
   /** Keeps the threads for later calls with the same options. The caller ends them. */
   readonly runners?: Runner[] | undefined;
   /** Once it is aborted, no more chains begin, and the call rejects with its reason if any were left. */
@@ -124,7 +126,7 @@ export class Runner {
       { ...options, division },
       onStatus,
     );
-    if (hasBroken(result)) await this.end();
+    if (hasBroken(result) || this.threads?.thread.isSpoiled()) await this.end();
     return result;
   }
 
@@ -146,9 +148,10 @@ type Threads = {
 
 function startThreads({
   library,
+  realmScript,
   division: { workers = availableParallelism() } = {},
 }: ExecuteOptions): Threads {
-  const thread = startThread(library);
+  const thread = startThread(library, realmScript ? "stage-thread" : "thread");
   const pool = startPool(workers);
   return { thread, pool, size: workers, end: () => Promise.all([thread.end(), pool.end()]) };
 }
@@ -156,9 +159,10 @@ function startThreads({
 async function run(
   request: RunRequest,
   { thread, pool, size }: Threads,
-  { library, stallSeconds, division = {} }: ExecuteOptions,
+  { library, stallSeconds, realmScript, division = {} }: ExecuteOptions,
   onStatus?: (status: string) => void,
 ): Promise<CellResult> {
+  const task = { request, handOver: division.handOver, realmScript: await realmScript?.(request) };
   const patience = openPatience<LongLoop>(stallSeconds);
   const listener: Listener = {
     onProgress(status) {
@@ -169,7 +173,7 @@ async function run(
   };
   const workerPool: WorkerPool = {
     size,
-    attempt: (answers) => thread.attempt({ request, answers, handOver: division.handOver }, listener),
+    attempt: (answers) => thread.attempt({ ...task, answers }, listener),
     acquire: (answers) => pool.acquire(library, request, answers, listener),
   };
   const options = { budget: request.budget, eventsPerPart: division.eventsPerPart };

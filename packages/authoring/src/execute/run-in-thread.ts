@@ -21,13 +21,15 @@ export type Thread = {
    * @throws {Error} if the thread ends before the chain.
    */
   attempt(asked: ToThread, listener: Listener): Promise<Attempt>;
+  /** Whether a chain may have left something in it, so that it must be replaced too. */
+  isSpoiled(): boolean;
   end(): Promise<unknown>;
 };
 
 /** Starts a thread that loads the library at a path. The first run waits until it is loaded. */
-export function startThread(library: string): Thread {
+export function startThread(library: string, program: "thread" | "stage-thread" = "thread"): Thread {
   const resourceLimits = { maxOldGenerationSizeMb: mostMegabytes };
-  const worker = new Worker(builtFile("thread"), {
+  const worker = new Worker(builtFile(program), {
     workerData: library,
     resourceLimits,
   });
@@ -36,7 +38,9 @@ export function startThread(library: string): Thread {
     worker.once("error", resolve);
     worker.once("exit", () => resolve(new Error("it exited")));
   });
+  let isSpoiled = false;
   return {
+    isSpoiled: () => isSpoiled,
     end: () => worker.terminate(),
     async attempt(asked, listener) {
       const isGone = await Promise.race([ready, gone]);
@@ -44,19 +48,22 @@ export function startThread(library: string): Thread {
       listener.onProgress(); // the time for loading the library does not count as time of the cells
       const outcome = await Promise.race([answer(worker, asked, listener), gone]);
       if (outcome instanceof Error) throw outcome;
-      return outcome;
+      isSpoiled = outcome.isSpoiled === true;
+      return outcome.attempt;
     },
   };
 }
 
-function answer(worker: Worker, asked: ToThread, { onProgress, onLongLoop }: Listener): Promise<Attempt> {
+type Done = Extract<FromThread, { type: "done" }>;
+
+function answer(worker: Worker, asked: ToThread, { onProgress, onLongLoop }: Listener): Promise<Done> {
   return new Promise((resolve) => {
     const listen = (message: FromThread) => {
       if (message.type === "loop") return onLongLoop(message.loop);
       onProgress(message.type === "progress" ? message.status : undefined);
       if (message.type !== "done") return;
       worker.off("message", listen);
-      resolve(message.attempt);
+      resolve(message);
     };
     worker.on("message", listen);
     worker.postMessage(asked);

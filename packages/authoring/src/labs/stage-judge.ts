@@ -4,7 +4,8 @@ import type { Judgment } from "@lightcone/checkers/judge";
 import type { Lab, LabStage } from "@lightcone/lessons";
 import { judgeWithExcuses, type SeedChoice } from "@lightcone/notebook/exercises";
 import { stageRequest, type OwnFiles } from "@lightcone/notebook/labs";
-import type { CellError } from "@lightcone/runtime";
+import { compileChain, type CellError, type RunRequest } from "@lightcone/runtime";
+import { openBundles } from "../contained/bundle.ts";
 import { libraryFile } from "../course/course-files.ts";
 import { Runner } from "../execute/execute.ts";
 import { judgmentIn } from "../exercises/judgment.ts";
@@ -45,11 +46,19 @@ type Task = {
 /** Each thread may need a gigabyte. */
 const mostThreads = 4;
 
+/**
+ * With `isIsolated`, each stage has a new realm with frozen built-in objects, as in the page. Otherwise a thread keeps its realm,
+ * which is faster for the author's many versions of the solution.
+ */
 export async function openStageJudge(
   lab: Lab,
   { course, locate, stallSeconds }: Omit<GradingContext, "cache">,
+  { isIsolated = false } = {},
 ): Promise<StageJudge> {
-  const options = { library: locate(join(course.folder, libraryFile)), stallSeconds };
+  const library = locate(join(course.folder, libraryFile));
+  const bundles = openBundles(library);
+  const realmScript = async (request: RunRequest) => (await bundles(request)).realm;
+  const options = { library, stallSeconds, ...(isIsolated && { realmScript }) };
   const modules = await modulesOf(course);
   const runners = Array.from(
     { length: Math.min(availableParallelism(), mostThreads) },
@@ -65,8 +74,13 @@ export async function openStageJudge(
     const request = stageRequest(lab.tests, stage.checks, answer, seeds, own);
     if ("error" in request) return { stage, passes: false, judgment: null, error: request.error, seconds: 0 };
     const runner = idle.pop() ?? (await new Promise<Runner>((resolve) => waiting.push(resolve)));
+    const compiled = isIsolated ? compileChain(request.chain) : undefined;
     const begun = performance.now();
-    const result = await runner.run(withModules({ ...request, excusedChecks }, modules), false, onStatus);
+    const result = await runner.run(
+      withModules({ ...request, compiled, excusedChecks }, modules),
+      false,
+      onStatus,
+    );
     const next = waiting.shift();
     if (next) next(runner);
     else idle.push(runner);

@@ -79,7 +79,7 @@ async function checkOnce(
   const results: StageResult[] = [];
   const typeErrors: ReturnType<typeof answerTypeProblems> = [];
   const report = { lab, file, seed, stages, results, typeErrors, hints, ...answer };
-  const { judge, end } = await openStageJudge(lab, context);
+  const { judge, end } = await openStageJudge(lab, context, { isIsolated: true });
   const progress = progressLine(process.stderr);
   const show = (stage: LabStage, status: string) =>
     stage === stages[results.length] && progress.set(`Stage ${stage.number}: ${status}`);

@@ -63,6 +63,11 @@ test(
   },
 );
 
+test("as in the page, an answer cannot change built-in objects", async () => {
+  write("patching.ts", `Array.prototype.last = 1;\n${solution()}`);
+  expect(await lightcone("lab check set patching.ts --stage 1 --json")).toEqual(saying(1, "not extensible"));
+});
+
 test("an exception has its line and the prints before it", { tags: "deep" }, async () => {
   write(
     "throws.ts",

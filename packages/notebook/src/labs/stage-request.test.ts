@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { notebook } from "../notebook.ts";
+import { outlineTests } from "./outlined-tests.ts";
 import { readOwnFiles } from "./own-files.ts";
 import { stageRequest } from "./stage-request.ts";
 
@@ -103,4 +104,14 @@ test.each([
 ])("the names that link files are no way around the imports: %s", (code) => {
   const narrow = { ...tests, imports: ["lightcone/simulation: effects"] };
   expect(stageRequest(narrow, "checks.ts", withNode(code)).error?.message).toContain("are reserved");
+});
+
+test.each([
+  'import { one } from "./supplied/one"; one;',
+  'import { two } from "./supplied/one"; two;',
+  'import { checks } from "./checks"; checks;',
+])("files that were read in advance give the same request or error for %s", (code) => {
+  const outlined = JSON.parse(JSON.stringify(outlineTests(tests)));
+  expect(Object.keys(outlined.files)).toEqual(["supplied/one.ts"]);
+  expect(stageRequest(outlined, "checks.ts", withNode(code))).toEqual(request(withNode(code)));
 });
