@@ -84,10 +84,9 @@ async function warmUp(nextStep: NextStep): Promise<void> {
   await nextStep();
   const editor = monaco.editor.create(document.createElement("div"), options);
   await nextStep();
-  const model = monaco.editor.createModel("");
-  editor.setModel(model);
+  // This text is never removed: without any text, Monaco would stop the worker that it has just started.
+  editor.setModel(monaco.editor.createModel(""));
   editor.dispose();
-  model.dispose();
 }
 
 /** Gives cells the undo histories that they had in the light editor. */
