@@ -9,6 +9,7 @@ import { serve, serveCourse } from "@lightcone/site-builder";
 import type { Locator } from "@playwright/test";
 import { englishOn, pseudoMessages } from "./pseudo-language.ts";
 import { Course, expect, test as base } from "./course.ts";
+import { failDrawing } from "./fail-drawing.ts";
 
 const command = join(import.meta.dirname, "../../../packages/cli/bin/lightcone.mjs");
 const lightcone = (cwd: string, ...args: string[]) =>
@@ -172,6 +173,12 @@ test("a translated course has no English that is marked as its own language", as
     await exercise.locator(".lc-bar .lc-menu-button").click();
     await expect(page.getByRole("menu")).not.toHaveText(/[a-z]/i);
     expect(await englishOn(page, "el", authored)).toEqual([]);
+
+    for (const part of ["main", "body"]) {
+      await failDrawing(page.locator(part));
+      await expect(page.locator("main.plain")).not.toHaveText(/[a-z]/i);
+      expect(await languageOf(page.locator("main.plain h1 > span"))).toBe("el ltr");
+    }
   } finally {
     await served.close();
   }

@@ -1,21 +1,22 @@
 /** A browser translates the page, and the reader goes on working in it. */
 import { expect, test } from "./course.ts";
 
-/** Runs in the page. Like Chrome, it joins neighboring texts and replaces each with two `font` elements, also after later changes. */
-function translate(skipped: string) {
+/** Runs in the page. Like Chrome, it joins neighboring texts and replaces each with two elements, also after later changes. */
+function translate({ skipped, tag }: { skipped: string; tag: string }) {
   const observer = new MutationObserver(() => setTimeout(replaceTexts));
   function replaceTexts() {
     for (const element of document.body.querySelectorAll("*")) {
-      if (element.closest(`font, script, style, noscript, textarea, ${skipped}`)) continue;
+      if (element.closest(`${tag}, script, style, noscript, textarea, ${skipped}`)) continue;
       for (const node of [...element.childNodes]) {
         if (!(node instanceof Text) || !node.isConnected || node.data.trim() === "") continue;
         while (node.nextSibling instanceof Text) {
           node.appendData(node.nextSibling.data);
           node.nextSibling.remove();
         }
-        const font = document.createElement("font");
-        font.appendChild(document.createElement("font")).append(node.data);
-        node.replaceWith(font);
+        const wrapper = document.createElement(tag);
+        node.replaceWith(wrapper);
+        // Some extensions move the text instead of copying it.
+        wrapper.appendChild(document.createElement(tag)).append(tag === "bdi" ? node : node.data);
       }
     }
     observer.takeRecords();
@@ -28,17 +29,22 @@ const marked = "[translate=no]";
 
 test.use({ isLight: true, colorScheme: "dark" });
 
-for (const [name, skipped] of [
-  ["respects", marked],
-  ["ignores", "svg, .lc-editor"],
+for (const [name, skipped, tag] of [
+  ["respects", marked, "font"],
+  ["ignores", "svg, .lc-editor", "font"],
+  ["respects", marked, "ya-tr-span"],
+  ["respects", marked, "bdi"],
 ] as const)
-  test(`cells and exercises work with a translator that ${name} the marks`, async ({ course, page }) => {
+  test(`cells and exercises work with a translator that ${name} the marks and uses ${tag}${tag === "ya-tr-span" ? " @quick" : ""}`, async ({
+    course,
+    page,
+  }) => {
     await course.open();
     await course.showAll();
     const cell = course.cell("timeouts");
     await expect(cell.button("Run")).toBeEnabled();
-    await page.evaluate(translate, skipped);
-    await expect(page.locator("h1 > font")).toBeVisible();
+    await page.evaluate(translate, { skipped, tag });
+    await expect(page.locator(`h1 > ${tag}`)).toBeVisible();
     await cell.run();
     await cell.write('throw new Error("on purpose")');
     await cell.button("Run").click();
@@ -54,13 +60,13 @@ for (const [name, skipped] of [
     await exercise.locator(".lc-run").click();
     await expect(exercise.locator(".lc-findings").first()).toBeVisible();
     if (skipped === marked)
-      expect(await page.locator(":is(pre, code, .lc-diagram) font").allTextContents()).toEqual([]);
+      expect(await page.locator(`:is(pre, code, .lc-diagram) ${tag}`).allTextContents()).toEqual([]);
 
     // React changes and removes single text nodes in the excerpts.
     await page.getByRole("button", { name: "Search" }).click();
     const excerpts = async (question: string) => {
       await page.locator(".search-field input").fill(question);
-      await expect(page.locator(".search-excerpt mark > font").first()).toContainText(
+      await expect(page.locator(`.search-excerpt mark > ${tag}`).first()).toContainText(
         new RegExp(question.slice(0, 4), "i"),
       );
       return page.locator(".search-excerpt").first().textContent();
@@ -72,7 +78,7 @@ for (const [name, skipped] of [
 
 test("a page that is translated before its scripts arrive recovers @quick", async ({ course, page }) => {
   await page.addInitScript(
-    `if (top === self) addEventListener("DOMContentLoaded", () => (${translate})("${marked}"))`,
+    `if (top === self) addEventListener("DOMContentLoaded", () => (${translate})({ skipped: "${marked}", tag: "font" }))`,
   );
   await course.open();
   const cell = course.cell("timeouts");

@@ -38,7 +38,7 @@ export function readWorkFile(text: string, course = courseId, t = translator(res
   }
   if (!isRecord(json) || json["format"] !== format) return failed(t("noWork"));
   if (json["version"] !== version)
-    return failed(t("fileVersion", { found: JSON.stringify(json["version"] ?? null), version }));
+    return failed(t("fileVersion", { found: String(JSON.stringify(json["version"])), version }));
   // A file without an id opens in any course, so readers keep their work if a course gets an id later.
   if (typeof json["course"] === "string" && json["course"] !== course)
     return failed(t("fileCourse", { course: json["course"] }));
