@@ -40,7 +40,7 @@ function restartPause(): void {
 }
 
 function wakeNext(): void {
-  // A replacement would remove the reader's selection, or the caret of a screen reader.
+  // A replacement would remove the reader's selection, or their caret.
   const caret = getSelection()?.focusNode ?? null;
   const figures = [...waiting].filter(({ element }) => !element.contains(caret));
   const next = figures.find(({ isNear }) => isNear) ?? (wakesAll ? figures[0] : undefined);
