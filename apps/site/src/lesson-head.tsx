@@ -33,7 +33,6 @@ export function LessonHead({ course, part, lesson }: Props) {
             {exercises.length > 0 && (
               <>
                 <ErrorBoundary fallback={null}>
-                  {" "}
                   <LessonProgress
                     lesson={slug}
                     former={formerSlugs(course, lesson)}

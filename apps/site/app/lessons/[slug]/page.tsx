@@ -45,7 +45,6 @@ export default async function LessonPage({ params }: Props) {
       <article className="lesson" {...inLanguage(lesson.language)}>
         <LessonHead course={all} part={part} lesson={lesson} />
         <ErrorBoundary>
-          {" "}
           <CourseContents
             parts={outlineOf(all)}
             language={all.language}

@@ -125,14 +125,13 @@ export function Workbench({
             }}
           />
         )}
-        <ErrorBoundary> {tools}</ErrorBoundary>{" "}
+        <ErrorBoundary>{tools}</ErrorBoundary>
       </div>
       {/* The code stays on the left, from where the divider measures. */}
       <div className="lc-panes" dir="ltr" data-side={side}>
         {tabs}
         <div {...pane("code")}>
           <ErrorBoundary resetKeys={[edited]}>
-            {" "}
             <CodePane
               cell={edited}
               wanted={code.wanted}
@@ -145,7 +144,7 @@ export function Workbench({
         <Divider />
         {task !== undefined && (
           <div key={taskKey} {...pane("task")}>
-            <ErrorBoundary> {task}</ErrorBoundary>{" "}
+            <ErrorBoundary>{task}</ErrorBoundary>
           </div>
         )}
         <div ref={resultPane} {...pane("result")}>

@@ -119,7 +119,6 @@ export function CheckPage() {
           Result
         </h2>
         <ErrorBoundary resetKeys={[entries]}>
-          {" "}
           <Results
             entries={entries}
             status={status}

@@ -58,13 +58,12 @@ const BlockRow = memo(function BlockRow({ entry, block, at, isLast, isLastCode, 
   return (
     <div className="lc-block" data-entry={entry}>
       <ErrorBoundary resetKeys={[block]} actions={menu([])}>
-        {" "}
         {block.kind === "code" ? (
           <CodeCell block={block} append={isLastCode ? append : null} {...props} />
         ) : (
           <ProseBlock block={block} {...props} />
         )}
-      </ErrorBoundary>{" "}
+      </ErrorBoundary>
     </div>
   );
 });

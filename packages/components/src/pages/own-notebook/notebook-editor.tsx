@@ -124,7 +124,6 @@ function Parts(props: PartsProps) {
   return (
     <div className="lc-own-notebook" ref={root}>
       <ErrorBoundary>
-        {" "}
         <Toolbar
           structure={structure}
           status={saved.id !== null && trouble === null ? "saved" : "not saved"}
@@ -143,7 +142,6 @@ function Parts(props: PartsProps) {
       {isBlank && <Start shelf={shelf} onImport={() => picker.current!.click()} />}
       {sharing !== undefined && (
         <ErrorBoundary onClose={() => setSharing(undefined)}>
-          {" "}
           <ShareDialog
             cell={sharing}
             onSaveFile={() => void save("mdx")}

@@ -55,7 +55,6 @@ export function ProseBlock({ entry, block, menu, focus }: BlockProps<TextBlock |
       aria-label={isText ? "Text" : `Input: ${block.input.name}`}
     >
       <ErrorBoundary resetKeys={[block, typed]}>
-        {" "}
         {typed !== null ? (
           <TextEditor
             label={isText ? "Text, in Markdown" : "The input, as an element"}
@@ -81,7 +80,7 @@ export function ProseBlock({ entry, block, menu, focus }: BlockProps<TextBlock |
           <InputInPlace input={block.input} />
         )}
         {mistakes.length > 0 && <Problems lead="Please correct this first." problems={mistakes} />}
-      </ErrorBoundary>{" "}
+      </ErrorBoundary>
       {shareCell !== null && (
         <div className="lc-bar lc-quiet-bar">
           <button
