@@ -154,7 +154,9 @@ function blocksIn(parent: Element): Element[] {
   return [...parent.children].flatMap((child) => {
     if (child.matches(leftOut)) return [];
     if (child.matches(asides)) return [child];
-    const isGroup = child.matches("[data-slide]") || child.querySelector(`${live}, ${questions}`) !== null;
+    const isGroup =
+      child.matches("[data-slide]") ||
+      child.querySelector(`${live}, ${questions}, .lc-not-shown[id]`) !== null;
     return isGroup && !child.matches(`${live}, ${questions}`) && !hasOwnText(child)
       ? blocksIn(child)
       : [child];
