@@ -16,6 +16,7 @@ const notImported = {
       "src/contained/answer-*.ts",
       "src/grade/gradescope/autograder.ts",
       "src/execute/{thread,parts}.ts",
+      "src/labs/stage-thread.ts",
       "src/**/compute{,-entry}.ts",
       "test/fixtures/divided/*",
     ],
