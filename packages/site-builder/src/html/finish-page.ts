@@ -1,6 +1,6 @@
+import { withFirstFilesRetried } from "../offline/first-files.ts";
 import { underBasePath } from "./base-path.ts";
 import { withControlsNotRestored } from "./disabled-controls.ts";
-import { withFirstFilesRetried } from "./first-files.ts";
 import { changePage } from "./page-data.ts";
 import { withScriptsAfterPaint } from "./paint-first.ts";
 import { pagePolicy, withPolicy } from "./policy.ts";

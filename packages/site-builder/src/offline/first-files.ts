@@ -1,4 +1,4 @@
-import { messagesIn } from "../offline/page-messages.ts";
+import { messagesIn } from "./page-messages.ts";
 
 /**
  * A script or style sheet has `data-pending` until it has loaded. After an error, a copy requests it again: at once, and then after
