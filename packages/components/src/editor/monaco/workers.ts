@@ -9,15 +9,11 @@ const editorScript = new URL("monaco-editor/editor/editor.worker", import.meta.u
 
 /**
  * Gives Monaco workers from the site's own origin. By itself, it would create them from a blob, which the content security
- * policy forbids. The compiler takes longest, so its worker starts now.
+ * policy forbids.
  */
 export function provideWorkers(): void {
-  const early = [loadWorker(compilerScript.href)];
   globalThis.MonacoEnvironment = {
-    getWorker: (_id, label) =>
-      label === "typescript"
-        ? (early.pop() ?? loadWorker(compilerScript.href))
-        : loadWorker(editorScript.href),
+    getWorker: (_id, label) => loadWorker((label === "typescript" ? compilerScript : editorScript).href),
   };
 }
 

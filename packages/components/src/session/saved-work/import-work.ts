@@ -88,9 +88,11 @@ function planCell(edits: readonly Version[], theirs: readonly FileVersion[], new
   const [shown] = theirs.filter(({ isAside }) => !isAside);
   // The file may contain versions from two tabs. The older one is kept aside.
   const known = new Set([shown, ...kept].map((version) => version?.source));
-  const aside = theirs
-    .filter(({ source }) => !known.has(source) && known.add(source))
-    .map((version) => put({ ...version, id: newId(), isAside: true }));
+  const aside: Change[] = [];
+  for (const version of theirs) {
+    if (!known.has(version.source)) aside.push(put({ ...version, id: newId(), isAside: true }));
+    known.add(version.source);
+  }
   if (shown === undefined || isKept(shown)) return { additions: aside, dispute: null };
 
   const taken = put({ ...shown, id: newId() });
