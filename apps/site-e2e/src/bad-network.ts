@@ -4,6 +4,7 @@ import { createServer, get, type IncomingMessage, type ServerResponse } from "no
 import type { AddressInfo } from "node:net";
 import { buffer } from "node:stream/consumers";
 import { Course, expect, saveData, test as base } from "./course.ts";
+import { anyScript } from "./hold-back.ts";
 
 /** A pattern for the address, or a word in the code of a script. */
 export type Files = RegExp | string;
@@ -21,10 +22,8 @@ export type BadNetwork = Awaited<ReturnType<typeof openBadNetwork>>;
 
 type Rule = { readonly files: Files; meet(url: string, response: ServerResponse, rest: Buffer): void };
 
-const isScript = (url: string) => /\.js(\?|$)/.test(url);
-
 const matches = (files: Files, url: string, body: Buffer) =>
-  typeof files === "string" ? isScript(url) && body.includes(files) : files.test(url);
+  typeof files === "string" ? anyScript.test(url) && body.includes(files) : files.test(url);
 
 /** A fault lasts until the test ends it, because browsers and bundlers repeat some requests by themselves. */
 export async function openBadNetwork(siteUrl: string) {
@@ -32,7 +31,7 @@ export async function openBadNetwork(siteUrl: string) {
   const rules = new Set<Rule>();
 
   async function forward({ url = "/", headers }: IncomingMessage, response: ServerResponse) {
-    if (isScript(url)) delete headers.range; // the rest of a cut script may lack its word
+    if (anyScript.test(url)) delete headers.range; // the rest of a cut script may lack its word
     const request = get(site.origin + url, {
       headers: { ...headers, host: site.host, "accept-encoding": "identity" },
     });

@@ -1,6 +1,7 @@
 /** The code that runs cells loads on demand. Whatever the reader does first must still happen. */
 import type { Page } from "@playwright/test";
 import { expect, test, type Course } from "./course.ts";
+import { anyScript } from "./hold-back.ts";
 import { savedAnswers } from "./saved-work.ts";
 
 // These tests are about the lesson's own code, not about the editor's.
@@ -12,7 +13,7 @@ async function openSlowly(course: Course, path?: string): Promise<() => void> {
   await expect(course.page.getByRole("button", { name: "Run", exact: true }).first()).toBeEnabled();
   let arrive = () => {};
   const arrived = new Promise<void>((resolve) => (arrive = resolve));
-  await course.page.route("**/*.js", async (route) => {
+  await course.page.route(anyScript, async (route) => {
     await arrived;
     await route.continue();
   });
@@ -137,13 +138,13 @@ test("a shortcut runs a cell", async ({ course, page }) => {
 
 test("without a connection, the page says so, and the next try works", async ({ course, page }) => {
   await openSlowly(course);
-  await page.unroute("**/*.js");
-  await page.route("**/*.js", (route) => route.abort());
+  await page.unroute(anyScript);
+  await page.route(anyScript, (route) => route.abort());
   const cell = course.cell("timeouts");
   await cell.button("Run").click();
   const alert = cell.locator.getByText("This could not be loaded.");
   await expect(alert.first()).toBeVisible();
-  await page.unroute("**/*.js");
+  await page.unroute(anyScript);
   await cell.run();
   await expect(alert).toHaveCount(0);
   course.messages.length = 0; // the browser reports the requests that failed

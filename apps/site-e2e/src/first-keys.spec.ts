@@ -127,7 +127,7 @@ test("a workbench gets the keys that were typed while it loaded, and shares them
   await page.keyboard.press("Escape");
   let release = () => {};
   const released = new Promise<void>((resolve) => (release = resolve));
-  await page.route("**/_next/static/chunks/*.js", (route) => released.then(() => route.fallback()));
+  await page.route("**/_next/static/chunks/*.js*", (route) => released.then(() => route.fallback()));
   await page.keyboard.type("w// red");
   await page.keyboard.press("Backspace");
   await page.keyboard.press("Enter");

@@ -3,6 +3,9 @@ import { join } from "node:path";
 import type { Page } from "@playwright/test";
 import { folderOf } from "./sites.ts";
 
+/** The address of any script, also with the query of a repeated request. */
+export const anyScript = /\.js(\?|$)/;
+
 /** Holds back the scripts of the test course that contain a word, until the test lets them arrive or fail. */
 export async function holdBack(page: Page, word: string) {
   const folder = join(folderOf("root"), "_next/static/chunks");
@@ -13,6 +16,6 @@ export async function holdBack(page: Page, word: string) {
   let decide: (arrives: boolean) => void;
   const decision = new Promise<boolean>((resolve) => (decide = resolve));
   for (const name of scripts)
-    await page.route(`**/${name}`, async (route) => ((await decision) ? route.continue() : route.abort()));
+    await page.route(`**/${name}*`, async (route) => ((await decision) ? route.continue() : route.abort()));
   return { release: () => decide(true), fail: () => decide(false) };
 }

@@ -3,7 +3,9 @@ import type { Locator, Page } from "@playwright/test";
 import { type BadNetwork, type Files, test } from "./bad-network.ts";
 import { barriersInBothPalettes } from "./barriers.ts";
 import { type Course, expect } from "./course.ts";
+import { holdBack } from "./hold-back.ts";
 import { button, choose } from "./notebook/notebook.ts";
+import { savedEdits } from "./saved-work.ts";
 
 test.use({ isLight: true });
 
@@ -158,6 +160,25 @@ const kinds = {
     again: "the same press",
     result: ".lc-lab-status :text('Stage 1 fails.')",
   },
+  "a drill": {
+    path: "lessons/opponent/",
+    before: ({ page }) => page.getByRole("textbox", { name: "Clock of b1" }).fill("500"),
+    files: chunks,
+    press: click("Check", "#drill-relay"),
+    again: "the same press",
+    result: ".lc-drill-feedback:has-text('Not checked yet')",
+  },
+  "the importer of notebooks": {
+    path: "notebook/",
+    files: chunks,
+    press: chooseFile({
+      nbformat: 4,
+      metadata: {},
+      cells: [{ cell_type: "markdown", source: "From a file" }],
+    }),
+    again: "the same press",
+    result: ".lc-block :text('From a file')",
+  },
   KaTeX: {
     path: "lessons/opponent/",
     before: (course) =>
@@ -179,7 +200,7 @@ const kinds = {
 } satisfies Record<string, Kind>;
 
 /** Opens the page, and disturbs the download until the page says so. */
-async function disturb(course: Course, network: BadNetwork, way: "cut" | "hang", kind: Kind) {
+async function disturb(course: Course, network: BadNetwork, way: "cut" | "hang", kind: Omit<Kind, "result">) {
   const { page } = course;
   const { path, before, files, press, notice = usualNotice } = kind;
   if (way === "hang") await page.clock.install();
@@ -229,6 +250,55 @@ for (const name of [
   "the checker of histories",
 ] as const)
   testRecovery("hang", name, name === "the search");
+
+const exportNotebook: Step = ({ page }) => choose(button(page, "File"), "Jupyter");
+
+const offeredFiles: Record<string, Omit<Kind, "result"> & { readonly press: Step }> = {
+  "the saved work": { files: chunks, press: click("Export all saved work") },
+  "a lesson as a project": {
+    files: /doors\/.*\.json/,
+    press: ({ page }) =>
+      choose(page.locator(".lc-your-work .lc-menu-button"), "Download the lesson as a project"),
+  },
+  "a notebook": {
+    path: "notebook/",
+    before: click("Add code"),
+    files: "nbformat_minor",
+    press: exportNotebook,
+  },
+};
+
+for (const [name, kind] of Object.entries(offeredFiles))
+  test(`after a cut, the next press exports ${name}`, async ({ course, network, page }) => {
+    (await disturb(course, network, "cut", kind)).end();
+    await Promise.all([page.waitForEvent("download"), kind.press(course)]);
+    await expect(usualNotice(page)).toHaveCount(0);
+  });
+
+test("two presses that wait for one download make one notebook", async ({ course, network, page }) => {
+  const { files, press, result } = kinds["a lesson as a notebook"];
+  const fault = network.hang(files);
+  await course.open();
+  await press(course);
+  await press(course);
+  await expect.poll(() => fault.hits).not.toEqual([]);
+  fault.release();
+  await expect(page.locator(result).first()).toBeVisible();
+  expect(await savedEdits(page)).toHaveLength(1);
+});
+
+test("the notice of a workbench is visible although its code is folded by then", async ({ course, page }) => {
+  const workbench = await holdBack(page, "lc-workbench-dialog");
+  await course.open("lessons/scenes/");
+  const game = course.cell("game");
+  await game.scene.wake();
+  await game.button("Code").click();
+  await choose(button(game.locator.locator(".lc-bar"), /^More/), "Open in the workbench");
+  await game.button("Code").click();
+  workbench.fail();
+  await button(page.getByRole("dialog"), "Close").click();
+  await expect(game.button("Code")).toBeFocused();
+});
 
 test("without its recorded choices, a figure runs, and the page asks for them again", async ({
   course,

@@ -1,5 +1,5 @@
 /** The row below a game: a hint, a search or its verdict, the invitation to the second round, and help with that. */
-import { cellMessages, languageMarkOf, playerMessages } from "@lightcone/base";
+import { languageMarkOf, playerMessages } from "@lightcone/base";
 import type { DOMAttributes } from "react";
 import { cellAnchor, exerciseAnchor } from "../../ui/page/anchors.ts";
 import { useNotebook } from "../../ui/page/context.ts";
@@ -16,7 +16,7 @@ import type { Verdict } from "../../session/play/verdict.ts";
 import type { PlayProps } from "../player/use-play.ts";
 import { startSearch } from "./in-view.ts";
 import { useMessages } from "../../ui/page/language.tsx";
-import { NotLoaded } from "../../ui/not-loaded.tsx";
+import { NotLoaded, NotLoadedText } from "../../ui/not-loaded.tsx";
 
 type RowProps = PlayProps &
   Pick<DOMAttributes<HTMLElement>, "onFocusCapture"> & {
@@ -135,14 +135,13 @@ function actionOf({ play: { result }, player, game, purpose }: RowProps) {
 }
 
 function Sentences({ headline, tone, text = "", isReport, t }: Verdict & Pick<Game, "t">) {
-  const common = useMessages(cellMessages);
   return (
     <p>
       <b data-tone={tone} {...languageMarkOf(t, headline)}>
         {headline}
       </b>{" "}
       {isNotLoaded({ message: text }) ? (
-        <span {...common.mark()}>{common.node("notLoaded")}</span>
+        <NotLoadedText />
       ) : (
         <span {...(isReport ? { lang: "en" } : languageMarkOf(t, text))}>{text.slice(0, 600)}</span>
       )}

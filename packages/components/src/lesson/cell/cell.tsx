@@ -129,7 +129,6 @@ function CellContent({ id, recorded, imports, isFolded, children }: CellProps) {
         onLeave={() => focus(".lc-run")}
       />
       <CellTools {...tools} recorded={recorded} actions={actions} />
-      {workbench.hasFailed && <NotLoadedDialog onClose={workbench.close} />}
     </div>
   );
   const titleInFrame = hasTitleInFrame && (
@@ -200,6 +199,7 @@ function CellContent({ id, recorded, imports, isFolded, children }: CellProps) {
         {authoring && <authoring.SceneOutcome id={id} />}
         <Announcement id={id} />
       </section>
+      {workbench.hasFailed && <NotLoadedDialog onClose={workbench.close} />}
       {workbench.Dialog !== null && (
         <workbench.Dialog
           cell={id}

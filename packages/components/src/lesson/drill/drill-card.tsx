@@ -1,7 +1,8 @@
 "use client";
-import { cellMessages, drillMessages } from "@lightcone/base";
+import { drillMessages } from "@lightcone/base";
 import type { DrillAnswer, DrillVerdict } from "@lightcone/diagrams/drill";
 import { type KeyboardEvent, type ReactNode, useEffect, useRef } from "react";
+import { NotLoadedText } from "../../ui/not-loaded.tsx";
 import { savesData } from "../cell/use-preparation.ts";
 import { useIsHydrated } from "../../ui/hydration.ts";
 import { useIsPrinting } from "../../ui/use-printing.ts";
@@ -33,7 +34,6 @@ export function DrillCard(props: Props) {
 
 function Card({ isGraded = false, onDraft, anchor, head, children, ...options }: Props) {
   const t = useMessages(drillMessages);
-  const common = useMessages(cellMessages);
   const card = useRef<HTMLElement>(null);
   const work = useDrill(options, card);
   const { variant, failure, isCurrent } = work;
@@ -146,11 +146,7 @@ function Card({ isGraded = false, onDraft, anchor, head, children, ...options }:
         {failure !== null && (
           <p data-mark="wrong">
             {t.node("failed", { number: failure.seed })}{" "}
-            {failure.message === null ? (
-              common.node("notLoaded")
-            ) : (
-              <span {...t.english}>{failure.message}</span>
-            )}
+            {failure.message === null ? <NotLoadedText /> : <span {...t.english}>{failure.message}</span>}
           </p>
         )}
         {variant && verdict && <Feedback variant={variant} verdict={verdict} isOutdated={isOutdated} />}

@@ -16,12 +16,18 @@ import { storedText, versionOf } from "../../session/own-notebook/stored.ts";
 import { load } from "../../session/loading/loader.ts";
 import { loadJson } from "../../session/loading/files.ts";
 
+/** Several presses may have waited for the same download. Only the last one makes a notebook. */
+let presses = 0;
+
 /** Saves a new notebook and goes there. With `cell` null, it has the whole lesson. Rejects with a sentence. */
 export async function openInNotebook(session: LessonSession, cell: string | null): Promise<void> {
+  const press = ++presses;
   const made = cell === null ? await wholeLesson(session) : oneCell(session, cell);
   const id = newId();
   try {
-    await (await inBrowser().store()).write([put(versionOf(id, storedText(contentOf(made))))]);
+    const store = await inBrowser().store();
+    if (press !== presses) return;
+    await store.write([put(versionOf(id, storedText(contentOf(made))))]);
   } catch {
     return location.assign(await linkTo(made)); // the browser refuses to store
   }

@@ -1,9 +1,9 @@
 /** Loads files by their addresses. Each function rejects if the download fails or hangs, and its next call tries again. */
-import { noteProgress, whenSilent, withinLimit } from "./limit.ts";
+import { LoadError, noteProgress, whenSilent, withinLimit } from "./limit.ts";
 import { requestScript, requestText, retryAddress } from "./requests.ts";
 import { retryAll } from "./retries.ts";
 
-/** Asks once for a file. The signal aborts when another request for it has succeeded. */
+/** Asks once for a file. The signal aborts when another request for it has succeeded, or replaces it. */
 type Request<T> = (address: string, signal: AbortSignal) => Promise<T>;
 
 const texts = new Map<string, () => Promise<string>>();
@@ -23,8 +23,14 @@ export async function loadText(
   return text;
 }
 
-export const loadJson = async <T>(...file: Parameters<typeof loadText>): Promise<T> =>
-  JSON.parse(await loadText(...file)) as T;
+export async function loadJson<T>(...[url, init]: Parameters<typeof loadText>): Promise<T> {
+  const text = await loadText(url, init);
+  try {
+    return JSON.parse(text) as T;
+  } catch (cause) {
+    throw new LoadError(`${url} is not JSON.`, { cause }); // some hosts answer every address with a page
+  }
+}
 
 /** Loads an ES module that the site's bundler does not know. */
 export const loadModule = <T>(url: string): Promise<T> =>
@@ -46,7 +52,8 @@ function loadProgram<T>(url: string, run: (address: string) => Promise<T>): Prom
 
 /** Returns a function that joins the current attempt, or starts the next one. The first request that succeeds answers all. */
 function attemptsAt<T>(url: string, request: Request<T>, { showsProgress = false } = {}): () => Promise<T> {
-  const arrived = new AbortController();
+  let requests = new AbortController();
+  let hasArrived = false;
   let deliver: (value: T) => void;
   const delivery = new Promise<T>((resolve) => (deliver = resolve));
   let current: Promise<T> | null = null;
@@ -54,14 +61,15 @@ function attemptsAt<T>(url: string, request: Request<T>, { showsProgress = false
 
   function onArrival(value: T): T {
     deliver(value);
-    arrived.abort();
+    hasArrived = true;
+    requests.abort();
     noteProgress();
     if (current === null) void retryAll(); // it has come after the limit
     return value;
   }
 
   function start(): Promise<T> {
-    const own = request(startedAt === null ? url : retryAddress(url), arrived.signal).then(onArrival);
+    const own = request(startedAt === null ? url : retryAddress(url), requests.signal).then(onArrival);
     startedAt = performance.now();
     const attempt = withinLimit(Promise.race([delivery, own]));
     attempt.catch(() => {
@@ -71,10 +79,14 @@ function attemptsAt<T>(url: string, request: Request<T>, { showsProgress = false
   }
 
   return () => {
-    if (arrived.signal.aborted) return delivery;
-    if (current === null) return start();
+    if (hasArrived) return delivery;
+    if (current === null) {
+      requests.abort(); // six hanging requests would take all connections of HTTP/1.1
+      requests = new AbortController();
+      return start();
+    }
     const joined = current;
-    if (showsProgress) whenSilent(startedAt!, () => current === joined && !arrived.signal.aborted && start());
+    if (showsProgress) whenSilent(startedAt!, () => current === joined && !hasArrived && start());
     return current;
   };
 }

@@ -9,13 +9,6 @@ const patienceMs = 3_000;
 /** The one error with which the loader rejects. Its message is not for readers. */
 export class LoadError extends Error {
   override readonly name = "LoadError";
-  /** The HTTP status, if the host has answered. */
-  readonly status: number | undefined;
-
-  constructor(message: string, options: { readonly status?: number; readonly cause?: unknown } = {}) {
-    super(message, options);
-    this.status = options.status;
-  }
 }
 
 const restarts = new Set<() => void>();

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
-import { loadText } from "./files.ts";
+import { loadJson, loadText } from "./files.ts";
 import { limitMs, noteProgress } from "./limit.ts";
 import { keepLoading, load, LoadError, onDemand } from "./loader.ts";
 
@@ -119,7 +119,19 @@ test("a download that keeps moving has no limit", async () => {
   expect(await text).toBe("größer");
 });
 
-test("an error of the host has its status", async () => {
-  vi.stubGlobal("fetch", async () => new Response("", { status: 404 }));
-  await expect(load(() => loadText("gone"))).rejects.toMatchObject({ status: 404 });
+test("after the limit, the next attempt frees the connection of a hanging request", async () => {
+  const { seen } = outcomesOf(() => loadText("hanging"));
+  await pass(limitMs);
+  await fire("click");
+  expect(requests.map(({ signal }) => signal.aborted)).toEqual([true, false]);
+  await answer(1, "text");
+  expect(seen).toEqual(["failed", "text"]);
+});
+
+test.each([
+  [404, "{}"],
+  [200, "<html>"],
+])("status %i with %s in place of data is a failed download", async (status, body) => {
+  vi.stubGlobal("fetch", async () => new Response(body, { status }));
+  await expect(loadJson("gone")).rejects.toBeInstanceOf(LoadError);
 });

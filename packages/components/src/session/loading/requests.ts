@@ -10,8 +10,7 @@ export const retryAddress = (url: string): string =>
 
 export async function requestText(url: string, init: RequestInit): Promise<string> {
   const response = await fetch(url, init);
-  if (!response.ok)
-    throw new LoadError(`${url} answered with status ${response.status}.`, { status: response.status });
+  if (!response.ok) throw new LoadError(`${url} answered with status ${response.status}.`);
   if (response.body === null) return "";
   const reader = response.body.getReader();
   const decoder = new TextDecoder();

@@ -9,12 +9,12 @@ export const failure = shipped(failureMessages, {
     title: "Diese Seite konnte nicht angezeigt werden",
     advice:
       "Versuche es erneut. Hilft das nicht, schalte die Seitenübersetzung und Browser-Erweiterungen aus und lade die Seite neu.",
-    savedWork: "Arbeit, die dieser Browser schon gespeichert hat, bleibt erhalten.",
+    savedWork: "Was dieser Browser schon gespeichert hat, bleibt erhalten.",
     home: "Zum Kurs",
   },
   es: {
     part: "No se pudo mostrar esta parte de la página.",
-    tryAgain: "Intentar de nuevo",
+    tryAgain: "Reintentar",
     title: "No se pudo mostrar esta página",
     advice:
       "Inténtalo de nuevo. Si no funciona, desactiva la traducción de páginas y las extensiones del navegador, y recarga la página.",

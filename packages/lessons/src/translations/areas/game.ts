@@ -157,7 +157,7 @@ export const game = shipped(gameMessages, {
     noAttack: "El adversario no encontró ningún ataque.",
     notARepair: "Esto no cuenta como reparación.",
     checkNotLoaded:
-      "La página no pudo cargar la última comprobación. Comprueba tu conexión y vuelve a intentarlo.",
+      "La página no pudo cargar la última comprobación. Revisa tu conexión y vuelve a intentarlo.",
     editedRules: "Has cambiado las reglas del juego en «{cell}». Deshaz ese cambio y vuelve a intentarlo.",
     impossibleAttack:
       "Uno de sus ataques necesita la jugada «{move}», que no fue posible. Conserva el modelo del juego y los nombres de sus nodos y mensajes.",

@@ -61,7 +61,7 @@ export const restore = shipped(restoreMessages, {
     keepsAnswer:
       "Variante {number} von „{title}“ wurde in diesem Browser anders beantwortet. Diese Antwort bleibt.",
     unknownTasks:
-      "Dieser Kurs hat {total} der Aufgaben nicht, deshalb werden die Antworten darauf ausgelassen: {tasks}",
+      "{total} der Aufgaben gibt es in diesem Kurs nicht, deshalb werden die Antworten darauf ausgelassen: {tasks}",
     unknownTask: "Dieser Kurs hat keine Aufgabe „{task}“, deshalb wird die Antwort darauf ausgelassen.",
   },
   es: {
@@ -121,7 +121,7 @@ export const restore = shipped(restoreMessages, {
     otherCourse: "Este comprobante es del curso «{course}», no de «{own}».",
     keepsCode: "«{title}» conserva su código. El del comprobante está allí, en «Otras versiones».",
     keepsAnswer: "La variante {number} de «{title}» tiene otra respuesta en este navegador, que se conserva.",
-    unknownTasks: "En este curso no existen {total} de las tareas, así que se omiten sus respuestas: {tasks}",
+    unknownTasks: "{total} de las tareas no existen en este curso, así que se omiten sus respuestas: {tasks}",
     unknownTask: "En este curso no existe «{task}», así que se omite su respuesta.",
   },
 });
