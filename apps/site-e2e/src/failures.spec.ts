@@ -15,7 +15,6 @@ async function failAndRetry(page: Page, part: string, neighbor: string) {
     await failDrawing(page.locator(part));
     await expect(notice.getByRole("alert")).toHaveText("This part of the page could not be shown.");
     await expect(page.locator(neighbor).first()).toBeVisible();
-    //SHOT
     await notice.getByRole("button", { name: "Try again" }).press("Enter");
     await expect(notice).toHaveCount(0);
     await expect(page.locator(part).first()).toBeVisible();
@@ -68,7 +67,6 @@ test.describe("with the light editor", () => {
     await expect(page.locator(".lc-trouble")).toBeVisible();
     await importUnsaved(page, receipt);
     await expect(page.locator(".lc-trouble")).toContainText("Your changes are not saved");
-    //SHOT
     await failAndRetry(page, "#exercise-vote-once", "#cell-gst");
     await expect(exercise).toContainText(receipt.answer);
     await expect(exercise).toContainText("Not saved");
@@ -114,7 +112,6 @@ test.describe("with the light editor", () => {
       await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");
       await expect(page.locator("body")).toHaveCSS("color", ink);
       await expect(page.getByRole("link")).toHaveAttribute("href", new URL(basePathSite.url).pathname);
-      //SHOT
       if (part === "body") expect(await barriersInBothPalettes(page)).toEqual([]);
       await button(page, "Try again").click();
       await expect(cell.locator).toContainText(`// before ${part} failed`);

@@ -162,7 +162,6 @@ const kinds = {
   },
   "a drill": {
     path: "lessons/opponent/",
-    before: ({ page }) => page.getByRole("textbox", { name: "Clock of b1" }).fill("500"),
     files: chunks,
     press: click("Check", "#drill-relay"),
     again: "the same press",

@@ -2,8 +2,8 @@ import { messagesIn } from "./page-messages.ts";
 
 /**
  * A script or style sheet has `data-pending` until it has loaded. After an error, a copy requests it again: at once, and then after
- * pauses that double. A click, a key or the return of the connection ends a pause. Other listeners do not hear of the error, because
- * they would give up. An element in the body stays there, because React expects it.
+ * nine pauses that double. A click, a key or the return of the connection always tries again. Other listeners do not hear of the error,
+ * because they would give up. An element in the body stays there, because React expects it.
  *
  * The notice appears after the fifth error for one file, or if files are missing after 20 seconds. A style sheet that hangs keeps the
  * page blank, but its copy does not. A script that hangs is requested under a second address, because the browser would join equal ones.
@@ -46,7 +46,7 @@ const script = `{
     failures.set(address, count + 1);
     if (count >= 4) tell();
     const retry = () => renew(file);
-    setTimeout(retry, Math.min(150 * (2 ** count - 1), 60000));
+    if (count < 10) setTimeout(retry, 150 * (2 ** count - 1));
     for (const type of ["online", "pointerdown", "keydown"]) addEventListener(type, retry, { once: true });
   });
   const wait = (ms = 20000) => setTimeout(() => {

@@ -1,6 +1,6 @@
 import { downloadForPage, isOnHost, missingOf, pauseStoring, storeAll } from "./download.ts";
 import { filesOf } from "./manifest.ts";
-import { fetchWhole, type WholeResponse, withRetries } from "./requests.ts";
+import { fetchWhole, retryUnlessStored, type WholeResponse, withRetries } from "./requests.ts";
 import { copyOf, files, manifestOf, tabs } from "./stores.ts";
 import type { FetchEvent } from "./worker.ts";
 
@@ -26,16 +26,20 @@ export async function answerFixedFile(event: FetchEvent, path: string): Promise<
 
 /** Answers for a picture or another file whose name stays when its content changes: from the host if possible. */
 export async function answerChangingFile({ request, clientId }: FetchEvent, path: string): Promise<Response> {
-  const response = await withRetries(() => fetch(request)).catch(() => Response.error());
-  if (response.ok) return response;
-  const listed = await listedAs(clientId, path);
-  return (listed ? await files.get(listed) : undefined) ?? (await files.get(encoded(path), true)) ?? response;
+  const stored = async () => {
+    const listed = await listedAs(clientId, path);
+    return (listed ? await files.get(listed) : undefined) ?? files.get(encoded(path), true);
+  };
+  const response = await retryUnlessStored(() => fetch(request), stored);
+  return response.ok ? response : ((await stored()) ?? response);
 }
 
 /** Answers for a changing file with data, such as the search. One download serves both the page and the cache. */
 export async function answerData(event: FetchEvent, path: string): Promise<Response> {
   const listed = await listedAs(event.clientId, path);
-  const loaded = listed === undefined ? null : await downloadForPage(listed).catch(() => null);
+  if (listed === undefined) return answerChangingFile(event, path);
+  // The listed path has the hash of the content, so a stored copy belongs to the page's version.
+  const loaded = (await files.get(listed)) ?? (await downloadForPage(listed).catch(() => null));
   return loaded ?? answerChangingFile(event, path);
 }
 

@@ -1,14 +1,14 @@
 import { manifestIn } from "./manifest.ts";
-import { isUnreachable, withRetries } from "./requests.ts";
+import { isUnreachable, retryUnlessStored } from "./requests.ts";
 import { files, isHtml, manifestHeader, manifestOf, noteTab, pages, tabs } from "./stores.ts";
 import { type FetchEvent, home, worker } from "./worker.ts";
 
 /** Answers for a page: always from the host if it can be reached, so that a reader never sees an old version online. */
 export async function answerPage(event: FetchEvent, page: string): Promise<Response> {
-  // A request can take minutes to fail, so a stored page waits for only one.
-  const request = async (attempt: number) =>
-    attempt > 1 && (await pages.get(page)) ? Response.error() : fetch(event.request, { cache: "no-cache" });
-  const response = await withRetries(request).catch(() => Response.error());
+  const response = await retryUnlessStored(
+    () => fetch(event.request, { cache: "no-cache" }),
+    () => pages.get(page),
+  );
   if (response.type !== "error" && !isUnreachable(response)) {
     if (response.ok && isHtml(response)) event.waitUntil(leaveIfReplaced(response.clone()).catch(() => {}));
     return response;

@@ -126,3 +126,18 @@ test("a slow download goes on while bytes arrive, however often a page asks", as
   expect(await (await answers[0]).text()).toHaveLength(62);
   expect(requested).toEqual(["a.js"]);
 });
+
+test("a host that needs five seconds for an answer gets them, however often a page asks", async () => {
+  const late = (signal) =>
+    new Promise((resolve, reject) => {
+      setTimeout(resolve, 5_000, new Response("late"));
+      signal.addEventListener("abort", reject);
+    });
+  const { downloadForPage } = openWorker(...Array(4).fill(late));
+  const answers = [];
+  for (let second = 0; second < 15; second++) {
+    answers.push(downloadForPage("a.js"));
+    await vi.advanceTimersByTimeAsync(1_000);
+  }
+  expect(await (await answers[0]).text()).toBe("late");
+});

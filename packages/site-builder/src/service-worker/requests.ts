@@ -6,7 +6,7 @@ const mostAttempts = 4;
 /** How long the first attempt may receive nothing. Each further one gets this much more, because the host may just be slow. */
 const silenceMs = 10_000;
 
-/** The limit instead, once a page asks for a file that is already on its way. The reader is probably trying again. */
+/** The same, once a page asks for a file that is already on its way. The reader is probably trying again. */
 const shortSilenceMs = 2_000;
 
 /** A proxy sends these statuses if it cannot reach the host. */
@@ -22,6 +22,15 @@ export async function withRetries<Answer extends { readonly status: number }>(
     if (answer !== null && !isUnreachable(answer)) return answer;
   }
   return request(mostAttempts);
+}
+
+/** A request can take minutes to fail, so a file with a stored copy waits for only one. Never rejects. */
+export function retryUnlessStored(
+  request: () => Promise<Response>,
+  stored: () => Promise<Response | undefined>,
+): Promise<Response> {
+  const next = async (attempt: number) => (attempt > 1 && (await stored()) ? Response.error() : request());
+  return withRetries(next).catch(() => Response.error());
 }
 
 /** A response whose body has arrived completely. */
@@ -43,7 +52,7 @@ export function fetchWhole(url: string, options: RequestInit = {}): Promise<Whol
   }
   let watchdog: Watchdog;
   const result = withRetries((attempt) => {
-    watchdog = startWatchdog(attempt * silenceMs);
+    watchdog = startWatchdog(attempt);
     const cache = attempt > 1 ? "reload" : "default"; // the browser may have kept the broken copy
     return readWhole(url, { cache, ...options }, watchdog).finally(watchdog.stop);
   }).finally(() => running.delete(key));
@@ -82,7 +91,8 @@ function joined(parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
 type Watchdog = ReturnType<typeof startWatchdog>;
 
 /** Aborts a silent request. Ignoring it would not do: Chromium's cache makes the next request for the file wait for it. */
-function startWatchdog(limitMs: number) {
+function startWatchdog(attempt: number) {
+  const limitMs = attempt * silenceMs;
   const controller = new AbortController();
   const timers: ReturnType<typeof setTimeout>[] = [];
   const abortAfter = (ms: number) => void timers.push(setTimeout(() => controller.abort(), ms));
@@ -91,7 +101,7 @@ function startWatchdog(limitMs: number) {
   return {
     signal: controller.signal,
     stop,
-    hurry: () => abortAfter(shortSilenceMs),
+    hurry: () => abortAfter(attempt * shortSilenceMs),
     reset() {
       stop();
       abortAfter(limitMs);
