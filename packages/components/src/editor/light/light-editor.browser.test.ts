@@ -55,7 +55,9 @@ describe("leaving", () => {
     const described = await area.getAttribute("aria-describedby");
     await expect
       .poll(() => page.locator(`[id="${described}"]`).textContent())
-      .toBe("Tab or Escape leaves the editor. Types could not be loaded."); // this stage has no Monaco
+      .toBe(
+        "Tab or Escape leaves the editor. Types could not be loaded. Check your connection. A click or Enter tries again.",
+      ); // this stage has no Monaco
     await area.focus();
     await page.keyboard.press("Tab");
     await expect.poll(() => area.evaluate((element) => document.activeElement === element)).toBe(false);
