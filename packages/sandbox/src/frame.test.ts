@@ -322,6 +322,16 @@ describe("runs that share code", () => {
     ]);
   });
 
+  test("CODE-1 a preparation warms up the next worker, even if that needs other entry points", async () => {
+    const { workers, post, hears } = await compiling();
+    const entryPoints = [{ name: "@toys/dice", code: "function () {}" }];
+    post({ type: "end" });
+    post({ type: "prepare", rehearsal: null, entryPoints, expected: [] });
+    post({ type: "ping" });
+    await hears(ready, { type: "pong" });
+    expect(workers.at(-1)).toMatchObject({ hints: [hint([])], isTerminated: false });
+  });
+
   test("CODE-2 if the compiler crashes, the run's own worker compiles", async () => {
     const { workers, compiler } = await compiling();
     compiler.onerror!({ message: "out of memory" });

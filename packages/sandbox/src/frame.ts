@@ -158,6 +158,7 @@ export function serve(page: MessagePort, spawn: Spawn, helpers: number): void {
       if (message.shared !== undefined) compiler.expect(message.shared);
       if (message.expected !== undefined) {
         expected = message.expected;
+        sharesCode = false; // there is time to warm up, also for a worker that starts below
         announce();
       }
       if (message.rehearsal !== null) rehearsals.add(message.rehearsal);

@@ -1,4 +1,4 @@
-/** The stages of one Check share a worker. */
+/** The stages of one Check share their compiled code. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { saveData } from "../course.ts";
