@@ -1,10 +1,10 @@
 /** A proxy that cuts or holds downloads. Unlike Playwright's routes, it leaves the browser's cache and service workers alone. */
 import { once } from "node:events";
-import { createServer, get, type IncomingMessage, type ServerResponse } from "node:http";
-import type { AddressInfo } from "node:net";
+import { get, type IncomingMessage, type ServerResponse } from "node:http";
 import { buffer } from "node:stream/consumers";
 import { Course, expect, saveData, test as base } from "./course.ts";
 import { anyScript } from "./hold-back.ts";
+import { openProxy } from "./proxy.ts";
 
 /** A pattern for the address, or a word in the code of a script. */
 export type Files = RegExp | string;
@@ -64,20 +64,12 @@ export async function openBadNetwork(siteUrl: string) {
     return { hits, end, release };
   }
 
-  const server = createServer(
-    (request, response) => void forward(request, response).catch(() => response.destroy()),
-  );
-  await once(server.listen(0, "127.0.0.1"), "listening");
   return {
-    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}${site.pathname}`,
+    ...(await openProxy(site, forward)),
     /** Breaks the connection in the middle of these files. */
     cut: (files: Files) => fault("cut", files),
     /** Sends half of these files, and then nothing. */
     hang: (files: Files) => fault("hang", files),
-    close() {
-      server.close();
-      server.closeAllConnections();
-    },
   };
 }
 

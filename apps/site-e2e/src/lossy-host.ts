@@ -1,9 +1,9 @@
 /** A proxy that drops one request in five, including those of the service worker. */
 import { createHash } from "node:crypto";
 import { once } from "node:events";
-import { createServer, type IncomingMessage, request as send, type ServerResponse } from "node:http";
-import type { AddressInfo } from "node:net";
+import { type IncomingMessage, request as send, type ServerResponse } from "node:http";
 import { buffer } from "node:stream/consumers";
+import { openProxy } from "./proxy.ts";
 
 /**
  * The fate of a request depends on the seed, the file and the number of earlier requests for it, but not on their order. Half of the
@@ -36,14 +36,9 @@ export async function openLossyHost(siteUrl: string, seed: number) {
     else response.write(body.subarray(0, Math.floor(body.length / 2)), () => response.destroy());
   }
 
-  const server = createServer(
-    (request, response) => void forward(request, response).catch(() => response.destroy()),
-  );
-  await once(server.listen(0, "127.0.0.1"), "listening");
   return {
-    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}${site.pathname}`,
+    ...(await openProxy(site, forward)),
     requested,
     dropped,
-    close: () => server.close().closeAllConnections(),
   };
 }

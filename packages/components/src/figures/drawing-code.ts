@@ -11,10 +11,8 @@ const makes = {
   view: /\b(explore|sweep|check\w*|classify|history)\b/,
 };
 
-export const prefetchScenes = scenes.prefetch;
-
 /** Loads the code for a cell's output in advance, because the reader seems about to run the cell. */
 export function prefetchDrawing(source: string): void {
-  if (makes.picture.test(source)) prefetchScenes();
+  if (makes.picture.test(source)) scenes.prefetch();
   if (makes.view.test(source)) views.prefetch();
 }

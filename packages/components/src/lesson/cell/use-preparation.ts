@@ -1,6 +1,6 @@
 /** Prepares the first move of an input or in a scene while the reader reads. */
 import { type RefObject, useEffect } from "react";
-import { prefetchDrawing, prefetchScenes } from "../../figures/drawing-code.ts";
+import { prefetchDrawing, scenes } from "../../figures/drawing-code.ts";
 import { firstMove } from "../../ui/first-move.ts";
 import type { CellResult } from "../../session/result.ts";
 import { isSlow } from "../../session/following.ts";
@@ -38,7 +38,7 @@ export function usePreparation(
   useEffect(() => {
     if (!showsScene || savesData() || parent !== window) return undefined;
     const ended = new AbortController();
-    whenRead(document.body, prefetchScenes, ended.signal, settledMs);
+    whenRead(document.body, scenes.prefetch, ended.signal, settledMs);
     return () => ended.abort();
   }, [showsScene]);
 }

@@ -66,10 +66,11 @@ async function repeat(chunk: Chunk): Promise<void> {
   chunk.startedAt = performance.now();
   const { signal } = chunk.repetition;
   const address = retryAddress(chunk.url);
+  // While a style sheet hangs, Firefox holds back every `fetch`.
+  if (chunk.element instanceof HTMLLinkElement) return chunk.element.setAttribute("href", address);
   try {
     // This fills the browser's cache. Unlike an element, it shows progress, and can end if the first request was only slow.
     await requestText(address, { signal });
-    if (chunk.element instanceof HTMLLinkElement) return chunk.element.setAttribute("href", address);
     await requestScript(address, chunk.url);
     pending.delete(chunk);
   } catch {
