@@ -155,3 +155,13 @@ test("paper and slides get live figures, however far they are", async ({ course,
   await page.evaluate(() => (location.hash = "slide=cell-gst"));
   await expectLive(page.locator("main"));
 });
+
+test("a served picture is dimmed while it cannot follow an input", async ({ course, page }) => {
+  const views = await holdBack(page, inViews);
+  await openAndTouch(course, "lessons/first-run/");
+  const still = course.cell("rounds").locator.locator(".lc-view-still");
+  await page.getByRole("combobox", { name: "Pace" }).selectOption("fast");
+  await expect(still.first()).toHaveCSS("opacity", "0.3");
+  views.release();
+  await expect(still).toHaveCount(0);
+});

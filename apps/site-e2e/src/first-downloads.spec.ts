@@ -32,7 +32,7 @@ test("a page recovers from cut styles, scripts, modules and a refused sandbox, w
 
   await test.step("a module", async () => {
     const fault = network.cut(module);
-    await cell.run(/^failed/);
+    await cell.run(/^not run yet/);
     await expect(cell.locator).toContainText("could not be loaded");
     fault.end();
   });
@@ -86,7 +86,7 @@ for (const [name, files] of Object.entries({ "the sandbox": sandbox, "a module":
     await expect.poll(() => fault.hits).not.toEqual([]);
     await expect(async () => {
       await page.clock.fastForward(20_000);
-      expect(await cell.locator.innerText()).toMatch(/Check (?:the|your) connection/);
+      expect(await cell.locator.innerText()).toContain("This could not be loaded.");
     }).toPass();
     fault.end();
     await cell.run();

@@ -54,10 +54,21 @@ const kinds = {
     again: "the same press",
     result: ".lc-verdict-line:has-text('Not yet')",
   },
+  "the check of an exercise": {
+    files: chunks,
+    press: click("Check", exercise),
+    result: ".lc-verdict-line:has-text('Not yet')",
+  },
+  "a move": {
+    path: "lessons/opponent/",
+    before: wakeGame,
+    files: chunks,
+    press: click("Lose a message"),
+    result: "role=button[name='Edit the code']",
+  },
   "the code that runs cells": {
     files: chunks,
     press: click("Run", cell),
-    again: "the same press",
     result: `${cell} [data-status=done]`,
   },
   "the hints of an exercise": { files: chunks, press: click("Stuck?", exercise), result: "text=Hint 1 of 3" },
@@ -157,7 +168,6 @@ const kinds = {
     path: "labs/set/",
     files: chunks,
     press: click(/^Check/),
-    again: "the same press",
     result: ".lc-lab-status :text('Stage 1 fails.')",
   },
   "a drill": {
@@ -270,7 +280,10 @@ const offeredFiles: Record<string, Omit<Kind, "result"> & { readonly press: Step
 for (const [name, kind] of Object.entries(offeredFiles))
   test(`after a cut, the next press exports ${name}`, async ({ course, network, page }) => {
     (await disturb(course, network, "cut", kind)).end();
-    await Promise.all([page.waitForEvent("download"), kind.press(course)]);
+    await Promise.all([
+      page.waitForEvent("download"),
+      (name === "a notebook" ? kind.press : click("Try again"))(course),
+    ]);
     await expect(usualNotice(page)).toHaveCount(0);
   });
 
@@ -320,6 +333,15 @@ test("Stop and Run do not wait for the limit of a script that hangs", async ({ c
   fault.end();
   await click("Stop", cell)(course);
   await course.cell("timeouts").run();
+});
+
+test("a button is busy while its dialog loads", async ({ course, network, page }) => {
+  const fault = network.hang(kinds["the search"].files);
+  await course.open();
+  await button(page, "Search").click();
+  await expect(page.locator(".search-button")).toHaveAttribute("aria-busy", "true");
+  fault.release();
+  await expect(page.locator(".search-button")).toHaveAttribute("aria-busy", "false");
 });
 
 test("a script that arrives after the limit is used without a press", async ({ course, network, page }) => {

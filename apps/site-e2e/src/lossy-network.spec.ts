@@ -61,7 +61,7 @@ async function insist(
   pressAgain: (message: Locator) => Promise<void>,
 ): Promise<void> {
   const message = part
-    .getByText(/could not be loaded|sandbox did not start/)
+    .getByText(/could not be loaded/)
     .filter({ visible: true })
     .first();
   const isDone = async () => {

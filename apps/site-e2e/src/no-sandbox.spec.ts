@@ -50,10 +50,10 @@ test("with a blocked frame, a run fails with the reason, and Stop works before t
   await cell.button("Run").click();
   await expect(async () => {
     await page.clock.fastForward(60_000); // longer than the time limit of the page
-    await expect(cell.status).toHaveText(/^failed/, { timeout: 500 });
+    await expect(cell.status).toHaveText("not run yet", { timeout: 500 });
   }).toPass();
-  await expect(cell.locator).toContainText("The sandbox did not start");
-  await expect(cell.locator).toContainText("Something that blocks frames or workers blocks the sandbox too");
+  await expect(cell.locator).toContainText("This could not be loaded.");
+  await expect(cell.locator).toContainText("an extension or a policy blocks frames or workers");
   await page.unroute("**/generated/sandbox/**");
   await cell.run();
   course.messages.length = 0; // the browser's words

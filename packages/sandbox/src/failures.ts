@@ -33,7 +33,7 @@ export const blocked: Failure = {
 export const unreachable = (seconds: number): Failure => ({
   kind: "crashed",
   message: `The sandbox did not start: its document did not answer within ${seconds} seconds.`,
-  hint: "Check the connection and run again, or reload the page: the course may have a new version. Something that blocks frames or workers blocks the sandbox too.",
+  hint: "If the connection works, check whether an extension or a policy blocks frames or workers.",
 });
 
 export const garbled: Failure = {

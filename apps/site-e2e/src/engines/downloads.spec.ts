@@ -40,7 +40,7 @@ for (const [name, files] of Object.entries({ "a module": /protocols-ping/, "a la
   test(`a run says that ${name} is cut, and the next one works`, async ({ tab, network }) => {
     const fault = network.cut(files);
     await tab.open();
-    await tab.run("timeouts", /^failed/);
+    await tab.run("timeouts", /^not run yet/);
     await tab.text("#cell-timeouts").toContain("could not be loaded");
     fault.end();
     await tab.run("timeouts");

@@ -51,7 +51,7 @@ test("a reader who has only read three lessons can read, edit, run and play them
 
   await test.step("the search and other modules need a connection", async () => {
     await course.cell("timeouts").write('import { raft } from "lightcone/protocols/raft"; typeof raft;');
-    await course.cell("timeouts").run(/^failed/);
+    await course.cell("timeouts").run(/^not run yet/);
     await expect(course.cell("timeouts").locator).toContainText("Check your connection");
     await page.getByRole("button", { name: "Search" }).click();
     await expect(page.getByRole("dialog")).toContainText("This could not be loaded.");

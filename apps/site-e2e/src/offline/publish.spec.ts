@@ -83,7 +83,7 @@ test.describe("without service workers", () => {
     await cell.locator
       .locator("textarea")
       .fill('import { raft } from "lightcone/protocols/raft"; typeof raft;');
-    await cell.run(/^failed/);
+    await cell.run(/^not run yet/);
     await expect(cell.locator).toContainText("reload the page: the course may have a new version");
     await expect.poll(async () => JSON.stringify(await savedEdits(page))).toContain("typeof raft");
     await page.reload();

@@ -31,6 +31,7 @@ export function Search({ base }: { base: string }) {
         className="search-button"
         disabled={!isAlive}
         aria-haspopup="dialog"
+        aria-busy={isOpen && dialog === null}
         onClick={() => setOpen(true)}
       >
         {t.node("search")}

@@ -5,7 +5,7 @@ export const cellMessages = {
     close: "Close",
     loading: "Loading…",
     notLoaded:
-      "This could not be loaded. Check your connection and try again. If that does not help, reload the page: the course may have a new version. Saved work is not lost.",
+      "This could not be loaded. Check your connection and try again. If that does not help, reload the page: the course may have a new version.",
     cannotDraw: "This page cannot draw this output.",
     tryAgain: "Try again",
     quoted: "“{title}”",

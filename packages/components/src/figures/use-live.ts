@@ -86,6 +86,7 @@ export function useLive<Code extends object>(
     code: hasCode && !isPressed ? outcome : null,
     /** A reader who only looks at a served picture misses nothing, and a notice would move the text. */
     hasFailed: outcome === "failed" && isAwaited,
+    isLoading: outcome === null && isAwaited,
     isPrinting,
     listeners,
   };

@@ -109,6 +109,7 @@ export function blockingCell({ failedCell, kind, cell, detail }: CellError, id: 
 function statusOfEnded({ cell, error }: CellResult, t: Words): CellStatus {
   if (error === null) return { kind: "done", ...phrase(t, "upToDate") };
   if (error.kind === "stopped") return { kind: "edited", ...phrase(t, "stopped") };
+  if (isNotLoaded(error)) return { kind: "edited", ...phrase(t, "notRun") };
   const blocking = blockingCell(error, cell);
   if (blocking !== null) return { kind: "failed", ...phrase(t, "blocked", { cell: mention(blocking) }) };
   return { kind: "failed", ...failureText(error, cell, t) };
@@ -128,7 +129,7 @@ export function announcement(state: LessonState, id: string, t = english): Phras
   const { error, outputs } = run.result;
   if (error === null) return phrase(t, "spokenUpToDate", { count: outputs.length });
   if (shownOutput(state, id).from !== "run") return { text: "" }; // the error has left the screen
-  if (isNotLoaded(error)) return phrase(t, "notLoaded");
+  if (isNotLoaded(error)) return { text: "" }; // the notice is an alert
   const { text } = statusOfEnded(run.result, english); // the error continues the sentence
   return { text: `${text[0]!.toUpperCase()}${text.slice(1)}: ${error.message} ${error.hint ?? ""}`.trim() };
 }

@@ -5,7 +5,7 @@ import { useMessages } from "./page/language.tsx";
 
 type NotLoadedProps = {
   /** Repeats the action that has failed. `useLoaded` and `keepLoading` need none. */
-  readonly onRetry?: () => Promise<unknown>;
+  readonly onRetry?: () => unknown;
   /** Further buttons. */
   readonly children?: ReactNode;
 };
@@ -16,7 +16,7 @@ export function NotLoaded({ onRetry = retryAll, children }: NotLoadedProps) {
   const [isTrying, setTrying] = useState(false);
   const retry = () => {
     setTrying(true);
-    void onRetry().finally(() => setTrying(false));
+    void Promise.resolve(onRetry()).finally(() => setTrying(false));
   };
   return (
     <span className="lc-not-loaded" {...t.mark()}>

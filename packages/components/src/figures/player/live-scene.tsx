@@ -77,6 +77,8 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
   const wording = useMessages(sceneMessages);
   const language = wording.mark();
   const { changes, view, notice } = play;
+  const lacksCode = play.refusal?.unsent !== undefined;
+  const refusal = lacksCode ? null : play.refusal;
   const scene = sceneOf(play);
   const story = useMemo(() => toldStory(play), [play]);
   const found = stagedPlay(play);
@@ -165,21 +167,21 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
         <Caption
           story={found?.kind === "idle" || found?.kind === "repelled" ? story : originalScene(play).story}
           isOpenEnded={scene.isGame}
-          changes={play.refusal === null && selection === null ? step.changes : undefined}
+          changes={refusal === null && selection === null ? step.changes : undefined}
           isAnnounced={
             hasActed &&
-            (cursor.selected === null || play.refusal !== null) &&
+            (cursor.selected === null || refusal !== null) &&
             (!isPlaying(cursor) || story.steps.length <= 30)
           }
         >
-          {play.refusal === null ? (
+          {refusal === null ? (
             selection === null ? (
               captionNodes(step, wording)
             ) : (
               wording.marked(selection)
             )
           ) : (
-            <RefusalText refusal={play.refusal} />
+            <RefusalText refusal={refusal} />
           )}
         </Caption>
         <div className="lc-sc-picture">
@@ -233,6 +235,11 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
           onControl={onControl}
         />
       </div>
+      {lacksCode ? (
+        <NotLoaded onRetry={() => player.dispatch({ type: "retried" })} />
+      ) : (
+        loaded === "failed" && <NotLoaded />
+      )}
       <div aria-live="polite">
         {typeof notice === "string" ? (
           <p className="lc-scene-note" {...language} {...languageMarkOf(wording, notice)}>
@@ -245,7 +252,6 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
             </p>
           )
         )}
-        {loaded === "failed" && <NotLoaded />}
       </div>
       {game && <OpponentRow play={play} player={player} game={game} purpose={searchPurpose} {...keptFocus} />}
       <div ref={setDetails} />

@@ -81,7 +81,7 @@ export const Scene = memo(function Scene({
   const wasServed = useWasServed() && data === first;
   const early = useEarlyUse(figure);
   const hasMark = useHasMark();
-  const { code, hasFailed, isPrinting, listeners } = useLive(scenes, figure, {
+  const { code, hasFailed, isLoading, isPrinting, listeners } = useLive(scenes, figure, {
     still: ".lc-scene-still",
     wasServed,
     isUrgent: early.wantsCode || hasMark,
@@ -94,6 +94,8 @@ export const Scene = memo(function Scene({
       className="lc-scene"
       {...(translation && { lang: "en", dir: "ltr" })} // the translated parts mark themselves
       translate="no"
+      data-loading={isLoading || undefined}
+      data-outdated={(!isLive && data !== first) || undefined}
       data-failure={failure !== undefined || undefined}
       {...(!isLive && { ...listeners, onKeyDownCapture: clickForKey })}
     >

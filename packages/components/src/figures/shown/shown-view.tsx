@@ -57,7 +57,12 @@ export const ShownView = memo(function ShownView({ kind, data, caption }: ShownV
     );
   return (
     <OpenRunContext value={opening}>
-      <div ref={figure} className="lc-shown" {...(!isLive && listeners)}>
+      <div
+        ref={figure}
+        className="lc-shown"
+        data-outdated={(!isLive && data !== first) || undefined}
+        {...(!isLive && listeners)}
+      >
         <Handover figure={figure} isLive={isLive} repeatsClicks>
           <Frame
             caption={caption}

@@ -57,7 +57,7 @@ export function closeEditor(session: CellSession, id: string, root: RefObject<HT
 function showEffect(id: string, cause: HTMLElement | null): void {
   const result = document.querySelector(`#${cellAnchor(id)} .lc-result`);
   if (cause === null || cause.closest("[data-beside]") || ![cause, result].some(isOnScreen)) return;
-  scrollIntoView(result?.querySelector(".lc-failure") ?? result);
+  scrollIntoView(result?.querySelector(".lc-failure, .lc-not-loaded") ?? result);
 }
 
 function isOnScreen(element: Element | null): boolean {

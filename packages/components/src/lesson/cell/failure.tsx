@@ -7,15 +7,24 @@ import { cellName } from "../../session/cell-name.ts";
 import { LineLink } from "../../ui/page/line-link.tsx";
 import { WithLinks } from "../../ui/page/with-links.tsx";
 import { isNotLoaded } from "../../session/loading/not-loaded.ts";
-import { NotLoaded, NotLoadedText } from "../../ui/not-loaded.tsx";
+import { NotLoaded } from "../../ui/not-loaded.tsx";
+import { runsCells } from "../../session/session.ts";
 
 /** The error of a run: its place, the message, a hint, and links to the API reference. */
 export function Failure({ error, cell }: { readonly error: CellError; readonly cell: string }) {
+  const { session, state } = useNotebook(cell);
   // A recorded error has no links, because a page loads nothing before the reader acts.
-  const isOwn = useNotebook(cell).state.cells[cell]?.run.phase === "ended";
+  const isOwn = state.cells[cell]?.run.phase === "ended";
   const links = useLoaded(isOwn, () => import("../reference/error-links.tsx"));
   const hasDetails = (error.callers ?? error.during) !== undefined;
   const details = useLoaded(isOwn && hasDetails, () => import("./exception.tsx"));
+  if (isNotLoaded(error) && runsCells(session))
+    return (
+      <>
+        <NotLoaded onRetry={() => session.run(cell)} />
+        {error.hint !== null && <p className="lc-remark">{error.hint}</p>}
+      </>
+    );
   const blocking = blockingCell(error, cell);
   return (
     <div className={`lc-failure ${error.kind === "stopped" ? "lc-failure-stopped" : ""}`}>
@@ -29,7 +38,7 @@ export function Failure({ error, cell }: { readonly error: CellError; readonly c
       )}
       <p>
         <Place error={error} cell={cell} />
-        {isNotLoaded(error) ? <NotLoadedText /> : <WithLinks text={error.message} here={cell} />}
+        <WithLinks text={error.message} here={cell} />
       </p>
       {error.hint !== null && (
         <p className="lc-hint">

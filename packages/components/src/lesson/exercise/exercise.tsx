@@ -16,9 +16,10 @@ import { useWorkbenchDialog } from "../cell/workbench-opener.tsx";
 import { Answer } from "./answer.tsx";
 import type { Help } from "./help.tsx";
 import { Remarks } from "./remarks.tsx";
-import { NotLoadedDialog, Pending } from "../../ui/not-loaded.tsx";
+import { NotLoaded, NotLoadedDialog, Pending } from "../../ui/not-loaded.tsx";
 import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 import { ErrorBoundary } from "../../ui/error-boundary.tsx";
+import { endedNotLoaded } from "../../session/loading/not-loaded.ts";
 
 export type ExerciseProps = {
   readonly id: string;
@@ -77,10 +78,12 @@ function ExerciseContent({ id, imports, children }: ExerciseProps) {
   const result = (
     <ErrorBoundary resetKeys={[run]}>
       {run.phase !== "none" &&
-        (isLoaded(verdict) ? (
+        (endedNotLoaded(run) ? (
+          <NotLoaded onRetry={actions.run} />
+        ) : isLoaded(verdict) ? (
           <verdict.VerdictView exercise={exercise} run={run} answer={answer} />
         ) : (
-          <Pending outcome={verdict} />
+          <Pending outcome={run.phase === "running" ? null : verdict} />
         ))}
       <Remarks exercise={exercise} />
     </ErrorBoundary>

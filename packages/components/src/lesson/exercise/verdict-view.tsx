@@ -25,8 +25,6 @@ import { useInView } from "./use-in-view.ts";
 import { Checklist, opensWithScene } from "../cell/checklist.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
 import { StatusText } from "../cell/status.tsx";
-import { isNotLoaded } from "../../session/loading/not-loaded.ts";
-import { NotLoadedText } from "../../ui/not-loaded.tsx";
 
 const texts = {
   slow: "The check ran out of time.",
@@ -66,7 +64,7 @@ export function VerdictView({ exercise, test = testId(exercise.id), run, answer 
             run={run}
             hasAdvice={hasAdvice}
             judgment={judgment}
-            headline={error ? spokenError(error, exercise.id, t, common) : headline}
+            headline={error ? spokenError(error, exercise.id, t) : headline}
           />
         )}
       </div>
@@ -158,13 +156,7 @@ function headlineOf(judgment: Judgment | null, t: Words, common: Translator<type
   return isOneLanguage ? { ...count, text: `${start.text} ${count.text}` } : count;
 }
 
-function spokenError(
-  { kind, cell, line, message, hint }: CellError,
-  id: string,
-  t: Words,
-  common: Translator<typeof cellMessages>,
-): Phrase {
-  if (isNotLoaded({ message })) return phrase(common, "notLoaded");
+function spokenError({ kind, cell, line, message, hint }: CellError, id: string, t: Words): Phrase {
   if (kind === "stopped") return verdictPhrase(t, "stopped");
   return { text: `${cell === id && line !== null ? `Line ${line}: ` : ""}${message} ${hint ?? ""}` };
 }
@@ -178,7 +170,6 @@ function ErrorLine({
 }) {
   const t = useMessages(verdictMessages);
   const name = cellName(useNamedCells(), cell, id);
-  if (isNotLoaded({ message })) return <NotLoadedText />;
   if (kind === "stopped") return t.node("stopped");
   // The test works with the reference solution, so its lines would only distract from the answer.
   if (exerciseOfTest(cell) !== null) {

@@ -1,5 +1,5 @@
 /** The commands for a whole lesson. They are loaded when the reader opens their menu. */
-import { cellMessages, workMessages } from "@lightcone/base";
+import { workMessages } from "@lightcone/base";
 import type { ReactNode } from "react";
 import type { OpenMenu } from "../../ui/menu-button.tsx";
 import { MenuList } from "../../ui/menu.tsx";
@@ -8,6 +8,7 @@ import { courseAround } from "../cell/embedding/addresses.ts";
 import { EmbedChooser } from "../cell/embedding/embed-chooser.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
 import { LoadError, tryLoad } from "../../session/loading/loader.ts";
+import { NotLoaded } from "../../ui/not-loaded.tsx";
 
 export type LessonMenuProps = {
   readonly menu: OpenMenu;
@@ -20,7 +21,6 @@ export type LessonMenuProps = {
 
 export function LessonMenu({ menu, onDownload, onStatus, onNote }: LessonMenuProps) {
   const t = useMessages(workMessages);
-  const common = useMessages(cellMessages);
   const { session } = useLesson(null);
 
   async function runAll() {
@@ -29,12 +29,12 @@ export function LessonMenu({ menu, onDownload, onStatus, onNote }: LessonMenuPro
     onStatus(t.node("ran"));
   }
 
-  async function openInNotebook() {
+  async function openInNotebook(): Promise<void> {
     onStatus(null);
     const code = await tryLoad(() => import("../../pages/own-notebook/from-lesson.ts"));
-    if (code === null) return onStatus(common.node("notLoaded"));
+    if (code === null) return onStatus(<NotLoaded onRetry={openInNotebook} />);
     await code.openInNotebook(session, null).catch((cause: unknown) => {
-      if (cause instanceof LoadError) return onStatus(common.node("notLoaded"));
+      if (cause instanceof LoadError) return onStatus(<NotLoaded onRetry={openInNotebook} />);
       onStatus(<span {...t.english}>{cause instanceof Error ? cause.message : String(cause)}</span>);
     });
   }

@@ -48,7 +48,7 @@ export function WorkTransfer({ savedWork, trouble, onExport, children }: Props) 
         />
         {children}
       </div>
-      <p role="status">{trouble}</p>
+      {trouble}
       {form === "failed" && <NotLoaded />}
       {file !== null && isLoaded(form) && (
         <form.ImportForm

@@ -6,7 +6,7 @@ import { MenuButton, PendingMenu } from "../../ui/menu-button.tsx";
 import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 import type { LessonMenuProps } from "./lesson-menu.tsx";
 import { CutEdits } from "./cut-edits.tsx";
-import { useDownloads } from "./use-downloads.ts";
+import { downloadCode, useDownloads } from "./use-downloads.tsx";
 import { WorkTransfer } from "./work-transfer.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
 import { ErrorBoundary } from "../../ui/error-boundary.tsx";
@@ -16,11 +16,12 @@ export function YourWork({ isExplained }: { readonly isExplained: boolean }) {
   const t = useMessages(workMessages);
   const { state } = useNotebook(null);
   const downloads = useDownloads();
+  useLoaded(state.storageTrouble !== null, downloadCode); // only an export can keep the work now
   return (
     <>
       {isExplained && (
         <ErrorBoundary>
-          <SavedWork {...downloads} />
+          <SavedWork />
         </ErrorBoundary>
       )}
       {state.storageTrouble !== null && (
@@ -30,13 +31,15 @@ export function YourWork({ isExplained }: { readonly isExplained: boolean }) {
           <button type="button" className="lc-button" onClick={downloads.exportWork}>
             {t.node("exportAll")}
           </button>
+          {downloads.trouble}
         </div>
       )}
     </>
   );
 }
 
-function SavedWork({ trouble, downloadLesson, exportWork }: ReturnType<typeof useDownloads>) {
+function SavedWork() {
+  const { trouble, downloadLesson, exportWork } = useDownloads();
   const t = useMessages(workMessages);
   const common = useMessages(cellMessages);
   const { session, state } = useLesson(null);

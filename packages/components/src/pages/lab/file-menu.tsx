@@ -5,7 +5,7 @@ import { useRef, useState, type ChangeEvent, type ReactNode } from "react";
 import { Note } from "../../ui/page/note.tsx";
 import { Menu } from "../../ui/menu.tsx";
 import { useCourseCode } from "../../ui/page/context.ts";
-import { useDownloads } from "../../lesson/saved-work/use-downloads.ts";
+import { useDownloads } from "../../lesson/saved-work/use-downloads.tsx";
 import { offerFile } from "../../ui/offer-file.ts";
 import { ImportForm } from "../../lesson/saved-work/import-form.tsx";
 import { HandIn } from "./hand-in.tsx";
@@ -75,11 +75,7 @@ export function FileMenu({ lab, isChecking }: { readonly lab: LabData; readonly 
         onChange={(event) => withFile(event, importWork)}
       />
       <div className="lc-lab-panel">
-        {downloads.trouble !== null && (
-          <p className="lc-panel" role="alert">
-            {downloads.trouble}
-          </p>
-        )}
+        {downloads.trouble !== null && <p className="lc-panel">{downloads.trouble}</p>}
         {panel}
       </div>
     </div>

@@ -122,7 +122,7 @@ function LabWorkbench({ lab, session }: { readonly lab: LabData; readonly sessio
           </>
         }
         taskKey={stage.id}
-        result={<Results lab={lab} check={check} onStage={go} />}
+        result={<Results lab={lab} check={check} onCheck={() => void run()} onStage={go} />}
         action={{
           label: t.node("check"),
           run: () => void run(),

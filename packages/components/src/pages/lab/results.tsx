@@ -6,6 +6,7 @@ import { runOf, statusOf, type LabData, type StageData, type StageStatus } from 
 import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 import { useMessages } from "../../ui/page/language.tsx";
 import { NotLoaded } from "../../ui/not-loaded.tsx";
+import { endedNotLoaded } from "../../session/loading/not-loaded.ts";
 
 /** The latest check: the stage that the reader wants to pass, and the code at its start. */
 export type Check = { readonly goal: StageData; readonly answer: string; readonly isRunning: boolean };
@@ -13,6 +14,7 @@ export type Check = { readonly goal: StageData; readonly answer: string; readonl
 type Props = {
   readonly lab: LabData;
   readonly check: Check | null;
+  readonly onCheck: () => void;
   readonly onStage: (stage: StageData) => void;
 };
 
@@ -26,7 +28,7 @@ const labels = {
 } as const;
 
 /** The status of every stage in the latest check, and the findings of one of them. */
-export function Results({ lab, check, onStage }: Props) {
+export function Results({ lab, check, onCheck, onStage }: Props) {
   const t = useMessages(labMessages);
   const ofExercise = useMessages(exerciseMessages);
   const { state } = useNotebook();
@@ -39,6 +41,9 @@ export function Results({ lab, check, onStage }: Props) {
   const shown = chosen?.check === check ? chosen.stage : (blocking ?? goal);
   const next = lab.stages[goal.number];
   const hasPassed = !check.isRunning && blocking === undefined;
+  const run = runOf(state, shown);
+  const isStopped = run.phase === "ended" && run.result.error?.kind === "stopped";
+  const lacksCode = endedNotLoaded(run);
 
   function headline() {
     if (check!.isRunning) return t.node("checking", { number: (blocking ?? goal).number });
@@ -86,8 +91,10 @@ export function Results({ lab, check, onStage }: Props) {
         {!check.isRunning && headline()}
       </p>
       <div key={shown.id}>
-        {views === "failed" && <NotLoaded />}
-        {isLoaded(views) && status(shown) !== "open" && (
+        {!check.isRunning &&
+          !isStopped &&
+          (lacksCode ? <NotLoaded onRetry={onCheck} /> : views === "failed" && <NotLoaded />)}
+        {isLoaded(views) && !lacksCode && status(shown) !== "open" && (
           <views.Findings stage={shown} isChecking={check.isRunning} />
         )}
       </div>

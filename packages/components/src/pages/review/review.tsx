@@ -1,5 +1,5 @@
 "use client";
-import { cellMessages, reviewMessages, workMessages } from "@lightcone/base";
+import { reviewMessages, workMessages } from "@lightcone/base";
 import { useEffect, useState, type ReactNode } from "react";
 import { WorkTransfer } from "../../lesson/saved-work/work-transfer.tsx";
 import type { Urls } from "../../session/lesson.ts";
@@ -12,10 +12,10 @@ import { Practice } from "./practice.tsx";
 import { useSinglePress } from "./use-single-press.ts";
 import { useWork } from "./use-work.ts";
 import { useMessages } from "../../ui/page/language.tsx";
-import { load } from "../../session/loading/loader.ts";
 import { ErrorBoundary } from "../../ui/error-boundary.tsx";
 
 export type { ReviewFile, ReviewLesson, ReviewPart } from "../../session/review/items.ts";
+import { useDownloadAttempt } from "../../lesson/saved-work/use-downloads.tsx";
 
 type Props = {
   readonly urls: Urls;
@@ -130,16 +130,10 @@ const queryFor = (slugs: readonly string[]) => (slugs.length > 0 ? `?lessons=${s
 
 function Backup({ work, change }: { readonly work: Work } & Pick<SavedWork, "change">) {
   const t = useMessages(reviewMessages);
-  const common = useMessages(cellMessages);
-  const [trouble, setTrouble] = useState<ReactNode>(null);
+  const { trouble, attempt } = useDownloadAttempt();
   const saved = useMessages(workMessages);
   const everything = async () => work;
-  function onExport() {
-    setTrouble(null);
-    load(() => import("../../lesson/saved-work/downloads.ts"))
-      .then(({ exportWork }) => exportWork(everything))
-      .catch(() => setTrouble(common.node("notLoaded")));
-  }
+  const onExport = () => void attempt(({ exportWork }) => exportWork(everything));
   return (
     <section className="lc-your-work" {...saved.label("yourWork")}>
       <p>{t.node("staysHere")}</p>

@@ -112,7 +112,12 @@ export type MoveRequest = Moves & {
 
 export type OpenRequest = Pick<Part, "panel" | "of"> & { readonly kind: "open"; readonly at?: EventAddress };
 
-export type PlayRefusal = Refusal & { readonly isOfKeptFaults: boolean; readonly isTranslated?: true };
+export type PlayRefusal = Refusal & {
+  readonly isOfKeptFaults: boolean;
+  readonly isTranslated?: true;
+  /** The request, if only a failed download has prevented it. */
+  readonly unsent?: MoveRequest;
+};
 
 /** The buttons that only move the cursor. */
 export type StepButton = "back" | "next" | "play" | "pause" | "replay";

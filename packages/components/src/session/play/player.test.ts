@@ -4,6 +4,7 @@ import { courier } from "../../../test/examples/games.ts";
 import { fakeBrowser } from "../../../test/fake-browser.ts";
 import { openPlay, savedFaults } from "../../../test/open-play.ts";
 import { captionOfSelection, sceneOf } from "./scene.ts";
+import { notLoadedMessage } from "../loading/not-loaded.ts";
 
 const lose = { kind: "button", index: 0 };
 const crash = (panel) => ({ kind: "menu", panel, target: { kind: "node", node: 1 }, name: "Crash B" });
@@ -67,6 +68,20 @@ describe("presses", () => {
     expect(page.requests.map(({ ask }) => ask.question.without)).toEqual(attempts);
     expect(page.play()).toMatchObject({ changes: null, request: null, refusal: { message: "No." } });
   });
+
+  test.each([notLoadedMessage, "The sandbox did not start: no answer."])(
+    "a move can be repeated after “%s”",
+    async (message) => {
+      const page = await openPlay("twins");
+      page.player.press(cut);
+      await page.answer(answerOf("refused", { message, assumption: null }));
+      expect(page.play()).toMatchObject({ changes: null, request: null });
+      page.player.dispatch({ type: "retried" });
+      await page.settle();
+      expect(turnsOf(page)).toEqual([cut.name]);
+      expect(page.play().refusal).toBeNull();
+    },
+  );
 
   test("a cut is not tried again after Start again", async () => {
     const page = await openPlay("twins");

@@ -17,6 +17,7 @@ import {
   receivePart,
   requestKept,
   startAgain,
+  withRequest,
   withTurns,
 } from "./requests.ts";
 import { originalScene, type Scene, sceneOf, sceneOfPicture } from "./scene.ts";
@@ -24,6 +25,7 @@ import { originalScene, type Scene, sceneOf, sceneOfPicture } from "./scene.ts";
 export type Action =
   | { readonly type: "pressed"; readonly press: Press }
   | { readonly type: "answered"; readonly requestId: number; readonly answer: Shown }
+  | { readonly type: "retried" }
   /** The animation has reached this time, or the next step. */
   | { readonly type: "animated"; readonly of: Cursor; readonly micros: number }
   | { readonly type: "arrived" }
@@ -54,6 +56,8 @@ function applyAction(play: Play, action: Action): Play {
       return request.kind === "open"
         ? receivePart(play, request, readOpenedRun(action.answer))
         : receiveFork(play, request, readForkAnswer(action.answer));
+    case "retried":
+      return play.refusal?.unsent ? withRequest(play, play.refusal.unsent) : play;
     case "animated":
       if (action.of !== cursor) return play;
       return { ...play, cursor: { ...cursor, micros: action.micros, hasArrived: false } };

@@ -11,6 +11,7 @@ import type { Instant, Staging } from "@lightcone/diagrams/scene";
 import { atEvent, atStep, type Cursor, playingFrom } from "./cursor.ts";
 import type { Changes, MoveRequest, OpenRequest, Play, PlayedTurn, PlayRefusal } from "./play.ts";
 import { originalScene, type Scene, sceneOf } from "./scene.ts";
+import { isNotLoaded } from "../loading/not-loaded.ts";
 
 export const beginning: Instant = { micros: 0, event: 0 };
 
@@ -113,10 +114,16 @@ function retryWithWeakerModel(
     without.length < MAX_ASSUMPTIONS && (kind === "fault" || !keepsModel(sceneOf(play).positions[panel]!));
   if (mayWeaken && assumption !== null && !without.includes(assumption))
     return withRequest(play, { ...request, without: [...without, assumption] });
-  if (fallback !== undefined)
+  const isUnsent = isNotLoaded(refusal);
+  if (fallback !== undefined && !isUnsent)
     return withRequest(play, { ...request, without: fallback, fallback: undefined });
   const isOfKeptFaults = kind === "repeat" || kind === "transfer";
-  return { ...play, request: null, notice: null, refusal: { ...refusal, isOfKeptFaults } };
+  return {
+    ...play,
+    request: null,
+    notice: null,
+    refusal: { ...refusal, isOfKeptFaults, ...(isUnsent && { unsent: request }) },
+  };
 }
 
 function accept(play: Play, request: MoveRequest, changes: Changes | null): Play {

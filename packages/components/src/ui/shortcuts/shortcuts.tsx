@@ -37,6 +37,7 @@ export function Shortcuts() {
         className="lc-shortcuts-button"
         disabled={!isAlive}
         aria-haspopup="dialog"
+        aria-busy={isOpen && dialog === null}
         aria-keyshortcuts="?"
         onClick={() => setOpen(true)}
       >

@@ -7,7 +7,7 @@ export const cell = shipped(cellMessages, {
     close: "Schließen",
     loading: "Wird geladen …",
     notLoaded:
-      "Das konnte nicht geladen werden. Prüfe deine Verbindung und versuche es erneut. Hilft das nicht, lade die Seite neu: Vielleicht wurde der Kurs aktualisiert. Was gespeichert ist, bleibt erhalten.",
+      "Das konnte nicht geladen werden. Prüfe deine Verbindung und versuche es erneut. Hilft das nicht, lade die Seite neu: Vielleicht wurde der Kurs aktualisiert.",
     cannotDraw: "Die Seite kann diese Ausgabe nicht darstellen.",
     tryAgain: "Erneut versuchen",
     quoted: "„{title}“",
@@ -125,7 +125,7 @@ export const cell = shipped(cellMessages, {
     close: "Cerrar",
     loading: "Cargando…",
     notLoaded:
-      "No se pudo cargar. Comprueba tu conexión e inténtalo de nuevo. Si no funciona, recarga la página: puede que el curso se haya actualizado. El trabajo guardado no se pierde.",
+      "No se pudo cargar. Comprueba tu conexión e inténtalo de nuevo. Si no funciona, recarga la página: puede que el curso se haya actualizado.",
     cannotDraw: "La página no puede dibujar este resultado.",
     tryAgain: "Reintentar",
     quoted: "«{title}»",
