@@ -10,19 +10,41 @@ import { realmScript, type Bundle } from "./realm-script.ts";
 
 /** Gives the code for a request, or rejects with a `LibraryError`. Requests with the same imports share their code. */
 export function openBundles(library: string): (request: FullRequest) => Promise<Bundle> {
-  const realms = new Map<string, Promise<string>>();
+  const scriptFor = realmScriptsOf(library);
   let program: Promise<string> | undefined;
   return async (request) => {
     try {
-      const entryPoints = (await entryPointsOf(library)).filter((name) => mayUse(request, name));
-      const realm =
-        realms.get(entryPoints.join()) ??
-        realmCode(library, entryPoints).then((code) => realmScript(code, entryPoints));
-      realms.set(entryPoints.join(), realm);
-      return { realm: await realm, program: await (program ??= processCode()) };
+      const realm = await scriptFor(request, await entryPointsOf(library));
+      return { realm, program: await (program ??= processCode()) };
     } catch (cause) {
-      throw new LibraryError((cause as Error).message, { cause });
+      return refuseLibrary(cause);
     }
+  };
+}
+
+/**
+ * Gives only the script of the realm, or undefined if the library cannot be bundled, as when it imports a module of Node.
+ * @throws {LibraryError} if the library does not load.
+ */
+export async function openRealmScripts(library: string) {
+  const names = await entryPointsOf(library).catch(refuseLibrary);
+  const scriptFor = realmScriptsOf(library);
+  return (request: FullRequest) => scriptFor(request, names).catch(() => undefined);
+}
+
+function refuseLibrary(cause: unknown): never {
+  throw new LibraryError((cause as Error).message, { cause });
+}
+
+function realmScriptsOf(library: string) {
+  const realms = new Map<string, Promise<string>>();
+  return (request: FullRequest, names: readonly string[]): Promise<string> => {
+    const entryPoints = names.filter((name) => mayUse(request, name));
+    const realm =
+      realms.get(entryPoints.join()) ??
+      realmCode(library, entryPoints).then((code) => realmScript(code, entryPoints));
+    realms.set(entryPoints.join(), realm);
+    return realm;
   };
 }
 

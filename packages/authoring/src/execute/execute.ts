@@ -27,8 +27,8 @@ export type ExecuteOptions = {
   readonly cache?: ResultCache | undefined;
   /** How to divide long work of a cell, such as a sweep. The results do not depend on it. */
   readonly division?: Partial<Division>;
-  /** With a script from `openBundles`, each chain has a new realm, and its work is not divided. @internal */
-  readonly realmScript?: ((request: RunRequest) => Promise<string>) | undefined;
+  /** With this function from `openRealmScripts`, each chain has a new realm, and its work is not divided. @internal */
+  readonly realmScript?: ((request: RunRequest) => Promise<string | undefined>) | undefined;
   /** Keeps the threads for later calls with the same options. The caller ends them. */
   readonly runners?: Runner[] | undefined;
   /** Once it is aborted, no more chains begin, and the call rejects with its reason if any were left. */

@@ -7,7 +7,7 @@ export type ToThread = {
   readonly answers: readonly Answer[];
   /** The number of events after which work is divided; by default the same as in the page. */
   readonly handOver?: number | undefined;
-  /** Only for `stage-thread.ts`: the script of the chain's realm. */
+  /** Only for `stage-thread.ts`: the script of the chain's realm. Without one, the chain gets the thread's own realm. */
   readonly realmScript?: string | undefined;
 };
 

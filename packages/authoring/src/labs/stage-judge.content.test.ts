@@ -1,17 +1,19 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { openCourse } from "@lightcone/lessons/load";
-import { afterAll, expect, test } from "vitest";
+import { afterAll, expect, onTestFinished, test } from "vitest";
 import { locateCompiled } from "../course/locate.ts";
 import { openStageJudge } from "./stage-judge.ts";
 
 const course = openCourse(join(import.meta.dirname, "../../../cli/template"));
 const { value: lab } = await course.lab("lab");
 const context = { course, locate: locateCompiled, stallSeconds: 600 };
-const { judge, end } = await openStageJudge(lab, context, { isIsolated: true });
-afterAll(end);
+const standard = await openStageJudge(lab, context, { isIsolated: true });
+afterAll(standard.end);
 
 /** The verdicts of the solution after this code. Stages that follow one another use the same thread. */
-async function verdictsWith(code: string, stages = lab.stages) {
+async function verdictsWith(code: string, stages = lab.stages, { judge } = standard) {
   const verdicts = [];
   for (const stage of stages) {
     const { passes, error } = await judge({ answer: `${code}\n${lab.solutions[0].text}` }, stage, {
@@ -39,4 +41,33 @@ test.each([
   ["Promise.reject(1); Promise.resolve().then(function again() { Promise.resolve().then(again); });", true],
 ])("%s has the same verdict as in the page", async (code, verdict) => {
   expect(await verdictsWith(code, lab.stages.slice(0, 1))).toEqual([verdict]);
+});
+
+/** A judge for a course whose library begins with this code. */
+async function judgeWithLibrary(code: string) {
+  const folder = mkdtempSync(join(tmpdir(), "library-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const file = join(folder, "library.ts");
+  writeFileSync(file, `${code}\nexport { library } from "@lightcone/cell-library";`);
+  const opened = await openStageJudge(
+    lab,
+    { ...context, locate: () => locateCompiled(file) },
+    { isIsolated: true },
+  );
+  onTestFinished(async () => void (await opened.end()));
+  return opened;
+}
+
+test.each(['import { cpus } from "node:os"; cpus();', 'new URL("http://a/");'])(
+  "with %s in the library, each stage still has a new, frozen realm",
+  async (code) => {
+    const answer = `if (TextEncoder.prototype.left || Object.isExtensible(Array.prototype)) throw new Error("Not isolated.");
+      TextEncoder.prototype.left = true;
+      Promise.resolve().then(function again() { Promise.resolve().then(again); });`;
+    expect(await verdictsWith(answer, lab.stages, await judgeWithLibrary(code))).toEqual([true, true]);
+  },
+);
+
+test("a library that does not load is refused with the reason", async () => {
+  await expect(judgeWithLibrary('throw new Error("It is broken.");')).rejects.toThrow("It is broken.");
 });

@@ -4,8 +4,8 @@ import type { Judgment } from "@lightcone/checkers/judge";
 import type { Lab, LabStage } from "@lightcone/lessons";
 import { judgeWithExcuses, type SeedChoice } from "@lightcone/notebook/exercises";
 import { stageRequest, type OwnFiles } from "@lightcone/notebook/labs";
-import { compileChain, type CellError, type RunRequest } from "@lightcone/runtime";
-import { openBundles } from "../contained/bundle.ts";
+import { compileChain, type CellError } from "@lightcone/runtime";
+import { openRealmScripts } from "../contained/bundle.ts";
 import { libraryFile } from "../course/course-files.ts";
 import { Runner } from "../execute/execute.ts";
 import { judgmentIn } from "../exercises/judgment.ts";
@@ -56,9 +56,8 @@ export async function openStageJudge(
   { isIsolated = false } = {},
 ): Promise<StageJudge> {
   const library = locate(join(course.folder, libraryFile));
-  const bundles = openBundles(library);
-  const realmScript = async (request: RunRequest) => (await bundles(request)).realm;
-  const options = { library, stallSeconds, ...(isIsolated && { realmScript }) };
+  const realmScript = isIsolated ? await openRealmScripts(library) : undefined;
+  const options = { library, stallSeconds, realmScript };
   const modules = await modulesOf(course);
   const runners = Array.from(
     { length: Math.min(availableParallelism(), mostThreads) },

@@ -1,9 +1,14 @@
 /** The thread of `lab check`. Each stage runs in a new realm, with the same script as in `grade`. */
+import { setImmediate } from "node:timers";
+import { pathToFileURL } from "node:url";
 import { type Context, constants, createContext, runInContext, Script } from "node:vm";
-import { parentPort } from "node:worker_threads";
+import { parentPort, workerData } from "node:worker_threads";
+import type { CellResult, Library } from "@lightcone/runtime";
 import type { Outside } from "../contained/answer-realm.ts";
+import { loadLazyGlobals } from "../execute/lazy-globals.ts";
 import type { FromThread, ToThread } from "../execute/messages.ts";
-import { throttled } from "../execute/progress.ts";
+import { loopListenerOf, throttled } from "../execute/progress.ts";
+import type { FullRequest } from "../modules/with-modules.ts";
 
 const post = (message: FromThread) => parentPort!.postMessage(message);
 
@@ -13,15 +18,47 @@ const scripts = new Map<string, Script>();
 /** Whether a stage has had an object of this realm, in which it could leave something for the next one. */
 let isSpoiled = false;
 
-function judge({ request, realmScript = "" }: ToThread): void {
-  if (!scripts.has(realmScript)) scripts.set(realmScript, new Script(realmScript));
+type Judge = (json: string, outside: Outside) => string;
+
+async function judge({ request, realmScript }: ToThread): Promise<void> {
+  const run = realmScript === undefined ? null : judgeInNewRealm(realmScript);
+  if (run === null) return judgeInThisRealm(request);
+  finish(JSON.parse(run(JSON.stringify(request), openOutside())));
+}
+
+const finish = (result: CellResult) => post({ type: "done", attempt: { result, pending: null }, isSpoiled });
+
+/** Null if the library needs more than the language to load, such as `URL`. */
+function judgeInNewRealm(realmScript: string): Judge | null {
   // The promises of such a realm continue only after a script in it, so those of the answer never do.
   const realm = createContext(constants.DONT_CONTEXTIFY, { microtaskMode: "afterEvaluate" });
-  scripts.get(realmScript)!.runInContext(realm);
-  const run: (json: string, outside: Outside) => string = runInContext("takeJudge({ isWhole: true })", realm);
-  lendGlobals(realm);
-  const result = JSON.parse(run(JSON.stringify(request), openOutside()));
-  post({ type: "done", attempt: { result, pending: null }, isSpoiled });
+  try {
+    if (!scripts.has(realmScript)) scripts.set(realmScript, new Script(realmScript));
+    scripts.get(realmScript)!.runInContext(realm);
+    const run: Judge = runInContext("takeJudge({ isWhole: true })", realm);
+    lendGlobals(realm);
+    return run;
+  } catch {
+    return null;
+  }
+}
+
+/** Works with every library, but is slower, because the next stage needs a new thread. */
+async function judgeInThisRealm(request: FullRequest): Promise<void> {
+  isSpoiled = true;
+  loadLazyGlobals();
+  const { executeChain } = await import("@lightcone/runtime");
+  const { loadEntryPoints } = await import("../execute/load-entry-points.ts");
+  const loaded = (await import(pathToFileURL(workerData as string).href)) as { library: Library };
+  const { onProgress } = openOutside();
+  const result = executeChain(request, {
+    library: await loadEntryPoints(loaded.library, request),
+    realm: globalThis,
+    isDisposable: true,
+    onProgress: (_, status) => onProgress(status),
+    loopListener: loopListenerOf(post),
+  });
+  finish(result); // before any promise of the answer continues
 }
 
 /** As in the page, the lab's own files may use globals such as `URL`, which a new realm lacks. */
@@ -50,5 +87,11 @@ function openOutside(): Outside {
 }
 
 process.on("unhandledRejection", () => {}); // the page ignores them too
-parentPort!.on("message", judge);
+parentPort!.on("message", (asked: ToThread) => {
+  judge(asked).catch((cause: unknown) =>
+    setImmediate(() => {
+      throw cause;
+    }),
+  ); // ends the thread, with the reason
+});
 post({ type: "ready" });
