@@ -22,14 +22,19 @@ export function openBundles(library: string): (request: FullRequest) => Promise<
   };
 }
 
+/** `web-globals.ts` has only simple versions of these. A module of the course may contain a package that needs more. */
+const needsWebGlobals = ({ scripts = {} }: FullRequest): boolean =>
+  Object.values(scripts).some(({ code }) => /\b(TextEncoder|TextDecoder|structuredClone)\b/.test(code));
+
 /**
- * Gives only the script of the realm, or undefined if the library cannot be bundled, as when it imports a module of Node.
+ * Gives only the script of the realm, or undefined if the request needs Node, as when the library imports one of its modules.
  * @throws {LibraryError} if the library does not load.
  */
 export async function openRealmScripts(library: string) {
   const names = await entryPointsOf(library).catch(refuseLibrary);
   const scriptFor = realmScriptsOf(library);
-  return (request: FullRequest) => scriptFor(request, names).catch(() => undefined);
+  return async (request: FullRequest) =>
+    needsWebGlobals(request) ? undefined : scriptFor(request, names).catch(() => undefined);
 }
 
 function refuseLibrary(cause: unknown): never {

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { openCourse } from "@lightcone/lessons/load";
@@ -43,20 +43,33 @@ test.each([
   expect(await verdictsWith(code, lab.stages.slice(0, 1))).toEqual([verdict]);
 });
 
-/** A judge for a course whose library begins with this code. */
-async function judgeWithLibrary(code: string) {
-  const folder = mkdtempSync(join(tmpdir(), "library-"));
+/** A judge for a course with one file. Answers may import `course/text`. */
+async function judgeWithFile(path: string, text: string) {
+  const folder = mkdtempSync(join(tmpdir(), "course-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  const file = join(folder, "library.ts");
-  writeFileSync(file, `${code}\nexport { library } from "@lightcone/cell-library";`);
+  mkdirSync(join(folder, "modules"));
+  writeFileSync(join(folder, path), text);
+  const tests = { ...lab.tests, imports: [...lab.tests.imports, "course/text"] };
   const opened = await openStageJudge(
-    lab,
-    { ...context, locate: () => locateCompiled(file) },
+    { ...lab, tests },
+    { ...context, course: openCourse(folder) },
     { isIsolated: true },
   );
   onTestFinished(async () => void (await opened.end()));
   return opened;
 }
+
+const judgeWithLibrary = (code: string) =>
+  judgeWithFile("library.ts", `${code}\nexport { library } from "@lightcone/cell-library";`);
+
+test.each(['new TextDecoder("utf-16le").decode(Uint8Array.of(97, 0))', 'new URL("http://a/").host'])(
+  "a module of the course can use %s",
+  async (code) => {
+    const opened = await judgeWithFile("modules/text.ts", `export const text = ${code};`);
+    const answer = 'import { text } from "course/text"; if (text !== "a") throw new Error(text);';
+    expect(await verdictsWith(answer, lab.stages.slice(0, 1), opened)).toEqual([true]);
+  },
+);
 
 test.each(['import { cpus } from "node:os"; cpus();', 'new URL("http://a/");'])(
   "with %s in the library, each stage still has a new, frozen realm",

@@ -23,6 +23,7 @@ type Judge = (json: string, outside: Outside) => string;
 async function judge({ request, realmScript }: ToThread): Promise<void> {
   const run = realmScript === undefined ? null : judgeInNewRealm(realmScript);
   if (run === null) return judgeInThisRealm(request);
+  post({ type: "progress" }); // the time for loading the library does not count as time of the answer
   finish(JSON.parse(run(JSON.stringify(request), openOutside())));
 }
 
@@ -50,9 +51,11 @@ async function judgeInThisRealm(request: FullRequest): Promise<void> {
   const { executeChain } = await import("@lightcone/runtime");
   const { loadEntryPoints } = await import("../execute/load-entry-points.ts");
   const loaded = (await import(pathToFileURL(workerData as string).href)) as { library: Library };
+  const library = await loadEntryPoints(loaded.library, request);
+  post({ type: "progress" });
   const { onProgress } = openOutside();
   const result = executeChain(request, {
-    library: await loadEntryPoints(loaded.library, request),
+    library,
     realm: globalThis,
     isDisposable: true,
     onProgress: (_, status) => onProgress(status),
