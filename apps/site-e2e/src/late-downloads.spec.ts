@@ -141,6 +141,7 @@ const kinds = {
     before: wakeGame,
     files: chunks,
     press: click("Inspect", "#cell-loss"),
+    again: "the same press",
     result: ".lc-stage",
   },
   "the help of a second round": {
@@ -263,7 +264,6 @@ for (const name of [
 const exportNotebook: Step = ({ page }) => choose(button(page, "File"), "Jupyter");
 
 const offeredFiles: Record<string, Omit<Kind, "result"> & { readonly press: Step }> = {
-  "the saved work": { files: chunks, press: click("Export all saved work") },
   "a lesson as a project": {
     files: /doors\/.*\.json/,
     press: ({ page }) =>
@@ -286,6 +286,14 @@ for (const [name, kind] of Object.entries(offeredFiles))
     ]);
     await expect(usualNotice(page)).toHaveCount(0);
   });
+
+test("the export of saved work needs no download", async ({ course, network, page }) => {
+  await course.open();
+  await expect(button(page, "Export all saved work")).toBeEnabled();
+  network.cut(/./);
+  const [file] = await Promise.all([page.waitForEvent("download"), click("Export all saved work")(course)]);
+  expect(file.suggestedFilename()).toMatch(/^lightcone-saved-work/);
+});
 
 test("two presses that wait for one download make one notebook", async ({ course, network, page }) => {
   const { files, press, result } = kinds["a lesson as a notebook"];

@@ -5,7 +5,8 @@ import { openLesson } from "../../test/open-lesson.ts";
 import { cellOf } from "../../test/examples/lesson.ts";
 import { planImport } from "./saved-work/import-work.ts";
 import type { FormerLesson } from "./saved-work/former-work.ts";
-import { readWorkFile, writeWorkFile } from "./saved-work/work-file.ts";
+import { readWorkFile } from "./saved-work/work-file.ts";
+import { writeWorkFile } from "./saved-work/write-work-file.ts";
 import { inverse } from "./saved-work/work.ts";
 import type { ExerciseData, Lesson, QuestionData } from "./lesson.ts";
 

@@ -42,7 +42,7 @@ import { useKeptFocus } from "./use-kept-focus.ts";
 import { usePlay } from "./use-play.ts";
 import { RefusalText } from "./refusal-text.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
-import { TroubleText } from "../trouble-text.tsx";
+import { CannotDraw } from "../cannot-draw.tsx";
 import { NotLoaded, NotLoadedText } from "../../ui/not-loaded.tsx";
 import { isNotLoaded } from "../../session/loading/not-loaded.ts";
 
@@ -57,7 +57,7 @@ export type LiveSceneProps = {
 };
 
 export const LiveScene = (props: LiveSceneProps) => (
-  <ErrorBoundary resetKeys={[props.picture.data]} message={<TroubleText kind="cannotDraw" />}>
+  <ErrorBoundary resetKeys={[props.picture.data]} message={<CannotDraw />}>
     <CheckedScene {...props} />
   </ErrorBoundary>
 );
@@ -65,7 +65,7 @@ export const LiveScene = (props: LiveSceneProps) => (
 const CheckedScene = (props: LiveSceneProps) =>
   sceneOfPicture(props.picture) === null ? (
     <p className="lc-scene-note">
-      <TroubleText kind="cannotDraw" />
+      <CannotDraw />
     </p>
   ) : (
     <PlayerView {...props} />
@@ -98,6 +98,12 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
   const [firstPicture] = useState(picture);
   const hasActed = hasPressed || view.isInspecting || found !== undefined || picture !== firstPicture;
 
+  const loaded = useLoaded(view.isInspecting, inspection);
+  function toggleInspect() {
+    // After a failed download, the press is another attempt.
+    if (loaded !== "failed") player.dispatch({ type: "toggled", part: "isInspecting" });
+  }
+
   const focus = (selector: string) =>
     figure.current!.querySelector<HTMLElement>(selector)?.focus({ preventScroll: true });
   function press(pressed: Press) {
@@ -108,7 +114,7 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
   function onControl(control: Control) {
     if (control === "code") figure.current!.querySelector<HTMLElement>("[data-do=code]")?.click();
     else if (control === "hint") startSearch(player, game, "hint");
-    else if (control === "inspect") player.dispatch({ type: "toggled", part: "isInspecting" });
+    else if (control === "inspect") toggleInspect();
     else if (control === "view")
       player.dispatch({ type: "toggled", part: view.isInspecting ? "isInspecting" : "isSwitched" });
     else if (isAuthorsButton(control)) press({ kind: "button", index: Number(control.split(" ")[1]) });
@@ -133,7 +139,6 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
   const buttons = useMemo(() => buttonsOf(play), [play]);
   const goesOn = useMemo(() => canGoOn(play), [play]);
 
-  const loaded = useLoaded(view.isInspecting, inspection);
   const inspector = isLoaded(loaded) ? loaded : null;
   const [details, setDetails] = useState<HTMLElement | null>(null);
   const weakening = changes && weakeningWords(changes.fork.weakening, play);

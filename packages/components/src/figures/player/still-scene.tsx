@@ -6,14 +6,14 @@ import { sceneOfPicture } from "../../session/play/scene.ts";
 import { nodeOf } from "../nodes.tsx";
 import { Bar } from "./bar.tsx";
 import { Caption, captionNodes, OnPaper, stopsOf } from "./frame.tsx";
-import { TroubleText } from "../trouble-text.tsx";
+import { CannotDraw } from "../cannot-draw.tsx";
 
 export function StillScene({ picture }: { readonly picture: Picture }) {
   const scene = sceneOfPicture(picture);
   if (scene === null)
     return (
       <div className="lc-scene-still">
-        <TroubleText kind="cannotDraw" />
+        <CannotDraw />
       </div>
     );
   const { panels, story, failing, isGame, runsOn } = scene;

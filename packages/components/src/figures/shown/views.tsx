@@ -24,7 +24,7 @@ import type { Parts } from "./parts.ts";
 import { markupParts, transactionsParts } from "./report-view.tsx";
 import { sweepParts } from "./sweep-view.tsx";
 import { isTable, TableView } from "./table-view.tsx";
-import { TroubleText } from "../trouble-text.tsx";
+import { CannotDraw } from "../cannot-draw.tsx";
 
 export type ViewKind =
   | "exploration"
@@ -52,7 +52,7 @@ export function View(props: ViewProps) {
     <ErrorBoundary
       key={props.kind}
       resetKeys={[props.data]}
-      message={<TroubleText kind="cannotDraw" />}
+      message={<CannotDraw />}
       fallback={props.part === "picture" ? undefined : null}
     >
       <ReadView {...props} />

@@ -3,7 +3,7 @@ import { backupMessages, type Translation, translator } from "@lightcone/base";
 import { isReminderDue, postponeReminder, reminderPostponedAt } from "../../session/saved-work/copies.ts";
 import { gameCellOf } from "../../session/saved-work/game-progress.ts";
 import { isEdited } from "../../session/saved-work/cell-work.ts";
-import { exportWork } from "./downloads.ts";
+import { exportWork } from "./export-work.ts";
 import type { LessonState } from "../../session/lesson-state.ts";
 import type { CourseSession } from "../../session/session.ts";
 

@@ -9,24 +9,31 @@ import { EmbedChooser } from "../cell/embedding/embed-chooser.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
 import { LoadError, tryLoad } from "../../session/loading/loader.ts";
 import { NotLoaded } from "../../ui/not-loaded.tsx";
+import { downloadLesson } from "./download-lesson.ts";
 
 export type LessonMenuProps = {
   readonly menu: OpenMenu;
-  readonly onDownload: () => void;
   /** Shows a sentence under the menu; null removes it. */
   readonly onStatus: (status: ReactNode) => void;
   /** The same for a panel. */
   readonly onNote: (note: ReactNode) => void;
 };
 
-export function LessonMenu({ menu, onDownload, onStatus, onNote }: LessonMenuProps) {
+export function LessonMenu({ menu, onStatus, onNote }: LessonMenuProps) {
   const t = useMessages(workMessages);
-  const { session } = useLesson(null);
+  const { session, project } = useLesson(null);
 
   async function runAll() {
     onStatus(t.node("running"));
     await session.runAll();
     onStatus(t.node("ran"));
+  }
+
+  async function download(): Promise<void> {
+    onStatus(null);
+    await downloadLesson(session, project.entryPoints).catch(() =>
+      onStatus(<NotLoaded onRetry={download} />),
+    );
   }
 
   async function openInNotebook(): Promise<void> {
@@ -53,7 +60,7 @@ export function LessonMenu({ menu, onDownload, onStatus, onNote }: LessonMenuPro
   const items = [
     { ...t.item("runAll"), onChoose: () => void runAll() },
     ...(course !== null ? [{ ...t.item("openInNotebook"), onChoose: () => void openInNotebook() }] : []),
-    { ...t.item("downloadProject"), onChoose: onDownload },
+    { ...t.item("downloadProject"), onChoose: () => void download() },
     ...(chooser ? [{ ...t.item("embed"), onChoose: () => onNote(chooser) }] : []),
   ];
   return <MenuList {...menu} items={items} />;

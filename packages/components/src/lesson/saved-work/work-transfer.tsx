@@ -5,18 +5,16 @@ import type { SavedWork } from "../../session/saved-work.ts";
 import { useMessages } from "../../ui/page/language.tsx";
 import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 import { NotLoaded } from "../../ui/not-loaded.tsx";
+import { exportWork } from "./export-work.ts";
 
 type Props = {
   readonly savedWork: Pick<SavedWork, "everything" | "placed" | "change">;
-  /** Why the last download failed. */
-  readonly trouble: ReactNode;
-  readonly onExport: () => void;
   /** Other buttons of the same row. */
   readonly children?: ReactNode;
 };
 
 /** The export and the import of all saved work. */
-export function WorkTransfer({ savedWork, trouble, onExport, children }: Props) {
+export function WorkTransfer({ savedWork, children }: Props) {
   const t = useMessages(workMessages);
   const isAlive = useIsHydrated();
   const input = useRef<HTMLInputElement>(null);
@@ -25,7 +23,12 @@ export function WorkTransfer({ savedWork, trouble, onExport, children }: Props) 
   return (
     <>
       <div className="lc-choices">
-        <button type="button" className="lc-button" disabled={!isAlive} onClick={onExport}>
+        <button
+          type="button"
+          className="lc-button"
+          disabled={!isAlive}
+          onClick={() => void exportWork(savedWork.everything)}
+        >
           {t.node("exportAll")}
         </button>
         <button
@@ -48,7 +51,6 @@ export function WorkTransfer({ savedWork, trouble, onExport, children }: Props) 
         />
         {children}
       </div>
-      {trouble}
       {form === "failed" && <NotLoaded />}
       {file !== null && isLoaded(form) && (
         <form.ImportForm

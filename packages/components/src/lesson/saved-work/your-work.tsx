@@ -1,12 +1,12 @@
 "use client";
 import { cellMessages, workMessages } from "@lightcone/base";
 import { useState, type ReactNode } from "react";
-import { useLesson, useNotebook } from "../../ui/page/context.ts";
+import { useCourseCode, useLesson } from "../../ui/page/context.ts";
 import { MenuButton, PendingMenu } from "../../ui/menu-button.tsx";
 import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 import type { LessonMenuProps } from "./lesson-menu.tsx";
 import { CutEdits } from "./cut-edits.tsx";
-import { downloadCode, useDownloads } from "./use-downloads.tsx";
+import { exportWork } from "./export-work.ts";
 import { WorkTransfer } from "./work-transfer.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
 import { ErrorBoundary } from "../../ui/error-boundary.tsx";
@@ -14,9 +14,7 @@ import { ErrorBoundary } from "../../ui/error-boundary.tsx";
 /** The end of a lesson: how the reader's work is saved, with the commands for the whole page; and a warning if it is not saved. */
 export function YourWork({ isExplained }: { readonly isExplained: boolean }) {
   const t = useMessages(workMessages);
-  const { state } = useNotebook(null);
-  const downloads = useDownloads();
-  useLoaded(state.storageTrouble !== null, downloadCode); // only an export can keep the work now
+  const { session, state } = useCourseCode(null);
   return (
     <>
       {isExplained && (
@@ -28,10 +26,13 @@ export function YourWork({ isExplained }: { readonly isExplained: boolean }) {
         // Stays at the edge of the window: nothing matters more to the reader.
         <div className="lc-trouble" {...t.mark()}>
           <p role="alert">{t.node(state.storageTrouble)}</p>
-          <button type="button" className="lc-button" onClick={downloads.exportWork}>
+          <button
+            type="button"
+            className="lc-button"
+            onClick={() => void exportWork(session.savedWork.everything)}
+          >
             {t.node("exportAll")}
           </button>
-          {downloads.trouble}
         </div>
       )}
     </>
@@ -39,7 +40,6 @@ export function YourWork({ isExplained }: { readonly isExplained: boolean }) {
 }
 
 function SavedWork() {
-  const { trouble, downloadLesson, exportWork } = useDownloads();
   const t = useMessages(workMessages);
   const common = useMessages(cellMessages);
   const { session, state } = useLesson(null);
@@ -53,16 +53,9 @@ function SavedWork() {
         <b>{t.node("yourWork")}.</b> {state.storageTrouble === null && t.node("yourWorkLead")}
       </p>
       {cutCells !== undefined && <CutEdits cells={cutCells} />}
-      <WorkTransfer savedWork={savedWork} trouble={trouble} onExport={exportWork}>
+      <WorkTransfer savedWork={savedWork}>
         <MenuButton text={common.node("menu")} label={t("menu")}>
-          {(menu) => (
-            <LoadedMenu
-              menu={menu}
-              onDownload={() => downloadLesson(session)}
-              onStatus={setStatus}
-              onNote={setNote}
-            />
-          )}
+          {(menu) => <LoadedMenu menu={menu} onStatus={setStatus} onNote={setNote} />}
         </MenuButton>
       </WorkTransfer>
       <p role="status">{status}</p>

@@ -1,6 +1,5 @@
 import { assignmentMessages, workMessages } from "@lightcone/base";
 import { useRef, useState } from "react";
-import { exportWork } from "../../lesson/saved-work/downloads.ts";
 import { WorkTransfer } from "../../lesson/saved-work/work-transfer.tsx";
 import type { AssignmentSession, View } from "../../session/assignment/assignment-session.ts";
 import { useIsHydrated } from "../../ui/hydration.ts";
@@ -40,8 +39,6 @@ export function AssignmentWork({ session, view, onCleared }: Props) {
       <WorkTransfer
         key={clears} // an open import could bring deleted work back
         savedWork={savedWork}
-        trouble={null}
-        onExport={() => void exportWork(savedWork.everything)}
       >
         <button
           ref={opener}

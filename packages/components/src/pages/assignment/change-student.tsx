@@ -1,6 +1,6 @@
 import { assignmentMessages } from "@lightcone/base";
 import { useState, type ReactNode } from "react";
-import { exportWork } from "../../lesson/saved-work/downloads.ts";
+import { exportWork } from "../../lesson/saved-work/export-work.ts";
 import type { AssignmentSession } from "../../session/assignment/assignment-session.ts";
 import { clearWork } from "../../session/saved-work/clear-work.ts";
 import type { Work } from "../../session/saved-work/work.ts";

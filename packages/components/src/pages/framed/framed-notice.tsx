@@ -1,6 +1,6 @@
 import { backupMessages, cellMessages, workMessages } from "@lightcone/base";
 import { type ReactNode, useState } from "react";
-import { exportWork } from "../../lesson/saved-work/downloads.ts";
+import { exportWork } from "../../lesson/saved-work/export-work.ts";
 import { LoadError } from "../../session/loading/loader.ts";
 import { store } from "../returning/store.ts";
 import { useMessages } from "../../ui/page/language.tsx";

@@ -5,7 +5,7 @@ import { useRef, useState, type ChangeEvent, type ReactNode } from "react";
 import { Note } from "../../ui/page/note.tsx";
 import { Menu } from "../../ui/menu.tsx";
 import { useCourseCode } from "../../ui/page/context.ts";
-import { useDownloads } from "../../lesson/saved-work/use-downloads.tsx";
+import { exportWork } from "../../lesson/saved-work/export-work.ts";
 import { offerFile } from "../../ui/offer-file.ts";
 import { ImportForm } from "../../lesson/saved-work/import-form.tsx";
 import { HandIn } from "./hand-in.tsx";
@@ -18,7 +18,6 @@ export function FileMenu({ lab, isChecking }: { readonly lab: LabData; readonly 
   const { session, state } = useCourseCode(null);
   const { savedWork } = session;
   const saved = useMessages(workMessages);
-  const downloads = useDownloads();
   const root = useRef<HTMLDivElement>(null);
   const code = useRef<HTMLInputElement>(null);
   const work = useRef<HTMLInputElement>(null);
@@ -59,7 +58,7 @@ export function FileMenu({ lab, isChecking }: { readonly lab: LabData; readonly 
     },
     { ...t.item("open"), onChoose: () => code.current!.click() },
     { ...t.item("handInItem"), onChoose: () => show(t.node("handIn"), <HandIn lab={lab} />) },
-    { ...saved.item("exportAll"), onChoose: downloads.exportWork },
+    { ...saved.item("exportAll"), onChoose: () => void exportWork(savedWork.everything) },
     { ...saved.item("importWork"), onChoose: () => work.current!.click() },
   ];
   return (
@@ -74,10 +73,7 @@ export function FileMenu({ lab, isChecking }: { readonly lab: LabData; readonly 
         hidden
         onChange={(event) => withFile(event, importWork)}
       />
-      <div className="lc-lab-panel">
-        {downloads.trouble !== null && <p className="lc-panel">{downloads.trouble}</p>}
-        {panel}
-      </div>
+      <div className="lc-lab-panel">{panel}</div>
     </div>
   );
 }

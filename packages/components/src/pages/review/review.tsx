@@ -15,7 +15,6 @@ import { useMessages } from "../../ui/page/language.tsx";
 import { ErrorBoundary } from "../../ui/error-boundary.tsx";
 
 export type { ReviewFile, ReviewLesson, ReviewPart } from "../../session/review/items.ts";
-import { useDownloadAttempt } from "../../lesson/saved-work/use-downloads.tsx";
 
 type Props = {
   readonly urls: Urls;
@@ -130,19 +129,13 @@ const queryFor = (slugs: readonly string[]) => (slugs.length > 0 ? `?lessons=${s
 
 function Backup({ work, change }: { readonly work: Work } & Pick<SavedWork, "change">) {
   const t = useMessages(reviewMessages);
-  const { trouble, attempt } = useDownloadAttempt();
   const saved = useMessages(workMessages);
   const everything = async () => work;
-  const onExport = () => void attempt(({ exportWork }) => exportWork(everything));
   return (
     <section className="lc-your-work" {...saved.label("yourWork")}>
       <p>{t.node("staysHere")}</p>
       {/* A renamed lesson takes over its work when it is opened. */}
-      <WorkTransfer
-        savedWork={{ everything, change, placed: (file) => file }}
-        trouble={trouble}
-        onExport={onExport}
-      />
+      <WorkTransfer savedWork={{ everything, change, placed: (file) => file }} />
     </section>
   );
 }

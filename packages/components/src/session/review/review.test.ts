@@ -4,7 +4,8 @@ import { planImport } from "../saved-work/import-work.ts";
 import { readingSlug, readingsIn } from "../saved-work/reading.ts";
 import { newId } from "../saved-work/versions.ts";
 import { apply, noWork, type Json, type Work } from "../saved-work/work.ts";
-import { readWorkFile, writeWorkFile } from "../saved-work/work-file.ts";
+import { readWorkFile } from "../saved-work/work-file.ts";
+import { writeWorkFile } from "../saved-work/write-work-file.ts";
 import { itemsOf, unfinishedIn, visitedLessons, type ReviewLesson } from "./items.ts";
 import { chooseItems, dayMs, standingOf, type Standing } from "./schedule.ts";
 

@@ -1,5 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { readWorkFile, writeWorkFile } from "./work-file.ts";
+import { readWorkFile } from "./work-file.ts";
+import { writeWorkFile } from "./write-work-file.ts";
 
 afterEach(() => vi.unstubAllGlobals());
 

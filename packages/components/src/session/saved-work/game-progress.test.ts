@@ -3,7 +3,8 @@ import { adopt } from "./former-work.ts";
 import { achievementId } from "./game-progress.ts";
 import { planImport } from "./import-work.ts";
 import { apply, noWork } from "./work.ts";
-import { readWorkFile, writeWorkFile } from "./work-file.ts";
+import { readWorkFile } from "./work-file.ts";
+import { writeWorkFile } from "./write-work-file.ts";
 
 const row = (lesson, achievement) => ({
   lesson,

@@ -2,7 +2,8 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { importChanges, planImport } from "./import-work.ts";
 import { apply, noWork, type Answer, type Done, type Version, type Work } from "./work.ts";
-import { readWorkFile, writeWorkFile } from "./work-file.ts";
+import { readWorkFile } from "./work-file.ts";
+import { writeWorkFile } from "./write-work-file.ts";
 
 let ids = 0;
 const newId = () => `new ${++ids}`;

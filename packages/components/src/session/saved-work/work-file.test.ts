@@ -4,7 +4,8 @@ import { describe, expect, test } from "vitest";
 import { studentNameIn } from "./student-name.ts";
 import { triesIn } from "./tries.ts";
 import { noWork, type Json, type Work } from "./work.ts";
-import { readWorkFile, writeWorkFile } from "./work-file.ts";
+import { readWorkFile } from "./work-file.ts";
+import { writeWorkFile } from "./write-work-file.ts";
 
 const work: Work = {
   edits: [

@@ -1,10 +1,8 @@
-/** All saved work as one JSON file with a format name and a version. */
+/** Reads an export of saved work. */
 import { isRecord, restoreMessages, translator } from "@lightcone/base";
 import { courseId } from "./may-have-work.ts";
-import type { Answer, Done, Version, Work, Json } from "./work.ts";
-
-export const format = "lightcone-saved-work";
-export const version = 1;
+import type { Answer, Done, Version, Json } from "./work.ts";
+import { format, version } from "./write-work-file.ts";
 
 /** The content of a file. It has no version ids: they only matter within one browser's store. */
 export type WorkFile = {
@@ -12,13 +10,6 @@ export type WorkFile = {
   readonly answers: readonly Answer[];
   readonly progress: readonly Done[];
 };
-
-export function writeWorkFile(work: Work, exportedAt: Date, course = courseId): string {
-  const edits = work.edits.map(({ id: _, ...edit }) => edit);
-  const { answers, progress } = work;
-  const file = { format, version, course, exportedAt: exportedAt.toISOString(), edits, answers, progress };
-  return `${JSON.stringify(file, null, 2)}\n`;
-}
 
 export type Refused = {
   readonly problems: readonly string[];

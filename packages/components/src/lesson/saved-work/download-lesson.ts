@@ -1,25 +1,8 @@
 import type { EntryPoints } from "../../session/entry-points/entry-points.ts";
 import { offerFile } from "../../ui/offer-file.ts";
-import { postponeReminder } from "../../session/saved-work/copies.ts";
-import { studentNameIn } from "../../session/saved-work/student-name.ts";
-import type { Work } from "../../session/saved-work/work.ts";
-import { writeWorkFile } from "../../session/saved-work/work-file.ts";
 import { sourcesSeenBy } from "../../session/environment.ts";
 import type { LessonSession } from "../../session/session.ts";
 import { load } from "../../session/loading/loader.ts";
-
-/** Downloads all saved work as one file. */
-export async function exportWork(everything: () => Promise<Work>): Promise<void> {
-  const now = new Date();
-  const work = await everything();
-  const student =
-    studentNameIn(work.answers)
-      .slice(0, 50)
-      .match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
-  const name = ["lightcone-saved-work", now.toISOString().slice(0, 10), ...student].join("-");
-  offerFile(`${name}.json`, writeWorkFile(work, now), "application/json");
-  postponeReminder(now.getTime());
-}
 
 /** Downloads the lesson, with the reader's changes, as a TypeScript project with the sources of the modules that it imports. */
 export async function downloadLesson(
