@@ -115,6 +115,7 @@ async function firstAttack(reader: Reader): Promise<Figures> {
       await cell.evaluate((element) => stopwatch.expectRun(element));
       await cell.locator(".lc-run").tap();
       await waitMs(page);
+      await page.waitForTimeout(readingMs); // the page is still scrolling to the result
       await page.waitForFunction(() => stopwatch.focusEditor());
       await paste(reader, `${source} // 2`);
       await cell.locator(".lc-attack").scrollIntoViewIfNeeded();
