@@ -98,7 +98,7 @@ test("a reference version and a file replace no work, in any tab", async ({ cour
   await other.goto(page.url());
   await editorOf(page).fill("// my first try");
   await page.keyboard.press("ControlOrMeta+S");
-  await expect(page.locator(".lc-pane-foot .lc-status")).toHaveText("Saved");
+  await expect(page.locator(".lc-pane-foot .lc-status:visible")).toHaveText("Saved");
   await button(page, "Stuck?").click();
   await button(page, "Use: The reference solution of stage 1").click();
   await expect(editorOf(other)).toHaveValue(/onRequest/);

@@ -14,9 +14,11 @@ export function SavedMark({ id }: { readonly id: string }) {
   const authoring = useContext(AuthoringContext);
   const work = cells[id]!;
   if (isEmbedded || authoring !== null || !isEdited(work)) return null;
+  // The word keeps its room. A tap on Check saves the code, and a bar that wrapped then would move the button away from the finger.
+  const visibility = storageTrouble === null && work.isUnsaved ? "hidden" : undefined;
   return (
-    <span className="lc-status" title={t("staysHere")}>
-      {storageTrouble === null ? !work.isUnsaved && t.node("saved") : t.node("notSaved")}
+    <span className="lc-status" title={t("staysHere")} style={{ visibility }}>
+      {t.node(storageTrouble === null ? "saved" : "notSaved")}
     </span>
   );
 }
