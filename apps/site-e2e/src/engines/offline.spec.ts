@@ -9,20 +9,24 @@ test("a lesson that was only read works after a new version, and after the serve
 }) => {
   const host = await openHost();
   const tab = new Tab(driver, host.url);
-  const isStored = () => tab.count("script[data-offline][data-state=stored]").toBe(1);
+  // The long limit stretches every timer of one second, also the one after which WebKit stores a page. So it comes afterwards.
+  const isStored = async () => {
+    await tab.count("script[data-offline][data-state=stored]").toBe(1);
+    await tab.settle();
+  };
   const editAndRun = async (number: number) => {
     await tab.enter("timeouts", `import { ping } from "lightcone/protocols/ping"; typeof ping + ${number};`);
     await tab.output("timeouts").toContain(`function${number}`);
   };
   try {
     for (const path of ["lessons/first-run/", "lessons/system-models/"]) {
-      await tab.open(path);
+      await driver.open(host.url + path);
       await isStored();
     }
     // The host no longer has Monaco, so the light editor opens.
     await host.publish("three networks", "other networks");
     await editAndRun(1);
-    await tab.reload();
+    await driver.reload();
     await tab.text("main").toContain("other networks");
     await isStored();
 

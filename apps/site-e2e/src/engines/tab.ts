@@ -28,7 +28,7 @@ export class Tab {
     await this.settle();
   }
 
-  private async settle(): Promise<void> {
+  async settle(): Promise<void> {
     await this.setTimeLimit("long");
     await this.count(".lc-run:enabled").toBeGreaterThan(0);
   }
