@@ -205,7 +205,8 @@ test("Stop, an edit and a move end a search, and a broken edit begins none", asy
   const game = await open(course, "loss");
   const code = course.cell("courier");
   await attack(code, "number = 1", "number = ;");
-  await expect(course.resultOf("loss").failure).toBeVisible();
+  await expect(code.locator.locator(".lc-result .lc-failure:visible")).toContainText("Unexpected");
+  await expect(rowOf(game)).toHaveText("", { useInnerText: true });
   await attack(code, "number = ;", "number = 3");
   for (const interrupt of [
     () => game.button("Stop").click(),

@@ -18,13 +18,13 @@ test("prints and exceptions lead to their events, in a run and in a check", asyn
   const first = course.cell("timeouts");
   const second = course.cell("after-gst");
   await first.write(protocol);
-  for (const [source, status] of [
-    ["simulate(ticker, alone)", /^failed at line 3/],
-    ["judge({ ticks: () => simulate(ticker, alone) })", "up to date"],
+  for (const [source, status, place] of [
+    ["simulate(ticker, alone)", /^failed at line 3/, "Thrown in onTimer.tick at node A"],
+    ["judge({ ticks: () => simulate(ticker, alone) })", "up to date", "At node A, onTimer.tick throws"],
   ] as const) {
     await second.write(imports + source);
     await second.run(status);
-    await expect(second.locator.locator(".lc-exception")).toContainText("onTimer.tick at node A");
+    await expect(second.locator.locator(".lc-output")).toContainText(place);
     await expect(second.locator.getByRole("list", { name: "Call stack" })).toContainText(
       "Called from line 6",
     );
