@@ -287,7 +287,7 @@ for (const [name, kind] of Object.entries(offeredFiles))
     await expect(usualNotice(page)).toHaveCount(0);
   });
 
-test("the export of saved work needs no download", async ({ course, network, page }) => {
+test("the export of saved work needs no download @quick", async ({ course, network, page }) => {
   await course.open();
   await expect(button(page, "Export all saved work")).toBeEnabled();
   network.cut(/./);

@@ -4,7 +4,7 @@ import { devices } from "./device.ts";
 
 test.use(devices.phone);
 
-test("saving moves no button of an exercise, however narrow its bar is", async ({ course, page }) => {
+test("saving moves no button of an exercise, however narrow its bar is @quick", async ({ course, page }) => {
   await page.clock.install();
   await course.open();
   const exercise = page.locator(".lc-exercise").first();

@@ -27,7 +27,7 @@ export type OnDemand<T> = {
   /** Null until it has arrived. */
   readonly now: () => T | null;
   readonly load: () => Promise<T>;
-  /** Loads it in advance, and ignores a failure: whoever needs it tries again, and tells the reader. */
+  /** Starts the download early. A failure is ignored, because the next `load` tries again. */
   readonly prefetch: () => void;
 };
 
