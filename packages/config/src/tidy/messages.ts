@@ -9,9 +9,9 @@ export function messageProblems(files: readonly File[]): string[] {
   return sources
     .filter(({ path }) => path.startsWith("packages/base/src/messages/"))
     .flatMap(({ path, text }) => {
-      if (!catalog.includes(`/${posix.basename(path)}"`))
-        return `${path} is not in the catalog: add it to catalog.ts.`;
       const area = /export const (\w+)/.exec(text)![1]!;
+      if (!new RegExp(`\\b${area}\\b`).test(catalog))
+        return `${path} is not in the catalog: add it to catalog.ts.`;
       // The translator of a composed area is passed around with the scene.
       const scopeOf = text.includes("isComposed: true") ? packageOf : folderOf;
       const folders = new Set(code.filter((file) => file.text.includes(area)).map(scopeOf));

@@ -1,15 +1,14 @@
 import { expect, test } from "vitest";
 import { catalog, forBrowser, placeholdersFor, placeholdersIn, translationFor } from "./catalog.ts";
-import { shippedLanguages } from "./shipped.ts";
 
 const shapeOf = (messages: object) =>
   Object.fromEntries(Object.entries(messages).map(([key, message]) => [key, placeholdersIn(message).sort()]));
 
 test.each(catalog)("every language has all keys of $name, with their placeholders", (area) => {
-  for (const tag of shippedLanguages) {
-    const advice = `Update \`${tag}\` in packages/lessons/src/translations/areas/${area.name}.ts`;
-    expect.soft(shapeOf(area[tag]), advice).toEqual(shapeOf(area.english));
-    for (const [key, message] of Object.entries(area[tag]))
+  for (const tag of ["de", "es"]) {
+    const advice = `Update packages/lessons/src/translations/${tag}.json`;
+    expect.soft(shapeOf(translationFor(tag).areas[area.name]), advice).toEqual(shapeOf(area.english));
+    for (const [key, message] of Object.entries(translationFor(tag).areas[area.name]))
       if (typeof message !== "string") expect(placeholdersFor(area.english[key]), key).toContain("{count}");
   }
 });

@@ -1,67 +1,100 @@
 /** All messages in all languages. No code in the browser may import this. */
-import { directionOf, isEnglish, type Message, type Translation, withAreas } from "@lightcone/base";
-import { answer } from "./areas/answer.ts";
-import { assignment } from "./areas/assignment.ts";
-import { backup } from "./areas/backup.ts";
-import { cell } from "./areas/cell.ts";
-import { drill } from "./areas/drill.ts";
-import { editing } from "./areas/editing.ts";
-import { embed } from "./areas/embed.ts";
-import { exam } from "./areas/exam.ts";
-import { exercise } from "./areas/exercise.ts";
-import { failure } from "./areas/failure.ts";
-import { feedback } from "./areas/feedback.ts";
-import { figure } from "./areas/figure.ts";
-import { game } from "./areas/game.ts";
-import { lab } from "./areas/lab.ts";
-import { navigation } from "./areas/navigation.ts";
-import { offline } from "./areas/offline.ts";
-import { player } from "./areas/player.ts";
-import { question } from "./areas/question.ts";
-import { receipt } from "./areas/receipt.ts";
-import { restore } from "./areas/restore.ts";
-import { review } from "./areas/review.ts";
-import { scene } from "./areas/scene.ts";
-import { shortcut } from "./areas/shortcut.ts";
-import { site } from "./areas/site.ts";
-import { slide } from "./areas/slide.ts";
-import { text } from "./areas/text.ts";
-import { verdict } from "./areas/verdict.ts";
-import { version } from "./areas/version.ts";
-import { work } from "./areas/work.ts";
-import { shippedLanguages } from "./shipped.ts";
+import {
+  type Area,
+  directionOf,
+  isEnglish,
+  type Message,
+  type Translation,
+  withAreas,
+  answerMessages,
+  assignmentMessages,
+  backupMessages,
+  cellMessages,
+  drillMessages,
+  editingMessages,
+  embedMessages,
+  examMessages,
+  exerciseMessages,
+  failureMessages,
+  feedbackMessages,
+  figureMessages,
+  gameMessages,
+  labMessages,
+  navigationMessages,
+  offlineMessages,
+  playerMessages,
+  questionMessages,
+  receiptMessages,
+  restoreMessages,
+  reviewMessages,
+  sceneMessages,
+  shortcutMessages,
+  siteMessages,
+  slideMessages,
+  textMessages,
+  verdictMessages,
+  versionMessages,
+  workMessages,
+} from "@lightcone/base";
+import german from "./de.json" with { type: "json" };
+import spanish from "./es.json" with { type: "json" };
 
-export const catalog = [
-  answer,
-  assignment,
-  backup,
-  cell,
-  drill,
-  editing,
-  embed,
-  exam,
-  exercise,
-  failure,
-  feedback,
-  figure,
-  game,
-  lab,
-  navigation,
-  offline,
-  player,
-  question,
-  receipt,
-  restore,
-  review,
-  scene,
-  shortcut,
-  site,
-  slide,
-  text,
-  verdict,
-  version,
-  work,
+export const catalog: readonly Area[] = [
+  answerMessages,
+  assignmentMessages,
+  backupMessages,
+  cellMessages,
+  drillMessages,
+  editingMessages,
+  embedMessages,
+  examMessages,
+  exerciseMessages,
+  failureMessages,
+  feedbackMessages,
+  figureMessages,
+  gameMessages,
+  labMessages,
+  navigationMessages,
+  offlineMessages,
+  playerMessages,
+  questionMessages,
+  receiptMessages,
+  restoreMessages,
+  reviewMessages,
+  sceneMessages,
+  shortcutMessages,
+  siteMessages,
+  slideMessages,
+  textMessages,
+  verdictMessages,
+  versionMessages,
+  workMessages,
 ];
+
+/** No code in the browser uses these areas, so pages do not contain them. */
+const serverAreas: readonly Area[] = [
+  answerMessages,
+  examMessages,
+  feedbackMessages,
+  offlineMessages,
+  siteMessages,
+  textMessages,
+];
+
+/** Messages by their full keys, such as "question.check". */
+export type Messages = Readonly<Record<string, Message>>;
+
+/** The translations that come with Lightcone. A language model wrote them. */
+const shipped: Readonly<Record<string, Messages>> = { ...german, ...spanish };
+
+function byArea(messages: Messages): Translation["areas"] {
+  const areas: Record<string, Record<string, Message>> = {};
+  for (const [fullKey, message] of Object.entries(messages)) {
+    const [area = "", key = ""] = fullKey.split(".");
+    (areas[area] ??= {})[key] = message;
+  }
+  return areas;
+}
 
 /** The messages of a course, by their language tags. */
 export type OwnTranslations = Readonly<Record<string, Translation["areas"]>>;
@@ -72,13 +105,13 @@ export const appliesTo = (general: string, tag: string): boolean =>
 
 /** A course's messages replace ours, and those for a longer tag replace those for a shorter one. */
 function mergedAreas(lang: string, own: OwnTranslations) {
-  const ours = shippedLanguages.find((tag) => appliesTo(tag, lang));
+  const ours = byArea(Object.entries(shipped).find(([tag]) => appliesTo(tag, lang))?.[1] ?? {});
   const tags = Object.keys(own)
     .filter((tag) => appliesTo(tag, lang))
     .sort((a, b) => a.length - b.length);
   return catalog.map((area) => ({
     ...area,
-    messages: Object.assign({}, ours && area[ours], ...tags.map((tag) => own[tag]![area.name])),
+    messages: Object.assign({}, ours[area.name], ...tags.map((tag) => own[tag]![area.name])),
   }));
 }
 
@@ -110,7 +143,7 @@ export const forBrowser = (translation: Translation | undefined): Translation | 
   translation &&
   withAreas(
     translation,
-    catalog.filter(({ isForBrowser }) => isForBrowser),
+    catalog.filter((area) => !serverAreas.includes(area)),
   );
 
 export const formsOf = (message: Message): string[] =>
