@@ -41,7 +41,12 @@ import { tableBarWarnings } from "../diagnostics/table-bars.ts";
 
 export type LessonReading =
   | { readonly ok: true; readonly lesson: LessonIR }
-  | { readonly ok: false; readonly problems: readonly LessonProblem[] };
+  | {
+      readonly ok: false;
+      readonly problems: readonly LessonProblem[];
+      /** @internal The parts without mistakes, in which `check` looks for more. Never build, record or grade it. */
+      readonly partial?: LessonIR;
+    };
 
 export type LessonSource = {
   /** The path of the MDX file in messages, from the workspace's root. */
