@@ -6,7 +6,9 @@ import type { Corrections } from "./corrections/read.ts";
 import { isUnjudged, type JudgedTry } from "./drills/judge-drill.ts";
 import { doubtLines } from "./drills/words.ts";
 import { namesakes, type Row } from "./grade-rows.ts";
-import type { Filled } from "./gradebook/fill.ts";
+import { isWithheld, type Decision } from "./gradebook/decide.ts";
+import type { Gradebook } from "./gradebook/gradebook.ts";
+import { listDecisions, listNames, listUnmatched } from "./gradebook/upload-lists.ts";
 import type { Identities } from "./identities.ts";
 import type { GradedClass, Student } from "./judge-class.ts";
 import type { Mark } from "./marks.ts";
@@ -23,21 +25,21 @@ export type Outcome = {
   readonly rows: readonly Row[];
   readonly marks: readonly Mark[];
   readonly identities: Identities;
-  readonly filled: Filled | null;
+  readonly book: Gradebook | null;
+  readonly decisions: readonly Decision[];
   readonly corrections: Corrections;
   /** The rows of the corrections that were not applied. */
   readonly skipped: readonly string[];
   readonly hasPages: boolean;
   /** The pages in the folder of the feedback that this run has not written. */
   readonly oldPages: readonly string[];
-  /** The outputs that a person has changed, each with the file that was written instead. */
-  readonly spared: ReadonlyMap<string, string>;
+  /** The outputs that a person has changed, each with the file that was written instead, if any. */
+  readonly spared: ReadonlyMap<string, string | null>;
 };
 
 /** The lines of the list, with a heading for each kind. */
 export function attentionList(outcome: Outcome): string[] {
-  const { course, assignment, graded, rows, marks, identities, filled, corrections, skipped, spared } =
-    outcome;
+  const { course, assignment, graded, rows, marks, identities, book, corrections, skipped, spared } = outcome;
   const { students, subjects } = graded;
   const lists = {
     "Left as it is, because this command did not write what it now contains": sparedLines(
@@ -63,12 +65,9 @@ export function attentionList(outcome: Outcome): string[] {
       ([{ owner }, files]) => `${owner.name}: ${files}`,
     ),
     "Counted as one student because of the id in their names, but perhaps from several": mixed(students),
-    "Not matched with a row of the gradebook": filled?.unmatched ?? [],
-    "In the gradebook without a file, and left unchanged": marks
-      .filter(({ isAbsent, points }) => isAbsent && points === null)
-      .map(fullName),
-    "Already marked in the gradebook": filled?.occupied ?? [],
-    "Proofread these comments, in which the points were updated among a tutor's edits": filled?.merged ?? [],
+    "Not matched with a row of the gradebook": book ? listUnmatched(book, marks, graded.possible) : [],
+    ...(book && listDecisions(book, outcome.decisions)),
+    "Their feedback page shows points that the upload leaves out": listNames(withheldOnPages(outcome)),
     "Late, with no points deducted": marks.flatMap((mark) => lateLines(mark, marks, assignment !== null)),
     "Counted as in time, because this command can read no time in the names of the files or in a worksheet of Moodle":
       withoutTime(students),
@@ -128,17 +127,27 @@ function unknownStatuses(marks: readonly Mark[]): string[] {
 }
 
 /** A comment arrives in the worksheet, or in the page that is named like the student's own file. */
-function undelivered({ marks, filled, hasPages }: Outcome): Mark[] {
+function undelivered({ marks, decisions, hasPages }: Outcome): Mark[] {
+  const commented = new Set(decisions.filter(({ comment }) => comment).map(({ row }) => row));
   return marks.filter(
     ({ row, student, corrected }) =>
-      row && corrected?.comments.length && !filled?.commented.has(row) && !(student && hasPages),
+      row && corrected?.comments.length && !commented.has(row) && !(student && hasPages),
   );
 }
 
-function sparedLines(spared: ReadonlyMap<string, string>, corrections: string): string[] {
+function withheldOnPages({ marks, decisions, hasPages }: Outcome): Decision[] {
+  const readers = new Set(marks.filter(({ student, group }) => student ?? group).map(({ row }) => row));
+  return decisions.filter((decision) => hasPages && isWithheld(decision) && readers.has(decision.row));
+}
+
+function sparedLines(spared: Outcome["spared"], corrections: string): string[] {
   if (spared.size === 0) return [];
   return [
-    ...[...spared].map(([name, used]) => `${name}: today's version is ${used}.`),
+    ...[...spared].map(([name, used]) =>
+      used === null
+        ? `${name}: it is out of date, so do not upload it.`
+        : `${name}: today's version is ${used}.`,
+    ),
     `Put your own marks and comments into ${corrections}, which every run applies. Then delete the old file.`,
     "That table begins with the line: assignment,student,points,comment",
   ];

@@ -8,12 +8,12 @@ import { applyCorrections } from "./corrections/apply.ts";
 import { readCorrections } from "./corrections/read.ts";
 import { csvOf } from "./csv.ts";
 import { columns, gradeRows, markRows, results, type Row } from "./grade-rows.ts";
-import { fillGradebook } from "./gradebook/fill.ts";
-import { gradingTimes } from "./gradebook/gradebook.ts";
+import { decideRows, type Decision } from "./gradebook/decide.ts";
+import { writeUpload } from "./gradebook/write-upload.ts";
 import { identitiesOf } from "./identities.ts";
-import { checkOutputs, chooseAssignment, copyOf, openGradebook, readClass } from "./inputs.ts";
+import { checkOutputs, chooseAssignment, openGradebook, readClass } from "./inputs.ts";
 import { judgeClass } from "./judge-class.ts";
-import { marksOf } from "./marks.ts";
+import { marksOf, type Mark } from "./marks.ts";
 import { openOutputs } from "./outputs.ts";
 import { counted } from "./sentence.ts";
 import { loaded, openRun } from "./subjects.ts";
@@ -31,7 +31,8 @@ async function gradeClass(command: GradeCommand, given: CommandContext): Promise
   given.onProgress?.("Reading the files");
   const files = await readClass(command, cwd);
   await checkOutputs(command, cwd);
-  const book = await openGradebook(command, cwd);
+  const download = await openGradebook(command, cwd);
+  const book = download?.book ?? null;
   const reader = openCourseAt(given.course, given);
   const course = loaded(await reader.course());
   const assignment = chooseAssignment(command, course, files);
@@ -58,38 +59,24 @@ async function gradeClass(command: GradeCommand, given: CommandContext): Promise
   }
 
   const t = translator(feedbackMessages, course.translation);
-  const filled =
-    book &&
-    fillGradebook(
-      book,
-      marks,
-      possible,
-      (mark) => (gradebook?.writesComments ? commentLines(mark, graded, t) : []),
-      t,
-    );
   const say = (line: string) => print(`${line.replace(/\p{Cc}/gu, " ")}\n`);
   const outputs = openOutputs(cwd);
+  let decisions: readonly Decision[] = [];
   let oldPages: readonly string[] = [];
   // Without the byte order mark, Excel misreads accents.
   const writeTable = (file: string, text: string) => outputs.write(file, `\uFEFF${text}`);
   try {
     say(`${out ? await writeTable(out, table) : "The class"} has ${totals(rows)}.`);
     if (assignment) say(`The assignment "${assignment.id}" has ${counted(possible, "point")}.`);
-    if (filled && gradebook) {
-      const file = await outputs.write(copyOf(gradebook.file), filled.bytes);
-      const isScaled = ![0, possible].includes(book.possible);
-      const scale = isScaled ? `, scaled to the column's ${counted(book.possible, "point")}` : "";
-      const comments = filled.commented.size > 0 ? ` and ${counted(filled.commented.size, "comment")}` : "";
-      say(`${file} has ${counted(filled.count, "mark")}${comments} for ${book.platform}${scale}.`);
-      if (outputs.hasSeenLater(file, gradingTimes(book, assignment!.id)))
-        say(
-          `Warning: ${gradebook.file} is older than a worksheet that you have graded before. Uploading ${file} could undo later marks and comments, so download a new worksheet, and grade again.`,
-        );
-      if (gradebook.column === undefined) say(`The marks are in the column "${book.column}".`);
-      if (gradebook.writesComments && book.students.every((row) => book.commentFor(row) === null))
-        say(
-          `It has no comments, because only Moodle's worksheet takes them, in its column "Feedback comments".`,
-        );
+    if (download) {
+      const commentOn = (mark: Mark) => (gradebook?.writesComments ? commentLines(mark, graded, t) : []);
+      const planned = decideRows(download.book, marks, possible, commentOn, t);
+      decisions = await writeUpload(download, planned, {
+        assignment: assignment!.id,
+        possible,
+        outputs,
+        say,
+      });
     }
     if (marksFile) {
       const file = await writeTable(
@@ -119,14 +106,15 @@ async function gradeClass(command: GradeCommand, given: CommandContext): Promise
     rows,
     marks,
     identities,
-    filled,
+    book,
+    decisions,
     corrections,
     skipped,
     spared,
     hasPages: feedback !== undefined,
     oldPages,
   }).forEach(say);
-  const isIncomplete = (filled?.unmatched.length ?? 0) + skipped.length + spared.size > 0;
+  const isIncomplete = marks.some(({ whyUnmatched }) => whyUnmatched) || skipped.length + spared.size > 0;
   return statusOf(rows) || (isIncomplete ? 2 : 0);
 }
 

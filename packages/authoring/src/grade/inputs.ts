@@ -7,6 +7,7 @@ import type { GradeCommand } from "../commands.ts";
 import { correctionsPath } from "./corrections/read.ts";
 import { readGradebook, type Gradebook } from "./gradebook/gradebook.ts";
 import { isCode } from "./judge-class.ts";
+import { findOrigin } from "./outputs.ts";
 import { Refusal } from "./refusal.ts";
 import { findAssignment } from "./subjects.ts";
 import { assignmentOf, isReceipt, readHandedIn, type HandedIn } from "./submissions/handed-in.ts";
@@ -33,9 +34,47 @@ export async function readClass({ path }: GradeCommand, cwd: string): Promise<Ha
   );
 }
 
-export async function openGradebook({ gradebook }: GradeCommand, cwd: string): Promise<Gradebook | null> {
-  if (gradebook === undefined) return null;
-  const path = resolve(cwd, gradebook.file);
+/** The platform's table. */
+export type Download = {
+  readonly request: NonNullable<GradeCommand["gradebook"]>;
+  /** The file that was read. */
+  readonly file: string;
+  readonly bytes: Buffer;
+  readonly book: Gradebook;
+  /** A sentence for the instructor if the request names one of our uploads. */
+  readonly notice?: string;
+};
+
+/** One of our uploads lacks rows and columns, so it stands for the download that it was made from. */
+export async function openGradebook(
+  { gradebook: request }: GradeCommand,
+  cwd: string,
+): Promise<Download | null> {
+  if (request === undefined) return null;
+  const { file } = request;
+  const path = resolve(cwd, file);
+  const original = file.replace(/(-graded(-new(-\d+)?)?)+(?=(\.[^./\\]*)?$)/, "");
+  const mayBeUpload = original !== file && (await statOf(path))?.isFile();
+  const origin = mayBeUpload ? await findOrigin(path, await readFile(path)) : "unknown";
+  if (origin === "unknown") return readDownload(file, request, cwd);
+  if (origin === "ours" && (await statOf(resolve(cwd, original)))) {
+    const notice = `${file} is an earlier upload, so ${original} was read instead.`;
+    return { ...(await readDownload(original, request, cwd)), notice };
+  }
+  // Up to release 1.2.0, an upload was a whole table.
+  const download = await readDownload(file, request, cwd).catch((error: unknown) => {
+    if (!(error instanceof Refusal)) throw error;
+  });
+  if (!download?.book.possible)
+    throw new Refusal(
+      `${file} is an earlier upload, which lacks parts of the platform's table. Give --gradebook a new download, and put your own marks into corrections.csv.`,
+    );
+  const notice = `Warning: ${file} is an earlier upload, and its marks are taken to be in the gradebook. Use a new download instead.`;
+  return { ...download, notice };
+}
+
+async function readDownload(file: string, request: Download["request"], cwd: string): Promise<Download> {
+  const path = resolve(cwd, file);
   try {
     const found = await statOf(path);
     if (!found?.isFile()) throw new Refusal("there is no such file.");
@@ -43,23 +82,26 @@ export async function openGradebook({ gradebook }: GradeCommand, cwd: string): P
       throw new Refusal(
         `it has more than ${mostTableBytes / 1e6} MB. Export only the column of this assignment.`,
       );
-    return readGradebook(await readFile(path), gradebook.column);
+    const bytes = await readFile(path);
+    return { request, file, bytes, book: readGradebook(bytes, request.column) };
   } catch (error) {
-    throw error instanceof Refusal ? new Refusal(`${gradebook.file}: ${error.message}`) : error;
+    throw error instanceof Refusal ? new Refusal(`${file}: ${error.message}`) : error;
   }
 }
 
-/** The name of a gradebook's filled copy. */
-export const copyOf = (file: string): string =>
+/** The name of the upload for a downloaded table. */
+export const uploadName = (file: string): string =>
   `${file.slice(0, file.length - extname(file).length)}-graded${extname(file)}`;
 
 /** No output may replace an input or another output, or be taken for a student's work in the next call. */
 export async function checkOutputs({ path, out, marks, feedback, gradebook }: GradeCommand, cwd: string) {
   const real = (name: string) => realpath(resolve(cwd, name)).catch(() => resolve(cwd, name));
   const taken = await Promise.all(
-    [path, correctionsPath(path, cwd), ...(gradebook ? [gradebook.file, copyOf(gradebook.file)] : [])].map(
-      real,
-    ),
+    [
+      path,
+      correctionsPath(path, cwd),
+      ...(gradebook ? [gradebook.file, uploadName(gradebook.file)] : []),
+    ].map(real),
   );
   for (const [option, name] of Object.entries({ out, marks, feedback })) {
     if (!name) continue;

@@ -1,7 +1,7 @@
 /** Writes the files of `grade`, but never over one that a person has changed. A hidden file beside them has their hashes. */
 import { createHash } from "node:crypto";
-import { readFile, stat, writeFile } from "node:fs/promises";
-import { dirname, extname, join, relative, resolve, sep } from "node:path";
+import { readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
+import { basename, dirname, extname, join, relative, resolve, sep } from "node:path";
 import { z } from "zod";
 
 export type Outputs = {
@@ -10,37 +10,62 @@ export type Outputs = {
    * @param hashesIn The folder for the hashes, if it is not the file's own.
    */
   write(name: string, content: string | Uint8Array, hashesIn?: string): Promise<string>;
-  /** The changed files, each with the file that was written instead. */
-  readonly spared: ReadonlyMap<string, string>;
-  /** Remembers the times of the input behind a written file. Returns whether a run in its folder has had a later time for some key. */
-  hasSeenLater(name: string, times: ReadonlyMap<string, string>): boolean;
+  /** Removes the file and its versions with "-new", except `current` and those that a person has changed. Returns their names. */
+  removeVersions(name: string, current: string | null): Promise<string[]>;
+  /** The changed files, each with the file that was written instead, or null if there is none. */
+  readonly spared: ReadonlyMap<string, string | null>;
+  /** Remembers the times of the input behind a file. Returns the keys for which a run in its folder has had a later time. */
+  recordTimes(name: string, times: ReadonlyMap<string, string>): Promise<Set<string>>;
+  /** Remembers the upload for a download. Returns whether an earlier run has made a different one from it. */
+  recordUpload(name: string, download: Uint8Array, upload: string | Uint8Array): Promise<boolean>;
   /** Saves the hashes and times. */
   close(): Promise<void>;
 };
 
 const ledgerName = ".lightcone-graded.json";
 const texts = z.record(z.string(), z.string());
-const ledgerSchema = z.object({ version: z.literal(1), hashes: texts, times: texts.default({}) });
+const ledgerSchema = z.object({
+  version: z.literal(1),
+  hashes: texts,
+  times: texts.default({}),
+  uploads: texts.default({}),
+});
 
-type Ledger = Readonly<Record<"hashes" | "times", Map<string, string>>>;
+type Ledger = Readonly<Record<"hashes" | "times" | "uploads", Map<string, string>>>;
 
 const hashOf = (content: string | Uint8Array) => createHash("sha256").update(content).digest("hex");
 
 /** Without a readable ledger, every file counts as changed. */
 async function readLedger(folder: string): Promise<Ledger> {
   try {
-    const { hashes, times } = ledgerSchema.parse(
+    const { hashes, times, uploads } = ledgerSchema.parse(
       JSON.parse(await readFile(join(folder, ledgerName), "utf8")),
     );
-    return { hashes: new Map(Object.entries(hashes)), times: new Map(Object.entries(times)) };
+    return {
+      hashes: new Map(Object.entries(hashes)),
+      times: new Map(Object.entries(times)),
+      uploads: new Map(Object.entries(uploads)),
+    };
   } catch {
-    return { hashes: new Map(), times: new Map() };
+    return { hashes: new Map(), times: new Map(), uploads: new Map() };
   }
+}
+
+/** Whether `grade` has written this file, and whether it still has that content. */
+export async function findOrigin(path: string, content: Uint8Array): Promise<"ours" | "edited" | "unknown"> {
+  const hash = (await readLedger(dirname(path))).hashes.get(basename(path));
+  if (hash === undefined) return "unknown";
+  return hash === hashOf(content) ? "ours" : "edited";
 }
 
 export function openOutputs(cwd: string): Outputs {
   const ledgers = new Map<string, Ledger>();
-  const spared = new Map<string, string>();
+  const spared = new Map<string, string | null>();
+
+  async function openLedger(folder: string): Promise<Ledger> {
+    if (!ledgers.has(folder)) ledgers.set(folder, await readLedger(folder));
+    return ledgers.get(folder)!;
+  }
 
   async function tryToWrite(path: string, content: string | Uint8Array, folder: string): Promise<boolean> {
     const found = await stat(path).catch(() => null);
@@ -48,13 +73,12 @@ export function openOutputs(cwd: string): Outputs {
       await writeFile(path, content); // a stream has nothing to lose
       return true;
     }
-    const ledger = ledgers.get(folder) ?? (await readLedger(folder));
+    const ledger = await openLedger(folder);
     const key = relative(folder, path).replaceAll(sep, "/");
     const harmless = [ledger.hashes.get(key), hashOf(content), hashOf("")];
     if (found !== null && !harmless.includes(hashOf(await readFile(path)))) return false;
     await writeFile(path, content);
     ledger.hashes.set(key, hashOf(content));
-    ledgers.set(folder, ledger);
     return true;
   }
 
@@ -69,20 +93,51 @@ export function openOutputs(cwd: string): Outputs {
       if (used !== name) spared.set(name, used);
       return used;
     },
-    hasSeenLater(name, times) {
-      const seen = ledgers.get(resolve(cwd, dirname(name)))?.times;
-      const latest = (key: string) => seen?.get(key) ?? "";
-      for (const [key, time] of times) if (time > latest(key)) seen?.set(key, time);
-      return [...times].some(([key, time]) => time < latest(key));
+    async removeVersions(name, current) {
+      const folder = resolve(cwd, dirname(name));
+      const { hashes } = await openLedger(folder);
+      const removed: string[] = [];
+      for (const entry of await readdir(folder, { withFileTypes: true })) {
+        const isVersion = entry.name.replace(/-new(-\d+)?(?=(\.[^.]*)?$)/, "") === basename(name);
+        const version = name.slice(0, -basename(name).length) + entry.name;
+        if (!entry.isFile() || !isVersion || version === current) continue;
+        const path = join(folder, entry.name);
+        if (hashes.get(entry.name) === hashOf(await readFile(path))) {
+          await rm(path);
+          hashes.delete(entry.name);
+          removed.push(version);
+        } else if (current === null) spared.set(version, null);
+      }
+      return removed;
+    },
+    async recordTimes(name, times) {
+      const seen = (await openLedger(resolve(cwd, dirname(name)))).times;
+      const outdated = new Set<string>();
+      for (const [key, time] of times) {
+        if (time < (seen.get(key) ?? "")) outdated.add(key);
+        else if (time !== "") seen.set(key, time);
+      }
+      return outdated;
+    },
+    async recordUpload(name, download, upload) {
+      const { uploads } = await openLedger(resolve(cwd, dirname(name)));
+      const key = hashOf(download);
+      const earlier = uploads.get(key);
+      const isRevised = earlier !== undefined && earlier !== hashOf(upload);
+      // Once there are two results, the instructor may have uploaded either.
+      if (isRevised) uploads.set(key, "several");
+      else if (upload.length > 0) uploads.set(key, hashOf(upload));
+      return isRevised;
     },
     async close() {
-      for (const [folder, { hashes, times }] of ledgers)
+      for (const [folder, { hashes, times, uploads }] of ledgers)
         await writeFile(
           join(folder, ledgerName),
           JSON.stringify({
             version: 1,
             hashes: Object.fromEntries(hashes),
             times: Object.fromEntries(times),
+            uploads: Object.fromEntries(uploads),
           }),
         );
     },

@@ -39,7 +39,7 @@ export function withFeedback(
   const closing = mark === null ? "(" : `(${label}${mark}, `;
   const checksum = checksumOf(opening + lines.join("") + closing);
 
-  const text = decodeEntities(cell.replace(/<\/?p>/g, "\n"));
+  const text = plainText(cell);
   const edited = [...text.matchAll(ownPart(opening))]
     .map(({ groups }) => groups!)
     .filter((part) => checksumOf(part["text"]!) !== part["checksum"]);
@@ -50,6 +50,25 @@ export function withFeedback(
   const all = [...outside, `${opening} ${first}`, ...others, `${closing}ref. ${checksum})`];
   return { html: all.map((line) => `<p>${asHtml(line, cell)}</p>`).join(""), isMerged };
 }
+
+/** Whether both comments got the same passage from us, whatever a tutor has done to them since. */
+export function isSameFeedback(cell: string, other: string, t: Wording): boolean {
+  const checksums = (each: string) =>
+    findOwnParts(each, t)
+      .map((part) => part["checksum"])
+      .join();
+  return checksums(cell) === checksums(other);
+}
+
+export const hasTutorText = (cell: string, t: Wording): boolean =>
+  plainText(cell)
+    .replace(ownPart(openingIn(t)), "")
+    .trim() !== "" || findOwnParts(cell, t).some((part) => checksumOf(part["text"]!) !== part["checksum"]);
+
+const findOwnParts = (cell: string, t: Wording) =>
+  [...plainText(cell).matchAll(ownPart(openingIn(t)))].map(({ groups }) => groups!);
+
+const plainText = (cell: string) => decodeEntities(cell.replace(/<\/?p>/g, "\n"));
 
 /** Moodle exports the end of a paragraph as three spaces. */
 const paragraphsOf = (text: string) => text.split(/[\r\n]| {3}/).flatMap((line) => line.trim() || []);
@@ -85,11 +104,11 @@ const checksumOf = (text: string) =>
 
 /**
  * Only ASCII and the characters of the old cell are sure to fit the file's encoding. Some spreadsheets begin a cell after a
- * semicolon, so no formula may follow one.
+ * semicolon, so no formula may follow one. PHP's reader of CSV takes a backslash before a quote for an escape.
  */
 const asHtml = (text: string, cell: string) =>
   text
-    .replace(/[&<>\t]/g, entityOf)
+    .replace(/[&<>\t\\]/g, entityOf)
     .replace(/[^ -~]/gu, (character) => (cell.includes(character) ? character : entityOf(character)))
     .replace(/(?<=;)(\s*[=+\-@])+/g, (signs) => signs.replace(/\S/g, entityOf));
 

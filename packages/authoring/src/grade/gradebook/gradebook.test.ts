@@ -1,45 +1,53 @@
+import { parse } from "csv-parse/sync";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { marksOf } from "../marks.ts";
 import { ownersOf } from "../submissions/owners.ts";
-import { fillGradebook } from "./fill.ts";
+import { decideRows } from "./decide.ts";
 import { readGradebook } from "./gradebook.ts";
-import { readSheet } from "./sheet.ts";
+import { formatUpload } from "./upload-file.ts";
+import { listUnmatched } from "./upload-lists.ts";
 
 const encodings = [
   (text) => Buffer.from(text),
-  (text) => Buffer.from(`\uFEFF${text.replaceAll("\n", "\r\n")}\r\n`),
+  (text) => Buffer.from(`\uFEFF${text.replaceAll("\n", "\r\n")}`),
   (text) => Buffer.from(`\uFEFF${text}`, "utf16le"),
   (text) => Buffer.from(`\uFEFF${text}`, "utf16le").swap16(),
   (text) => Buffer.from(text, "latin1"),
 ];
 
-/** Checks in every encoding that exactly the cells `{BEFORE>AFTER}` change. The points of each file are out of 10. */
-function fills(lines: readonly string[], column: string, points: Record<string, number | null>) {
+/** Checks in every encoding that the table leads to exactly the lines of `upload`. The points of each file are out of 10. */
+function fills(
+  lines: readonly string[],
+  column: string,
+  points: Record<string, number | null>,
+  upload: readonly string[] = [],
+) {
   const owners = ownersOf(
     Object.keys(points).map((file) => ({ file, typed: "", answered: ["a"], heading: "" })),
   );
   const students = Object.values(points).map((points, index) => ({ owner: owners[index], points }));
-  const [before, after] = ["$1", "$2"].map((side) => lines.join("\n").replace(/\{(.*?)>(.*?)\}/g, side));
   return encodings.map((encode) => {
-    const book = readGradebook(encode(before), column);
+    const book = readGradebook(encode(lines.join("\n")), column);
     const marks = marksOf(students, book);
-    const filled = fillGradebook(book, marks, 10);
-    expect(Buffer.from(filled.bytes).toString("latin1")).toBe(encode(after).toString("latin1"));
-    return { ...filled, absent: marks.filter(({ isAbsent }) => isAbsent).map(({ id }) => id) };
+    const decisions = decideRows(book, marks, 10);
+    expect(formatUpload(book, decisions)?.toString("latin1")).toBe(
+      upload.length > 0 ? encode(`${upload.join("\n")}\n`).toString("latin1") : undefined,
+    );
+    return { outcomes: decisions.map(({ outcome }) => outcome), unmatched: listUnmatched(book, marks, 10) };
   })[0];
 }
 
 describe("Canvas", () => {
   const header = "Student,ID,SIS User ID,SIS Login ID,Section,Quiz (7),HW (8),Current Score";
 
-  test("ids decide, and excused students stay excused", () => {
+  test("ids decide, excused students stay excused, and no other marks go back", () => {
     const table = [
       header,
       ",,,,,,Manual Posting,",
       "    Points Possible,,,,,5.00,10.00,(read only)",
-      '"Li, Wei",1,007,a,"A\nand B",4.00,{>7.5},80.00',
-      '"Li, Wei",2,1,b,A,,{3.00>0},',
+      '"Li, Wei",1,007,a,"A\nand B",4.00,,80.00',
+      '"Li, Wei",2,1,b,A,,3.00,',
       '"=""=Zoë""",3,,c,A,,EX,',
       '"Other, Section",4,,d,A,,N/A,',
       '"Broken, File",5,,e,A,,,',
@@ -54,24 +62,25 @@ describe("Canvas", () => {
       nofile_66_9_r: 2,
       anon_abcde_9_r: 3,
     };
-    expect(fills(table, "hw", points)).toMatchObject({
-      absent: ["6"],
+    const upload = [
+      "Student,ID,SIS User ID,SIS Login ID,Section,HW (8)",
+      '"Li, Wei",1,007,a,"A and B",7.5',
+      '"Li, Wei",2,1,b,A,0',
+    ];
+    expect(fills(table, "hw", points, upload)).toMatchObject({
+      outcomes: ["new", "new", "hasText", "hasText", "notJudged", "noFile"],
       unmatched: ["nofile (66), mark 2: no row has this id.", expect.stringContaining("no anonymous ids")],
-      occupied: [
-        "Li, Wei (2) had 3.00 and now has 0.",
-        expect.stringContaining('keeps "EX"'),
-        expect.stringContaining('keeps "N/A"'),
-      ],
     });
   });
 
   test("semicolons, decimal commas, thousands, split names and short rows", () => {
-    const table = [
-      "LastName;FirstName;ID;Section;A (1);HW (8)",
-      "Punkte;;;;1,00;1.005,00",
-      "Li;Wei;1,0;A{>;;753,75}",
-    ];
-    expect(fills(table, "HW (8)", { liwei_1_9_r: 7.5 }).count).toBe(1);
+    const table = ["LastName;FirstName;ID;Section;A (1);HW (8)", "Punkte;;;;1,00;1.005,00", "Li;Wei;1,0;A"];
+    expect(
+      fills(table, "HW (8)", { liwei_1_9_r: 7.5 }, [
+        "LastName;FirstName;ID;Section;HW (8)",
+        "Li;Wei;1,0;A;753,75",
+      ]).outcomes,
+    ).toEqual(["new"]);
   });
 
   test("the number of another platform matches no row", () => {
@@ -100,30 +109,46 @@ describe("Moodle", () => {
   test("a translated worksheet gets decimal commas, and a group is not taken for the participant with its number", () => {
     const table = [
       'ID,"Vollständiger Name",ID-Nummer,Status,Bewertung,Bestwertung,"Bewertung kann geändert werden","Zuletzt geändert (Bewertung)"',
-      `Teilnehmer/in501,"Zoë O'Neil",502,Abgegeben,{>"72,5"},"100,00",Ja,-`,
+      `Teilnehmer/in501,"Zoë O'Neil",502,Abgegeben,,"100,00",Ja,-`,
       'Teilnehmer/in502,"Bo Li",501,Abgegeben,,"100,00",Ja,-',
     ];
     const points = {
       "ONeil Zoë_501_assignsubmission_file/r": 7.25,
       "Gruppe A_502_assignsubmission_file/r": 1,
     };
-    expect(fills(table, "Bewertung", points).unmatched).toEqual([expect.stringContaining("Gruppe A (502)")]);
+    const upload = [
+      'ID,"Vollständiger Name",Bewertung,"Zuletzt geändert (Bewertung)"',
+      `Teilnehmer/in501,"Zoë O'Neil","72,5",-`,
+    ];
+    expect(fills(table, "Bewertung", points, upload).unmatched).toEqual([
+      expect.stringContaining("Gruppe A (502)"),
+    ]);
   });
 
   test.each(["Not marked", "In review", "Released"])("a marking workflow adds a column, with %j", (state) => {
     const table = [
       "Identifier,Full name,Status,Grade,Maximum grade,Marking workflow state,Grade can be changed",
-      `Participant 503,Bo Li,Submitted,{>2.5},10.00,${state},Yes`,
+      `Participant 503,Bo Li,Submitted,,10.00,${state},Yes`,
     ];
-    expect(fills(table, "Grade", { "Bo Li_503_assignsubmission_file/r": 2.5 }).count).toBe(1);
+    expect(
+      fills(table, "Grade", { "Bo Li_503_assignsubmission_file/r": 2.5 }, [
+        "Identifier,Full name,Grade",
+        "Participant 503,Bo Li,2.5",
+      ]).outcomes,
+    ).toEqual(["new"]);
   });
 
   test("anonymous marking matches the participant's number", () => {
     const table = [
       "Identifier,Status,Grade,Maximum grade,Grade can be changed",
-      '"Participant 503",Submitted,{>2.5},10.00,Yes',
+      '"Participant 503",Submitted,,10.00,Yes',
     ];
-    expect(fills(table, "Grade", { "Participant_503_assignsubmission_file/r": 2.5 }).count).toBe(1);
+    expect(
+      fills(table, "Grade", { "Participant_503_assignsubmission_file/r": 2.5 }, [
+        "Identifier,Grade",
+        '"Participant 503",2.5',
+      ]).outcomes,
+    ).toEqual(["new"]);
     expect(() => fills(table, "Maximum grade", {})).toThrow('Write one of "Grade".');
   });
 });
@@ -137,9 +162,12 @@ test.each([
 ])("half of Moodle's maximum %s equals the mark %s", (maximum, before, after) => {
   const table = [
     "Identifier,Status,Grade,Maximum grade,Grade can be changed",
-    `Participant 3,Submitted,"{${before}>${after}}","${maximum}",Yes`,
+    `Participant 3,Submitted,"${before}","${maximum}",Yes`,
+    `Participant 4,Submitted,"","${maximum}",Yes`,
   ];
-  expect(fills(table, "Grade", { "Participant_3_assignsubmission_file/r": 5 }).occupied).toEqual([]);
+  const points = { "Participant_3_assignsubmission_file/r": 5, "Participant_4_assignsubmission_file/r": 5 };
+  const upload = ["Identifier,Grade", `Participant 4,"${after}"`];
+  expect(fills(table, "Grade", points, upload).outcomes).toEqual(["unchanged", "new"]);
 });
 
 test.each([
@@ -155,55 +183,54 @@ test.each([
 
 test("Blackboard matches usernames, unless an underscore allows two", () => {
   const table = [
-    '"Last Name"\t"First Name"\t"Username"\t"HW [Total Pts: 20 Score] |1672899"',
-    '"Li"\t"Zoë"\t"ZLi"\t"{Needs Grading>15}"',
+    '"Last Name"\t"First Name"\t"Username"\t"HW [Total Pts: 20 Score] |1672899"\t"Essay |7"',
+    '"Li"\t"Zoë"\t"ZLi"\t"Needs Grading"\t"3"',
     '"de Vries"\t"Jo"\t"de_vries"\t""',
     '"Vries"\t"Al"\t"vries"\t""',
   ];
+  const upload = [
+    '"Last Name"\t"First Name"\t"Username"\t"HW [Total Pts: 20 Score] |1672899"',
+    '"Li"\t"Zoë"\t"ZLi"\t"15"',
+  ];
   const file = (user) => `HW_1_${user}_attempt_2026-12-01-09-30-00_r`;
-  expect(fills(table, "HW", { [file("zli")]: 7.5, [file("de_vries")]: 1 }).unmatched).toEqual([
+  expect(fills(table, "HW", { [file("zli")]: 7.5, [file("de_vries")]: 1 }, upload).unmatched).toEqual([
     expect.stringContaining("could be de Vries, Jo (de_vries) or Vries, Al (vries)"),
   ]);
 });
 
 test("Brightspace matches only names that are unique in both files", () => {
   const table = [
-    "OrgDefinedId,Username,Last Name,First Name,HW Points Grade <Numeric MaxPoints:10 Weight:5>,End-of-Line Indicator",
-    "#2,#zoe,Ång,Zoë,{>9},#",
-    "#1,#wli1,Li,Wei,,#",
-    "#3,#wli2,Li,Wei,,#",
-    "#4,#bo,Ek,Bo,,#",
+    "OrgDefinedId,Username,Last Name,First Name,Essay Points Grade,HW Points Grade <Numeric MaxPoints:10 Weight:5>,End-of-Line Indicator",
+    "#2,#zoe,Ång,Zoë,4,,#",
+    "#1,#wli1,Li,Wei,,,#",
+    "#3,#wli2,Li,Wei,,,#",
+    "#4,#bo,Ek,Bo,,,#",
   ];
   const names = ["Zoë Ång", "Wei Li", "Bo Ek", "Bo Ek"];
   const points = Object.fromEntries(
     names.map((name, at) => [`${at + 1}-77 - ${name} - Dec 1, 2026 930 AM - r`, 9]),
   );
-  expect(fills(table, "HW", points).unmatched).toHaveLength(3);
+  const upload = [
+    "OrgDefinedId,Username,HW Points Grade <Numeric MaxPoints:10 Weight:5>,End-of-Line Indicator",
+    "#2,#zoe,9,#",
+  ];
+  const { outcomes, unmatched } = fills(table, "HW", points, upload);
+  expect(unmatched).toHaveLength(3);
+  expect(outcomes).toEqual(["new", "unclearOwner", "unclearOwner", "unclearOwner"]);
 });
 
-test("filling a cell changes no other byte, whatever the other cells contain", () => {
+test("each mark stays beside its student, whatever the other cells contain", () => {
   const text = fc.string({ unit: fc.constantFrom(...'a ,;\t"\n\ré=') });
-  const cell = fc.oneof(
-    fc.constantFrom("", " é ", "007"),
-    text.map((each) => `"${each.replaceAll('"', '""')}"`),
-  );
-  const table = fc.array(fc.tuple(cell, cell, cell), { minLength: 1 });
+  const header = ["Student", "ID", "Section", "HW (8)"];
   fc.assert(
-    fc.property(
-      table,
-      fc.nat(),
-      fc.constantFrom(1, 2),
-      fc.constantFrom(...",;\t"),
-      fc.constantFrom(...encodings),
-      (rows, any, column, delimiter, encode) => {
-        const bytesOf = (some) =>
-          encode([["a", "b", "c"], ...some].map((row) => row.join(delimiter)).join("\n"));
-        const at = any % rows.length;
-        const wanted = rows.with(at, rows[at].with(column, rows[at][column].startsWith('"') ? '"5"' : "5"));
-        expect(readSheet(bytesOf(rows)).filled([{ row: at + 1, column, text: "5" }])).toEqual(
-          bytesOf(wanted),
-        );
-      },
-    ),
+    fc.property(fc.array(text, { minLength: 1 }), fc.constantFrom(...",;\t"), (names, delimiter) => {
+      const rows = names.map((name, at) => [`"${name.replaceAll('"', '""')}"`, at + 1, "A", ""]);
+      const book = readGradebook(Buffer.from([header, ...rows].map((row) => row.join(delimiter)).join("\n")));
+      const marks = book.students.map((row, at) => ({ row, points: at }));
+      expect(parse(formatUpload(book, decideRows(book, marks, 100)), { delimiter })).toEqual([
+        header,
+        ...names.map((name, at) => [name.replace(/[\r\n]+/g, " "), `${at + 1}`, "A", `${at}`]),
+      ]);
+    }),
   );
 });

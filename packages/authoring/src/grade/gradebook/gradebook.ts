@@ -1,6 +1,5 @@
 /** The table of a learning platform, with the column to fill. */
 import { Refusal } from "../refusal.ts";
-import { minuteIn } from "../submissions/lateness.ts";
 import type { Platform } from "../submissions/platforms.ts";
 import { isNumber, layoutOf, type Layout, type Listed } from "./layouts.ts";
 import { readSheet, type Sheet } from "./sheet.ts";
@@ -22,8 +21,14 @@ export type Gradebook = {
   numberIn(cell: string): number;
   /** The present comment for a student. Null if the table has no column for comments. */
   commentFor(student: Enrolled): string | null;
-  /** The file with these marks and comments. */
-  filled(marks: ReadonlyMap<Enrolled, number>, comments: ReadonlyMap<Enrolled, string>): Uint8Array;
+  /** The form of the download, which the upload follows. */
+  readonly source: {
+    readonly sheet: Sheet;
+    readonly layout: Layout;
+    readonly headerAt: number;
+    readonly markAt: number;
+    readonly decimalSign: string;
+  };
 };
 
 /** People add titles and empty rows above the header. */
@@ -51,30 +56,13 @@ export function readGradebook(bytes: Buffer, columnName?: string): Gradebook {
       possible: numberIn(column.possible, point),
       numberIn: (cell) => numberIn(cell, point),
       commentFor: ({ row }) => (commentsAt === undefined ? null : sheet.exactText(row, commentsAt)),
-      filled: (marks, comments) =>
-        sheet.filled([
-          ...[...marks].map(([{ row }, mark]) => ({
-            row,
-            column: column.index,
-            text: String(mark).replace(".", point),
-          })),
-          ...[...comments].map(([{ row }, text]) => ({ row, column: commentsAt!, text })),
-        ]),
+      source: { sheet, layout, headerAt: top, markAt: column.index, decimalSign: point },
     };
   }
   throw new Refusal(
     "this is not a table of Canvas, Blackboard or Brightspace, nor the grading worksheet of a Moodle assignment. Export it again, and do not edit it. For your own spreadsheet, use --marks FILE instead.",
   );
 }
-
-/** When each student's mark was last changed, or "" for never. Unreadable times are left out. */
-export const gradingTimes = ({ students }: Gradebook, assignment: string): Map<string, string> =>
-  new Map(
-    students.flatMap(({ id, gradedAt = "" }) => {
-      const minute = gradedAt.endsWith("-") ? "" : minuteIn(gradedAt);
-      return minute === null ? [] : [[`${assignment} ${id}`, minute] as const];
-    }),
-  );
 
 function findColumn(header: readonly string[], layout: Layout, name: string | undefined) {
   const columns = header.flatMap((text, index) => {

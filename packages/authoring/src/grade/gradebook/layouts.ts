@@ -1,5 +1,7 @@
 /** Where the table of each platform has its students, its columns for marks, and their possible points. */
+import { minuteIn } from "../submissions/dates.ts";
 import type { Platform } from "../submissions/platforms.ts";
+import { lockReader } from "./moodle-locks.ts";
 import { findStatusColumn, readStatus, type Status } from "./moodle-status.ts";
 
 type Row = readonly string[];
@@ -12,12 +14,18 @@ export type Listed = {
   /** The cells that may name the student's group. The folders of the download show which one does. */
   readonly groups?: readonly string[];
   readonly status?: Status;
-  /** When the mark was last changed, as Moodle has written it. */
-  readonly gradedAt?: string | undefined;
+  /** When Moodle's mark was last changed, like `2026-12-01 09:30`. Empty for never, and null if the time is unreadable. */
+  readonly gradedAt?: string | null | undefined;
+  /** Whether Moodle refuses a new mark. Null if that is unclear. */
+  readonly isLocked?: boolean | null;
 };
 
 export type Layout = {
   readonly platform: Platform;
+  /** The columns that an upload repeats, so that the platform finds its students. */
+  readonly copiedColumns: readonly number[];
+  /** The column with the time of the last grading, which only Moodle has. */
+  readonly gradingTimeAt?: number | undefined;
   /** The column for comments that students read, if there is one. */
   readonly commentsAt?: number | undefined;
   /** The student in a row. Null for another kind of row. */
@@ -50,6 +58,7 @@ function canvas(header: Row, rows: readonly Row[]): Layout | null {
   const possible = rows.slice(0, 4).find((row) => row[idAt] === "" && row.some(isNumber));
   return {
     platform: "Canvas",
+    copiedColumns: [...header.keys()].slice(0, sectionAt + 1),
     studentIn(row) {
       const id = row[idAt]?.replace(/[.,]0+$/, ""); // a spreadsheet may have formatted it
       return id ? { id, name: row.slice(0, idAt).filter(Boolean).join(", "), keys: [id] } : null;
@@ -88,13 +97,20 @@ function moodle(header: Row, rows: readonly Row[]): Layout | null {
   const gradeAt = maximumAt - 1;
   const columns = header.map((title, at) => [title, ...students.map((row) => row[at] ?? "")]);
   const statusAt = findStatusColumn(columns.slice(0, gradeAt));
-  const timesAt = [...columns.keys()].filter((at) => at > maximumAt && columns[at]!.slice(1).every(isTime));
+  const later = [...columns.keys()].slice(maximumAt + 1);
+  const titled = later.filter((at) => /[(（].+[)）]$/.test(header[at]!)).slice(0, 2);
+  const timesAt = titled.length === 2 ? titled : later.filter((at) => columns[at]!.slice(1).every(isTime));
+  const gradingTimeAt = timesAt.at(-1);
   const [submittedAt = -1] = timesAt;
+  const lockAt = submittedAt > 0 ? submittedAt - 1 : maximumAt + (isWorkflowState(maximumAt + 1) ? 2 : 1);
+  const readLock = lockReader(columns[lockAt]?.slice(1) ?? []);
   const mayHaveMarker = submittedAt === maximumAt + 3;
   const groupsFrom = Math.max(2, statusAt + 1, gradeAt - (mayHaveMarker ? 2 : 1));
   const commentsAt = timesAt.length > 1 ? timesAt.at(-1)! + 1 : indexOf(header, "feedback comments");
   return {
     platform: "Moodle",
+    copiedColumns: statusAt === 1 || gradeAt === 1 ? [0] : [0, 1],
+    gradingTimeAt,
     commentsAt: header[commentsAt] ? commentsAt : undefined,
     studentIn(row) {
       const [, word, id] = identifier.exec(row[0]!) ?? [];
@@ -104,7 +120,8 @@ function moodle(header: Row, rows: readonly Row[]): Layout | null {
         id,
         name,
         keys: [row[1] ?? "", word].map((each) => `${id} ${nameParts(each).join(" ")}`),
-        gradedAt: timesAt.length > 1 ? row[timesAt.at(-1)!] : undefined,
+        gradedAt: gradingTimeAt === undefined ? undefined : readGradingTime(row[gradingTimeAt] ?? ""),
+        isLocked: readLock(row[lockAt] ?? ""),
         groups: row.slice(groupsFrom, gradeAt),
         ...(statusAt > 0 && {
           status: readStatus(row[statusAt]!, row[submittedAt] ?? "", gradeAt - statusAt > 3),
@@ -115,6 +132,8 @@ function moodle(header: Row, rows: readonly Row[]): Layout | null {
   };
 }
 
+const readGradingTime = (cell: string) => (/^'?-$/.test(cell) ? "" : minuteIn(cell));
+
 /** Moodle writes a dash if there is no time. */
 const isTime = (cell: string) =>
   /^'?-$/.test(cell) || (cell.length < 70 && /\p{Nd}{4}.*\p{Nd}{2}/u.test(cell));
@@ -122,11 +141,13 @@ const isTime = (cell: string) =>
 /** A column is named like `Homework [Total Pts: 20 Score] |1672899`. The third one has the username in every language. */
 function blackboard(header: Row): Layout | null {
   const column = /^(.*?) ?(?:\[[^[\]\d]*([\d.,]+) ?([^[\]]*)\])? ?\|\d+$/;
-  if (!header.some((cell) => column.test(cell))) return null;
+  const firstMarkAt = header.findIndex((cell) => column.test(cell));
+  if (firstMarkAt < 0) return null;
   const named = indexOf(header, "username");
   const idAt = named < 0 ? 2 : named;
   return {
     platform: "Blackboard",
+    copiedColumns: [...header.keys()].filter((at) => at < firstMarkAt || at === idAt),
     studentIn(row) {
       const id = row[idAt];
       return id ? { id, name: row.slice(0, idAt).join(", ") || id, keys: [id.toLowerCase()] } : null;
@@ -145,6 +166,10 @@ function brightspace(header: Row): Layout | null {
   const places = ["orgdefinedid", "username", "first name", "last name"].map((name) => indexOf(header, name));
   return {
     platform: "Brightspace",
+    // Its manual advises against importing names.
+    copiedColumns: ["orgdefinedid", "username", "end-of-line indicator"]
+      .map((name) => indexOf(header, name))
+      .filter((at) => at >= 0),
     studentIn(row) {
       const [number = "", username = "", ...names] = places.map((at) => (row[at] ?? "").replace(/^#/, ""));
       const id = number || username;

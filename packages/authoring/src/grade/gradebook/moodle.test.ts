@@ -5,7 +5,6 @@ import { isLateFor } from "../submissions/lateness.ts";
 import { ourOpenings } from "../wording.ts";
 import { earlierMark, withFeedback } from "./comments.ts";
 import { readGradebook } from "./gradebook.ts";
-import { readSheet } from "./sheet.ts";
 
 const early = "Tuesday, 1 December 2026, 9:30 AM";
 const late = "Dienstag, 1. Dezember 2026, 14:05";
@@ -25,7 +24,8 @@ test.each([
   ["Submitted for grading - Extension granted until: 3 December 2026, 9:00 AM", late, "submitted", false],
   ["Entwurf (nicht abgegeben) - 2 Stunden später", late, "draft", true],
   ["Borrador (no enviado)", "martes, 1 de diciembre de 2026, 09:30", "draft", false],
-  ["草稿（尚未繳交）", "2026年 12月 1日 09:30", "draft", null],
+  ["草稿（尚未繳交）", "2026年 12月 1日 09:30", "draft", false],
+  ["Draft (not submitted)", "01/12/2026 09:30", "draft", null],
   ["Other words – 2 units", early, "unknown", true],
   ["No submission - Assignment is overdue by: 2 days", "-", "unknown", null],
 ])("the status %j at %j is %s, and late: %s", (text, time, state, isLate) => {
@@ -46,14 +46,6 @@ test("optional columns hide neither the group nor the comments", () => {
 
 test("an unclear status is not guessed", () => {
   expect(studentWith(["Student Alpha", "Physics", "Other words"]).status).toBeUndefined();
-});
-
-test("two cells can be added to a short row", () => {
-  const edits = [
-    { row: 1, column: 4, text: 'a "b"' },
-    { row: 1, column: 2, text: "5" },
-  ];
-  expect(String(readSheet(Buffer.from("a,b,c,d,e\nx\n")).filled(edits))).toBe('a,b,c,d,e\nx,,5,,"a ""b"""\n');
 });
 
 describe("comments", () => {

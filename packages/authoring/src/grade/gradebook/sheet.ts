@@ -1,4 +1,4 @@
-/** A CSV file in which single cells can be replaced. All other bytes stay as they are. */
+/** The cells of a CSV file, and the form in which it was saved. */
 import { isUtf8 } from "node:buffer";
 import { encodingOf } from "@lightcone/lessons/decode-text";
 import { CsvError, parse } from "csv-parse/sync";
@@ -10,14 +10,13 @@ export type Sheet = {
   readonly delimiter: string;
   /** The text of a cell as it is in the file. */
   exactText(row: number, column: number): string;
-  /** The file with new texts in some cells, none of which is in the first column. */
-  filled(edits: readonly Edit[]): Uint8Array;
+  isQuoted(row: number, column: number): boolean;
+  readonly lineEnd: string;
+  /** A text in the file's encoding, with its byte order mark. */
+  encode(text: string): Uint8Array;
 };
 
-export type Edit = { readonly row: number; readonly column: number; readonly text: string };
-
-/** `end` is the offset of the first byte after the cell. */
-type Cell = { readonly text: string; readonly end: number; readonly isQuoted: boolean };
+type Cell = { readonly text: string; readonly isQuoted: boolean };
 
 /** @throws {Refusal} if the file is not a table. */
 export function readSheet(bytes: Buffer): Sheet {
@@ -32,24 +31,9 @@ export function readSheet(bytes: Buffer): Sheet {
     rows: cells.map((row) => row.map((cell) => cell.text.normalize("NFC").replace(/\s+/g, " ").trim())),
     delimiter,
     exactText: (row, column) => cells[row]?.[column]?.text ?? "",
-    filled(edits) {
-      let result = mark;
-      let from = 0;
-      let last: Edit | undefined;
-      for (const edit of edits.toSorted((a, b) => a.row - b.row || a.column - b.column)) {
-        const row = cells[edit.row]!;
-        const cell = row[edit.column];
-        // Some programs leave out the empty cells at the end of a row.
-        const before = Math.min(edit.column, row.length) - 1;
-        const written = last?.row === edit.row ? Math.max(before, last.column) : before;
-        result += source.toString("utf8", from, row[before]!.end) + delimiter.repeat(edit.column - written);
-        const needsQuotes = cell?.isQuoted || edit.text.includes(delimiter) || /["\s]/.test(edit.text);
-        result += needsQuotes ? `"${edit.text.replaceAll('"', '""')}"` : edit.text;
-        from = (cell ?? row[before]!).end;
-        last = edit;
-      }
-      return encode(result + source.toString("utf8", from));
-    },
+    isQuoted: (row, column) => cells[row]?.[column]?.isQuoted ?? false,
+    lineEnd: /\r?\n/.exec(text)?.[0] ?? "\n",
+    encode: (other) => encode(mark + other),
   };
 }
 
@@ -81,7 +65,7 @@ function cellsOf(source: Buffer, delimiter: string): Cell[][] {
       record_delimiter: ["\r\n", "\n", "\r"],
       relax_quotes: true,
       relax_column_count: true,
-      cast: (text, { bytes, quoting }): Cell => ({ text, end: bytes, isQuoted: quoting }),
+      cast: (text, { quoting }): Cell => ({ text, isQuoted: quoting }),
     });
     return rows as Cell[][];
   } catch (error) {

@@ -1,0 +1,120 @@
+/** Decides what happens to each row of the gradebook. The upload and its summary both follow from these decisions. */
+import type { Mark } from "../marks.ts";
+import { inEnglish, type Wording } from "../wording.ts";
+import { earlierMark, hasTutorText, isSameFeedback, withFeedback } from "./comments.ts";
+import type { Enrolled, Gradebook } from "./gradebook.ts";
+import { isNumber } from "./layouts.ts";
+
+/** Only a mark that is `new` goes into the upload. */
+export type MarkOutcome =
+  | "new"
+  | "unchanged"
+  | "noFile"
+  | "notJudged"
+  | "unclearOwner"
+  | "hasText"
+  | "changedByTutor"
+  | "locked"
+  | "maybeLocked"
+  | "aboveMaximum"
+  | "unreadableTime";
+
+export type Decision = {
+  readonly row: Enrolled;
+  /** On the scale of the column. Null if the student has no points. */
+  readonly mark: number | null;
+  readonly outcome: MarkOutcome;
+  /** The comment that the platform has after the upload. Missing if it gets none from us. */
+  readonly comment?: Comment | undefined;
+};
+
+type Comment = {
+  readonly html: string;
+  readonly isNew: boolean;
+  /** The points have changed among a tutor's edits. */
+  readonly isMerged: boolean;
+  readonly hasTutorText: boolean;
+};
+
+/** Any other text, such as `EX`, is a decision of the instructor and stays. */
+const ungraded = /^(-?|(Needs (Grading|Marking)|In Progress).*)$/i;
+
+/** The points of `marks` are out of `possible`. */
+export function decideRows(
+  book: Gradebook,
+  marks: readonly Mark[],
+  possible: number,
+  commentOn: (mark: Mark) => readonly string[] = () => [],
+  t = inEnglish,
+): Decision[] {
+  const decisions = marks.flatMap((each): Decision | [] => {
+    const { row } = each;
+    if (row === undefined) return [];
+    const mark = scaleMark(each.points, possible, book);
+    const outcome = mark === null ? whyUnmarked(each) : compareMark(book, row, mark);
+    if (isWithheld({ row, mark, outcome })) return { row, mark, outcome };
+    const comment = planComment(book.commentFor(row), commentOn(each), mark, t);
+    const decision = { row, mark, outcome, comment };
+    const obstacle = isUploaded(decision) ? findObstacle(row) : null;
+    return obstacle === null ? decision : { row, mark, outcome: obstacle };
+  });
+  return decisions.sort((a, b) => a.row.row - b.row.row);
+}
+
+export const isUploaded = ({ outcome, comment }: Decision): boolean =>
+  outcome === "new" || comment?.isNew === true;
+
+/** Whether the student has earned a mark that the gradebook does not get. */
+export const isWithheld = ({ mark, outcome }: Decision): boolean =>
+  mark !== null && outcome !== "new" && outcome !== "unchanged";
+
+/** Moodle replaces the comment of every row in a file with that column, and an empty cell erases it. */
+export const needsCommentColumn = (decisions: readonly Decision[]): boolean =>
+  decisions.some(({ comment }) => comment?.isNew);
+
+/** Rounding never lifts a mark above the column's maximum. */
+export function scaleMark(points: number | null, possible: number, book: Gradebook): number | null {
+  if (!points) return points;
+  const maximum = book.possible || possible;
+  const mark = Math.round((100 * points * maximum) / possible) / 100;
+  return points <= possible ? Math.min(mark, maximum) : mark;
+}
+
+function whyUnmarked({ isAbsent, student, group }: Mark): MarkOutcome {
+  if (isAbsent) return "noFile";
+  return student || group ? "notJudged" : "unclearOwner";
+}
+
+function compareMark(book: Gradebook, row: Enrolled, mark: number): MarkOutcome {
+  const { cell } = row;
+  // The cell of a locked mark does not show the mark that overrides it.
+  if (row.isLocked) return "locked";
+  const change = book.platform === "Moodle" && mark > book.possible ? "aboveMaximum" : "new";
+  if (ungraded.test(cell)) return change;
+  if (!isNumber(cell)) return "hasText";
+  const earlier = earlierMark(book.commentFor(row) ?? "");
+  // Moodle rounds the marks in its worksheet to the decimals of the gradebook.
+  const decimals = /[.,](\d+)$/.exec(cell)?.[1]!.length ?? 0;
+  const shows = (number: number) => Math.abs(book.numberIn(cell) - number) < 0.501 / 10 ** decimals;
+  if (earlier !== null && !shows(earlier) && !shows(mark)) return "changedByTutor";
+  const present = earlier !== null && shows(earlier) ? earlier : book.numberIn(cell);
+  return present === mark ? "unchanged" : change;
+}
+
+/** Moodle takes the comment of a locked mark, and a guessed time could let the row overwrite a later change. */
+function findObstacle({ isLocked, gradedAt }: Enrolled): MarkOutcome | null {
+  if (isLocked) return "locked";
+  if (isLocked === null) return "maybeLocked";
+  return gradedAt === null ? "unreadableTime" : null;
+}
+
+function planComment(
+  cell: string | null,
+  lines: readonly string[],
+  mark: number | null,
+  t: Wording,
+): Comment | undefined {
+  if (cell === null || lines.length === 0) return undefined;
+  const { html, isMerged } = withFeedback(cell, lines, mark, t);
+  return { html, isMerged, isNew: !isSameFeedback(cell, html, t), hasTutorText: hasTutorText(cell, t) };
+}

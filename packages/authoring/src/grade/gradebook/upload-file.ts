@@ -1,0 +1,37 @@
+/** The file for the platform. An importer takes every cell for a wanted value, so the file has only the rows and columns that it needs. */
+import { isUploaded, needsCommentColumn, type Decision } from "./decide.ts";
+import type { Gradebook } from "./gradebook.ts";
+
+/** The file has the encoding, delimiter, quotes and decimal sign of the download. Null if no row changes. */
+export function formatUpload({ source }: Gradebook, decisions: readonly Decision[]): Uint8Array | null {
+  const { sheet, layout, headerAt, markAt, decimalSign } = source;
+  const changes = decisions.filter(isUploaded);
+  if (changes.length === 0) return null;
+  const commentsAt = needsCommentColumn(changes) ? layout.commentsAt : undefined;
+  const columns = [...layout.copiedColumns, markAt, layout.gradingTimeAt, commentsAt]
+    .filter((column) => column !== undefined)
+    .sort((a, b) => a - b);
+
+  function cellText({ row, mark, outcome, comment }: Decision, column: number): string {
+    // Moodle keeps its mark if the cell is empty.
+    if (column === markAt) return outcome === "new" ? String(mark).replace(".", decimalSign) : "";
+    // Moodle skips a row if its own record is newer than this time, which it cannot read in a translated form.
+    if (column === layout.gradingTimeAt) return row.gradedAt || "-";
+    if (column === commentsAt && comment) return comment.html;
+    return sheet.exactText(row.row, column);
+  }
+
+  function formatLine(row: number, textAt: (column: number) => string): string {
+    const cells = columns.map((column) => {
+      // Canvas looks for the delimiter in the first lines, without regard to quoted line breaks.
+      const text = textAt(column).replace(/[\r\n]+/g, " ");
+      const needsQuotes = sheet.isQuoted(row, column) || text.includes(sheet.delimiter) || /[";]/.test(text);
+      return needsQuotes ? `"${text.replaceAll('"', '""')}"` : text;
+    });
+    return cells.join(sheet.delimiter) + sheet.lineEnd;
+  }
+
+  const header = formatLine(headerAt, (column) => sheet.exactText(headerAt, column));
+  const lines = changes.map((change) => formatLine(change.row.row, (column) => cellText(change, column)));
+  return sheet.encode(header + lines.join(""));
+}

@@ -1,0 +1,83 @@
+/** Names each student whose mark the upload does not deliver, and everything that it replaces. */
+import type { Mark } from "../marks.ts";
+import { fullName } from "../submissions/owners.ts";
+import { earlierMark } from "./comments.ts";
+import { isUploaded, needsCommentColumn, scaleMark, type Decision, type MarkOutcome } from "./decide.ts";
+import type { Gradebook } from "./gradebook.ts";
+import { isNumber } from "./layouts.ts";
+
+/** The lines under each heading. */
+type Lists = Record<string, readonly string[]>;
+
+const MAX_LINE_LENGTH = 110;
+
+export function listDecisions(book: Gradebook, decisions: readonly Decision[]): Lists {
+  const inEnglish = "switch Moodle to English, and download the worksheet again";
+  const byOutcome: Record<MarkOutcome, [heading: string, list: (group: Decision[]) => string[]]> = {
+    locked: ["Left out, because Moodle does not allow this mark to be changed", listMarks],
+    maybeLocked: [`Left out, because it is unclear which marks are locked; ${inEnglish}`, listMarks],
+    unreadableTime: [`Left out, because the time of the last grading is unreadable; ${inEnglish}`, listMarks],
+    aboveMaximum: [`Left out, because Moodle takes no mark above ${book.possible}`, listMarks],
+    hasText: [
+      "Left out, because the gradebook has a text in place of the mark",
+      (group) => group.map(({ row, mark }) => `${fullName(row)} keeps "${row.cell}" instead of ${mark}.`),
+    ],
+    changedByTutor: [
+      "Left out, because somebody has changed the mark in Moodle; to replace it, empty its cell in the worksheet",
+      (group) =>
+        group.map(
+          ({ row, mark }) =>
+            `${fullName(row)} keeps ${row.cell} instead of ${mark}. The earlier mark was ${earlierMark(book.commentFor(row) ?? "")}.`,
+        ),
+    ],
+    unclearOwner: ["No mark, because it is unclear whether a file is theirs", listNames],
+    notJudged: ["No mark, because none of their files could be judged", listNames],
+    noFile: ["No mark, because no file was found", listNames],
+    unchanged: ["The gradebook already has the right mark", listNames],
+    new: [
+      "The upload replaces an earlier mark",
+      (group) =>
+        group
+          .filter(({ row }) => isNumber(row.cell))
+          .map(({ row, mark }) => `${fullName(row)}: ${mark} instead of ${row.cell}`),
+    ],
+  };
+  const rewritten = needsCommentColumn(decisions) ? decisions.filter(isUploaded) : [];
+  return {
+    ...Object.fromEntries(
+      Object.entries(byOutcome).map(([outcome, [heading, list]]) => [
+        heading,
+        list(decisions.filter((decision) => decision.outcome === outcome)),
+      ]),
+    ),
+    "A tutor's comment keeps its words, but loses any links and formatting; to avoid that, grade without --comments":
+      listNames(rewritten.filter(({ comment }) => comment?.hasTutorText)),
+    "Proofread these comments, in which the points were updated among a tutor's edits": listNames(
+      rewritten.filter(({ comment }) => comment?.isMerged),
+    ),
+  };
+}
+
+/** One sentence for each student who has handed in a file but has no row. */
+export const listUnmatched = (book: Gradebook, marks: readonly Mark[], possible: number): string[] =>
+  marks.flatMap((mark) =>
+    mark.whyUnmatched === undefined
+      ? []
+      : `${fullName(mark)}, mark ${scaleMark(mark.points, possible, book) ?? "unknown"}: ${mark.whyUnmatched}`,
+  );
+
+export const listNames = (group: readonly Decision[]): string[] =>
+  fillLines(group.map(({ row }) => fullName(row)));
+
+const listMarks = (group: readonly Decision[]) =>
+  fillLines(group.map(({ row, mark }) => fullName(row) + (mark === null ? "" : `, mark ${mark}`)));
+
+/** A list may have a whole class, so its items share lines. */
+function fillLines(items: readonly string[]): string[] {
+  const lines: string[] = [];
+  for (const item of items) {
+    const fits = lines.length > 0 && lines.at(-1)!.length + item.length < MAX_LINE_LENGTH;
+    lines.push(fits ? `${lines.pop()}; ${item}` : item);
+  }
+  return lines;
+}
