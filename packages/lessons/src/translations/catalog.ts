@@ -39,7 +39,7 @@ import {
 import german from "./de.json" with { type: "json" };
 import spanish from "./es.json" with { type: "json" };
 
-export const catalog: readonly Area[] = [
+export const catalog = [
   answerMessages,
   assignmentMessages,
   backupMessages,
