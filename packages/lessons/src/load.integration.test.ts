@@ -158,12 +158,8 @@ test.each(['{ "de": { "drill": { "check": "x", "rihgt": "x" } } }', '{ "de": '])
 test.each([
   ["de", { de: { greeting: "Hallo" } }, [/is ignored: unknown key `de.greeting`/]],
   ["en", ["Knoten"], [/is ignored/]],
-  [
-    "fr-CA",
-    { fr: { scene: { youWin: "Gagné." } } },
-    [/some sentences of scenes stay English, because `fr-CA` lacks \d+ messages/],
-  ],
-  ["fr", { fr: { drill: { check: "Vérifier" } } }, []],
+  ["fr-CA", { fr: { scene: { youWin: "Gagné." } } }, [/`fr-CA` lacks [\d,]+ of [\d,]+ messages/]],
+  ["fr", { fr: { drill: { check: "Vérifier" } } }, [/`fr` lacks/]],
   ["de", { de: { scene: { youWin: "Gewonnen." } } }, []],
 ])(
   "a course in %s loads with the translations %j, and warns if they have no effect",

@@ -2,7 +2,7 @@ import { command, noMore, onCourse } from "../command.ts";
 
 export const editor = command({
   name: "editor",
-  usage: { editor: "adds types, schemas and snippets for your editor" },
+  usage: { editor: "sets up your editor, and writes the messages to translate" },
   options: {},
   choosesCourse: true,
   read: ({ positionals }) => noMore(positionals),

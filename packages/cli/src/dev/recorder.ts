@@ -5,6 +5,7 @@
 import { dirname } from "node:path";
 import { parentPort, workerData } from "node:worker_threads";
 import { combinationsOf, textsOf, type CourseLesson } from "@lightcone/lessons";
+import { todoFile, translationsFile } from "@lightcone/lessons/editor";
 import { recordingsFolder, type CourseReader } from "@lightcone/lessons/load";
 import { notebook } from "@lightcone/notebook";
 import { coursePrefix, mayImport } from "@lightcone/notebook/module-names";
@@ -93,6 +94,8 @@ async function usesModules(reader: CourseReader, entry: CourseLesson): Promise<b
 async function record(reader: CourseReader, changed: ToRecorder, hasNewModules = false): Promise<void> {
   const course = await reader.course();
   if (!course.ok) return;
+  if (changed === null || changed.includes(todoFile) || changed.includes(translationsFile))
+    post({ warnings: (course.value.warnings ?? []).map(formatProblem) });
   const slugs = textsOf(course.value).map(({ slug }) => slug);
   const removed = [...problems.keys()].filter((slug) => !slugs.includes(slug));
   for (const slug of removed) problems.delete(slug);

@@ -154,6 +154,25 @@ test("a lesson keeps its names while it has a mistake, and loses them when it is
   expect(existsSync(join(cwd, ".lightcone/lessons/a"))).toBe(false);
 });
 
+test("a translator gets a file, keeps the work in it, and copies it when it is half done", async () => {
+  const todo = "translations.todo.json";
+  await writeCourse(".");
+  await write("course.json", JSON.stringify({ ...JSON.parse(await read("course.json")), language: "fr" }));
+  expect(await lightcone("editor")).toContain("rename the file to translations.json");
+  const begun = (await read(todo)).replace('"question.check": "TODO: Check"', '"question.check": "Vérifier"');
+  await write(todo, begun);
+  for (const command of ["editor", "check"])
+    expect(await lightcone(command)).toMatch(
+      /`fr` has no translated messages[^]*1 changed message that the course does not use/,
+    );
+  expect(await read(todo)).toBe(begun);
+
+  await write("translations.json", begun);
+  expect(await lightcone("editor")).toMatch(/`fr` lacks[^]*Removed translations.todo.json/);
+  expect(existsSync(join(cwd, todo))).toBe(false);
+  expect(await read("translations.json")).toBe(begun);
+});
+
 test("a folder that cannot be written causes only a warning", async () => {
   await writeCourse(".");
   await lightcone("editor");

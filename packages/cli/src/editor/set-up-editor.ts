@@ -3,11 +3,12 @@ import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { formatJson, formatProblem } from "@lightcone/authoring/course";
 import { openCourseAt } from "@lightcone/authoring/load";
-import { jsonSchemas } from "@lightcone/lessons/editor";
+import { jsonSchemas, todoFile } from "@lightcone/lessons/editor";
 import type { Context, CourseContext } from "../context.ts";
 import { withSettings, type Settings } from "./add-settings.ts";
 import { projectOf, writeGenerated } from "./generated-folder.ts";
 import { generated, mdxSyntax, pathFrom, schemaFile } from "./places.ts";
+import { updateTodoFile } from "./update-todo-file.ts";
 
 /** The language server of MDX does not read `mdx` from an extended file. */
 const rootSettings = {
@@ -91,6 +92,9 @@ export async function setUpEditor(
     const found = await writeGenerated(reader);
     if (found.length > 0)
       problems += `✗ Some types are missing until you correct these mistakes:\n\n${found.map(formatProblem).join("\n\n")}\n`;
+  });
+  await attempt(reader.nameOf(todoFile), async () => {
+    advice += await updateTodoFile(reader);
   });
   return { changed, advice, problems };
 }

@@ -4,7 +4,10 @@ import { decodeText } from "../decode-text.ts";
 import type { Loaded } from "../diagnostics/problem.ts";
 
 /** The text of a file; null if there is no such file. */
-export async function readText(folder: CourseFolder, path: string): Promise<Loaded<string | null>> {
+export async function readText(
+  folder: Pick<CourseFolder, "nameOf" | "read">,
+  path: string,
+): Promise<Loaded<string | null>> {
   const bytes = await folder.read(path);
   return bytes === null ? { ok: true, value: null } : decodeText(bytes, folder.nameOf(path));
 }

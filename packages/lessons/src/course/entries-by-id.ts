@@ -3,15 +3,11 @@ import { z } from "zod";
 import { isKebabCase } from "./names.ts";
 
 /** The schema of a file whose keys are ids. It may also have `$schema`, which only editors read. */
-export const entriesById = <Entry extends z.ZodType>(
-  entry: Entry,
-  hints: { id: string; whole: string },
-  isId: (key: string) => boolean = isKebabCase,
-) =>
+export const entriesById = <Entry extends z.ZodType>(entry: Entry, hints: { id: string; whole: string }) =>
   z.preprocess(
     withoutSchema,
     z
-      .record(z.string().refine(isId, { error: hints.id }), entry, { error: hints.whole })
+      .record(z.string().refine(isKebabCase, { error: hints.id }), entry, { error: hints.whole })
       .meta({ properties: { $schema: { type: "string" } } }),
   );
 

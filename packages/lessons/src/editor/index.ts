@@ -2,3 +2,5 @@
 export { elementTypes } from "./element-types.ts";
 export { courseKeys, jsonSchemas } from "./json-schemas.ts";
 export type { JsonSchema, SchemaKey } from "./schema-keys.ts";
+export { planTodoFile } from "./todo-file.ts";
+export { todoFile, translationsFile } from "../translations/todo.ts";

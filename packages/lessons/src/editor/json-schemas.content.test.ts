@@ -8,7 +8,7 @@ import { jsonSchemas } from "./json-schemas.ts";
 import { keysOf, type JsonSchema } from "./schema-keys.ts";
 
 const schemas = jsonSchemas();
-const ajv = new Ajv({ keywords: ["markdownDescription"], strictTypes: false });
+const ajv = new Ajv({ keywords: ["markdownDescription"], strictTypes: false, allErrors: true });
 const errorsOf = (name: string, value: unknown) => (ajv.validate(schemas[name]!, value) ? [] : ajv.errors);
 
 const part = (lesson: object) => ({ parts: [{ title: "P", summary: "S", lessons: [lesson] }] });
@@ -56,6 +56,11 @@ test.each([
   ["courses", { title: "T", courses: ["a"] }, { title: "T", course: ["a"] }],
   ["glossary", { a: { term: "a", definition: "A." } }, { a: { term: "a", defintion: "A." } }],
   ["translations", { fr: { exam: { points: { other: "x" } } } }, { fr: { exam: { point: "x" } } }],
+  [
+    "translations",
+    { "@": "x", fr: { "@exam.points": "x", "exam.points": "x", drill: { check: "x" } } },
+    { fr: { "exam.point": "x" } },
+  ],
   ["bibliography", {}, { a: { author: ["A"], title: "T", venue: "V", year: 2000 } }],
 ])("%s.json may name its schema, but may not have a typo", (name, right, wrong) => {
   expect(errorsOf(name, { $schema: "a.json", ...right })).toEqual([]);

@@ -6,16 +6,16 @@ import { courseSchema } from "../course/course.ts";
 import { glossarySchema } from "../course/glossary.ts";
 import { furtherReadingSchema } from "../course/references.ts";
 import { themeSchema } from "../theme/schema.ts";
-import { translationsSchema } from "../translations/read-translations.ts";
 import { courseDescriptions } from "./course-descriptions.ts";
 import { keysOf, type JsonSchema, type SchemaKey } from "./schema-keys.ts";
+import { translationsSchema } from "./translations-schema.ts";
 
 /** The schemas by the names of their files, without `.json`. */
 export const jsonSchemas = (): Readonly<Record<string, JsonSchema>> => ({
   course: describedCourse(),
   courses: jsonSchemaOf(courseListSchema),
   theme: jsonSchemaOf(themeSchema),
-  translations: jsonSchemaOf(translationsSchema()),
+  translations: translationsSchema(),
   glossary: jsonSchemaOf(glossarySchema),
   bibliography: jsonSchemaOf(bibliographySchema),
   "further-reading": jsonSchemaOf(furtherReadingSchema),

@@ -1,15 +1,31 @@
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { catalog, forBrowser, placeholdersFor, placeholdersIn, translationFor } from "./catalog.ts";
+import { englishMessages, forBrowser, formsOf, placeholdersIn, translationFor } from "./catalog.ts";
+import { parseMessages } from "./parse-messages.ts";
+import { isMarked } from "./todo.ts";
 
-const shapeOf = (messages: object) =>
-  Object.fromEntries(Object.entries(messages).map(([key, message]) => [key, placeholdersIn(message).sort()]));
+const shapeOf = (message) => ({
+  placeholders: placeholdersIn(message).sort(),
+  brackets: [...new Set(formsOf(message).map((form) => form.replace(/[^[\]]/g, "")))],
+});
 
-test.each(catalog)("every language has all keys of $name, with their placeholders", (area) => {
-  for (const tag of ["de", "es"]) {
-    const advice = `Update packages/lessons/src/translations/${tag}.json`;
-    expect.soft(shapeOf(translationFor(tag).areas[area.name]), advice).toEqual(shapeOf(area.english));
-    for (const [key, message] of Object.entries(translationFor(tag).areas[area.name]))
-      if (typeof message !== "string") expect(placeholdersFor(area.english[key]), key).toContain("{count}");
+/** These translations are right for any count, although the English has a singular. */
+const invariable = {
+  de: ["game.replaysWithout", "navigation.resultCount", "text.editors", "verdict.passing"],
+  es: [],
+};
+
+test.each(["de", "es"])("%s.json has all messages, with their placeholders, brackets and plurals", (tag) => {
+  const text = readFileSync(new URL(`${tag}.json`, import.meta.url), "utf8");
+  const { entries, problems } = parseMessages(text, `${tag}.json`, []);
+  expect(problems).toEqual([]);
+  expect(entries.filter(isMarked)).toEqual([]);
+  expect(Object.keys(JSON.parse(text)[tag]).sort()).toEqual([...englishMessages.keys()].sort());
+  for (const { key, message } of entries) {
+    const english = englishMessages.get(key);
+    expect.soft(shapeOf(message), key).toEqual(shapeOf(english));
+    if (english.one !== undefined && english.one !== english.other && !invariable[tag].includes(key))
+      expect.soft(message, key).toHaveProperty("one");
   }
 });
 

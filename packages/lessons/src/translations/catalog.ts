@@ -82,15 +82,27 @@ const serverAreas: readonly Area[] = [
 ];
 
 /** Messages by their full keys, such as "question.check". */
-export type Messages = Readonly<Record<string, Message>>;
+type Messages = Readonly<Record<string, Message>>;
 
 /** The translations that come with Lightcone. A language model wrote them. */
 const shipped: Readonly<Record<string, Messages>> = { ...german, ...spanish };
 
-function byArea(messages: Messages): Translation["areas"] {
+/** The English messages by their full keys. */
+export const englishMessages: ReadonlyMap<string, Message> = new Map(
+  catalog.flatMap(({ name, english }: Area) =>
+    Object.entries(english).map(([key, message]) => [`${name}.${key}`, message] as const),
+  ),
+);
+
+export function splitKey(fullKey: string): [area: string, key: string] {
+  const [area = "", ...rest] = fullKey.split(".");
+  return [area, rest.join(".")];
+}
+
+export function byArea(messages: Messages): Translation["areas"] {
   const areas: Record<string, Record<string, Message>> = {};
   for (const [fullKey, message] of Object.entries(messages)) {
-    const [area = "", key = ""] = fullKey.split(".");
+    const [area, key] = splitKey(fullKey);
     (areas[area] ??= {})[key] = message;
   }
   return areas;
@@ -109,20 +121,17 @@ function mergedAreas(lang: string, own: OwnTranslations) {
   const tags = Object.keys(own)
     .filter((tag) => appliesTo(tag, lang))
     .sort((a, b) => a.length - b.length);
-  return catalog.map((area) => ({
+  return catalog.map((area: Area) => ({
     ...area,
     messages: Object.assign({}, ours[area.name], ...tags.map((tag) => own[tag]![area.name])),
   }));
 }
 
-/** The messages that a language lacks in the composed areas, such as "scene.youWin". */
-export function missingComposed(lang: string, own: OwnTranslations): string[] {
-  if (isEnglish(lang)) return [];
-  return mergedAreas(lang, own)
-    .filter(({ isComposed }) => isComposed)
-    .flatMap(({ name, english, messages }) =>
-      Object.keys(english).flatMap((key) => (key in messages ? [] : `${name}.${key}`)),
-    );
+/** The full keys of the messages that a language lacks. */
+export function missingKeys(lang: string, own: OwnTranslations): string[] {
+  return mergedAreas(lang, own).flatMap(({ name, english, messages }) =>
+    Object.keys(english).flatMap((key) => (key in messages ? [] : `${name}.${key}`)),
+  );
 }
 
 /** Undefined for our own English. */
@@ -145,6 +154,8 @@ export const forBrowser = (translation: Translation | undefined): Translation | 
     translation,
     catalog.filter((area) => !serverAreas.includes(area)),
   );
+
+export const pluralForms: readonly string[] = ["zero", "one", "two", "few", "many", "other"];
 
 export const formsOf = (message: Message): string[] =>
   typeof message === "string" ? [message] : Object.values(message).filter((form) => form !== undefined);

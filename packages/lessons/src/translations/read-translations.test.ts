@@ -1,20 +1,22 @@
 import { readFileSync } from "node:fs";
 import { Ajv } from "ajv";
 import { describe, expect, test } from "vitest";
-import { jsonSchemaOf } from "../editor/json-schemas.ts";
-import { catalog, translationFor } from "./catalog.ts";
-import { readTranslations, translationsSchema } from "./read-translations.ts";
+import { translationsSchema } from "../editor/translations-schema.ts";
+import { englishMessages, translationFor } from "./catalog.ts";
+import { readTranslations } from "./read-translations.ts";
 import { isRetired, retiredMessages } from "./retired.ts";
 
 const read = (json, language, retired) =>
   readTranslations(
-    { nameOf: (path) => path, read: async () => Buffer.from(json) },
+    {
+      nameOf: (path) => path,
+      read: async (path) => (path === "translations.json" ? Buffer.from(json) : null),
+    },
     { language, opening: null, parts: [] },
     retired,
   );
 
-const validatorOf = (schema) =>
-  new Ajv({ keywords: ["markdownDescription"], strictTypes: false }).compile(schema);
+const validatorOf = (schema) => new Ajv({ allErrors: true, strictTypes: false }).compile(schema);
 
 describe("a complete added language of 1.2.0", () => {
   const file = new URL("../../test/translations/fixtures/1.2.0/translations.json", import.meta.url);
@@ -35,7 +37,7 @@ describe("a complete added language of 1.2.0", () => {
   });
 
   test("has no error in an editor", { tags: "deep" }, () =>
-    expect(validatorOf(jsonSchemaOf(translationsSchema()))(JSON.parse(json))).toBe(true),
+    expect(validatorOf(translationsSchema())(JSON.parse(json))).toBe(true),
   );
 });
 
@@ -47,7 +49,7 @@ describe("retired messages", () => {
   test("are ignored without a warning, and the other messages apply", async () =>
     expect((await readFrench({ ...old, drill: { ...old.drill, check: "Vérifier" } })).value).toEqual({
       messages: { fr: { drill: { check: "Vérifier" } } },
-      warnings: [],
+      warnings: [expect.objectContaining({ message: expect.stringContaining("`fr` lacks") })],
     }));
 
   test("are errors while they are not in the list", async () =>
@@ -65,15 +67,70 @@ describe("retired messages", () => {
   );
 
   test("are accepted by an editor, but not offered", () => {
-    const language = jsonSchemaOf(translationsSchema(retired)).additionalProperties;
-    const areas = language.properties;
-    // Compiling the other areas would take seconds.
-    const accepts = validatorOf({ ...language, properties: { drill: areas.drill } });
+    const { additionalProperties: language, definitions } = translationsSchema(retired);
+    // Compiling the other messages would take seconds.
+    const patterns = Object.entries(language.patternProperties).filter(([key]) => /drill|ticker/.test(key));
+    const accepts = validatorOf({
+      ...language,
+      definitions,
+      properties: {},
+      patternProperties: Object.fromEntries(patterns),
+    });
     expect(accepts(old)).toBe(true);
+    expect(accepts({ "drill.giveUp": "x", "ticker.latest": "x" })).toBe(true);
     expect(accepts({ drill: { giveUpp: "x" } })).toBe(false);
     expect(accepts({ tickers: {} })).toBe(false);
-    const drill = catalog.find(({ name }) => name === "drill");
-    expect(Object.keys(areas)).toEqual(catalog.map(({ name }) => name));
-    expect(Object.keys(areas.drill.properties)).toEqual(Object.keys(drill.english));
+    expect(Object.keys(language.properties)).toEqual([...englishMessages.keys()]);
+    expect(language.patternProperties["^drill$"].properties).not.toHaveProperty("giveUp");
   });
+});
+
+test("full keys and areas may be mixed, and notes are ignored", async () => {
+  const points = { other: "Punkte" };
+  const de = {
+    "@drill.check": "A note",
+    "drill.check": "Los",
+    drill: { right: "Ja" },
+    "exam.points": points,
+  };
+  const { messages, warnings } = (await read(JSON.stringify({ de }), "de-CH")).value;
+  expect(messages).toStrictEqual({ de: { drill: { check: "Los", right: "Ja" }, exam: { points } } });
+  expect(warnings).toEqual([]);
+});
+
+test("one run reports all mistakes, each of them once", async () => {
+  const json = `{ "fr": {
+    "drill.check": "Vérifier",
+    "drill.right": "Oui"
+    "drill.practice": "Un "essai"",
+    "drill.chek": "x",
+    "drill.variant": "{numéro} {total}",
+    "exam.points": { "un": "x", "other": "x" },
+    "drill": { "check": "Contrôler" },
+    "question.check": "",
+    "question.right": "Oui",
+  },
+  "text.proof": "x", "text.lemma": "x",
+  "it": {} }`;
+  expect((await read(json, "fr")).problems.map(({ line, message }) => `${line} ${message}`)).toEqual([
+    "3 this is not JSON: a comma is missing",
+    expect.stringMatching(/^4 this is not JSON/),
+    "5 unknown key `fr.drill.chek`",
+    "6 `{numéro}` is not a placeholder of `drill.variant`",
+    "6 `{total}` is not a placeholder of `drill.variant`",
+    "7 `fr.exam.points` has the wrong form",
+    "8 `drill.check` occurs twice",
+    "9 `fr.question.check` cannot be empty",
+    "10 this is not JSON: there is a comma after the last value",
+    "12 `text.proof` is outside a language",
+    "13 neither the course nor a lesson has the language `it`",
+  ]);
+});
+
+test("a file with full keys and mistakes is ours only if most of its keys are", async () => {
+  const de = { "question.check": "x", "widget.title": "x" };
+  expect((await read(JSON.stringify({ de }), "de")).value.warnings).toMatchObject([
+    { message: expect.stringContaining("is ignored") },
+  ]);
+  expect((await read(JSON.stringify({ de: { ...de, "drill.check": "x" } }), "de")).ok).toBe(false);
 });

@@ -1,161 +1,115 @@
 /** Reads `translations.json`, with which a course replaces messages or adds a language. */
-import { counted, isRecord, listed, type Message } from "@lightcone/base";
-import { z } from "zod";
-import type { CourseFolder } from "../course/course-folder.ts";
-import { isLanguageTag } from "../course/course-options.ts";
+import { isRecord } from "@lightcone/base";
 import { readText } from "../course/course-texts.ts";
-import { textsOf } from "../course/course.ts";
-import { entriesById } from "../course/entries-by-id.ts";
-import { readJson, syntaxProblem } from "../diagnostics/json.ts";
+import { syntaxProblem } from "../diagnostics/json.ts";
 import { asWarning, inFileOrder, type Loaded } from "../diagnostics/problem.ts";
 import type { Course, LessonProblem } from "../text/ir.ts";
+import { appliesTo, byArea, englishMessages, type OwnTranslations, splitKey } from "./catalog.ts";
+import { type Entry, type MessageFile, parseMessages } from "./parse-messages.ts";
+import { isRetired, type Retired, retiredMessages } from "./retired.ts";
 import {
-  appliesTo,
-  catalog,
-  formsOf,
-  missingComposed,
-  type OwnTranslations,
-  placeholdersFor,
-  placeholdersIn,
-} from "./catalog.ts";
-import { isRetired, type Retired, retiredAreas, retiredKeys, retiredMessages } from "./retired.ts";
+  describeMissing,
+  type Files,
+  forgottenMarkers,
+  incompleteLanguages,
+  isMarked,
+  todoFile,
+  todoMarker,
+  translationsFile,
+  unusedWork,
+  usedLanguages,
+} from "./todo.ts";
 
-function messageSchema(english: Message) {
-  const error = `Write your text for "${formsOf(english).at(-1)}".`;
-  const text = z.string({ error }).regex(/\S/, { error });
-  if (!placeholdersFor(english).includes("{count}")) return text;
-  const form = text.optional();
-  const forms = z.strictObject({ zero: form, one: form, two: form, few: form, many: form, other: text });
-  return z.union([text, forms], {
-    error: `${error} It may have plural forms: \`other\`, and any of \`zero\`, \`one\`, \`two\`, \`few\` and \`many\`.`,
+type Translations = { readonly messages: OwnTranslations; readonly warnings: readonly LessonProblem[] };
+
+/** The messages of a course. The warnings also say what is left to translate. */
+export async function readTranslations(
+  folder: Files,
+  course: Course,
+  retired = retiredMessages,
+): Promise<Loaded<Translations>> {
+  const read = await readTranslationsFile(folder, course, retired);
+  if (!read.ok) return read;
+  const { messages, entries, warnings } = read.value;
+  const counts = incompleteLanguages(course, messages, entries).map((incomplete) => {
+    const next = entries.find((entry) => appliesTo(entry.tag, incomplete.language) && isMarked(entry));
+    return asWarning({
+      file: folder.nameOf(entries.length > 0 ? translationsFile : "course.json"),
+      ...(next?.at ?? { line: 1, column: 1 }),
+      message: describeMissing(incomplete),
+      hint:
+        incomplete.absent.size > 0
+          ? `\`lightcone editor\` writes the messages to translate to ${folder.nameOf(todoFile)}.`
+          : `Translate the texts that begin with \`${todoMarker}\`.`,
+    });
   });
+  const unused = await unusedWork(folder, entries);
+  return { ok: true, value: { messages, warnings: [...warnings, ...counts, ...unused] } };
 }
 
-/** An object whose retired keys are dropped. An editor accepts the keys that match a pattern, but does not offer them. */
-function objectIgnoring(retired: readonly string[], shape: z.ZodRawShape, error: string) {
-  const object = z.strictObject(shape, { error });
-  if (retired.length === 0) return object;
-  const withoutRetired = (value: unknown) =>
-    isRecord(value)
-      ? Object.fromEntries(Object.entries(value).filter(([key]) => !retired.includes(key)))
-      : value;
-  const ignored = { description: "Lightcone no longer uses this, so you can remove it." };
-  const patternProperties = { [`^(?:${retired.join("|")})$`]: ignored };
-  return z.preprocess(withoutRetired, object.meta({ patternProperties }));
+/** `entries` also has the messages that are marked as untranslated. */
+export async function readTranslationsFile(
+  folder: Files,
+  course: Course,
+  retired = retiredMessages,
+): Promise<Loaded<Translations & { readonly entries: readonly Entry[] }>> {
+  const file = folder.nameOf(translationsFile);
+  const text = await readText(folder, translationsFile);
+  if (!text.ok) return text;
+  const json = text.value ?? "{}";
+  const parsed = parseMessages(json, file, retired);
+  const problems = [...parsed.problems, ...unusedLanguages(parsed, course, file)];
+  const [first] = problems;
+  if (first === undefined) {
+    const { entries } = parsed;
+    return {
+      ok: true,
+      value: { messages: translatedMessages(parsed), entries, warnings: forgottenMarkers(entries, file) },
+    };
+  }
+  if (syntaxProblem(json, file) || isForLightcone(JSON.parse(json), retired))
+    return { ok: false, problems: inFileOrder(problems) };
+  const warning = asWarning({
+    ...first,
+    message: `this does not look like a file of Lightcone's messages, so it is ignored: ${first.message}`,
+    hint: `${first.hint} If the file has another purpose, rename it to end this warning.`,
+  });
+  return { ok: true, value: { messages: {}, entries: [], warnings: [warning] } };
 }
 
-/** @internal The package has no types of zod. Most courses lack the file, so its large schema is made on demand. */
-export function translationsSchema(retired = retiredMessages) {
-  const areas = catalog.map(({ name, english }) => {
-    const keys = Object.entries(english).map(([key, message]) => [key, messageSchema(message).optional()]);
-    const error = `Write messages by their keys, such as \`{ "${Object.keys(english)[0]}": "..." }\`.`;
-    return [name, objectIgnoring(retiredKeys(retired, name), Object.fromEntries(keys), error).optional()];
-  });
-  const whole =
-    'Write the language, the area and the key: `{ "fr": { "question": { "check": "Vérifier" } } }`.';
-  const id = `Begin with a language tag, such as "de" or "pt-BR". ${whole}`;
-  return entriesById(
-    objectIgnoring(retiredAreas(retired), Object.fromEntries(areas), whole),
-    { id, whole },
-    isLanguageTag,
+function translatedMessages({ tags, entries }: MessageFile): OwnTranslations {
+  return Object.fromEntries(
+    [...tags.keys()].map((tag) => {
+      const translated = entries.filter((entry) => entry.tag === tag && !isMarked(entry));
+      return [tag, byArea(Object.fromEntries(translated.map(({ key, message }) => [key, message])))];
+    }),
   );
 }
 
-type TranslationsFile = { readonly messages: OwnTranslations; readonly warnings: readonly LessonProblem[] };
-type Finding = { readonly path: readonly string[]; readonly message: string; readonly hint: string };
-
-export async function readTranslations(
-  folder: CourseFolder,
-  course: Course,
-  retired = retiredMessages,
-): Promise<Loaded<TranslationsFile>> {
-  const file = folder.nameOf("translations.json");
-  const json = await readText(folder, "translations.json");
-  if (!json.ok) return json;
-  if (json.value === null) return { ok: true, value: { messages: {}, warnings: [] } };
-  const read = parseTranslations(json.value, file, course, retired);
-  if (read.ok || syntaxProblem(json.value, file) || isForLightcone(JSON.parse(json.value), retired))
-    return read;
-  const first = read.problems[0]!;
-  const warning = asWarning({
-    ...first,
-    message: `this file has none of Lightcone's messages, so it is ignored: ${first.message}`,
-    hint: `${first.hint} If the file has another purpose, rename it to end this warning.`,
-  });
-  return { ok: true, value: { messages: {}, warnings: [warning] } };
-}
-
-/** A course may have a file of this name for its own components. Ours names our schema, or has a message of any release. */
+/** A course may have a file of this name for its own components. Ours names our schema, or has messages of any release. */
 function isForLightcone(value: unknown, retired: Retired): boolean {
   if (!isRecord(value)) return false;
   if (String(value["$schema"]).endsWith(".lightcone/translations.schema.json")) return true;
-  const isOurs = (area: string, key: string) =>
-    isRetired(retired, area, key) || catalog.some(({ name, english }) => name === area && key in english);
-  return Object.values(value)
+  const isOurs = (key: string) => englishMessages.has(key) || isRetired(retired, ...splitKey(key));
+  const properties = Object.values(value)
     .filter(isRecord)
-    .flatMap((areas) => Object.entries(areas))
-    .some(([area, messages]) => isRecord(messages) && Object.keys(messages).some((key) => isOurs(area, key)));
+    .flatMap((language) => Object.entries(language))
+    .filter(([key]) => !key.startsWith("@"));
+  const hasOurArea = properties.some(
+    ([area, messages]) => isRecord(messages) && Object.keys(messages).some((key) => isOurs(`${area}.${key}`)),
+  );
+  // Release 1.2.0 ignored every file with full keys, so one that shares a few with us must still load.
+  return hasOurArea || properties.filter(([key]) => isOurs(key)).length > properties.length / 2;
 }
 
-function parseTranslations(
-  json: string,
-  file: string,
-  course: Course,
-  retired: Retired,
-): Loaded<TranslationsFile> {
-  const reading = readJson(json, translationsSchema(retired), { file, name: "the translations" });
-  if (!reading.ok) return { ok: false, problems: inFileOrder(reading.problems) };
-  const messages = reading.value as OwnTranslations;
-  const used = [
-    ...new Set(["en", ...[course, ...textsOf(course)].flatMap(({ language }) => language ?? [])]),
-  ];
-  const placed = ({ path, ...words }: Finding) => ({ file, ...reading.locate(path), ...words });
-  const problems = [...unusedLanguages(messages, used), ...unknownPlaceholders(messages)].map(placed);
-  if (problems.length > 0) return { ok: false, problems: inFileOrder(problems) };
-  const warnings = used
-    .flatMap((language) => incompleteAreas(messages, language))
-    .map(placed)
-    .map(asWarning);
-  return { ok: true, value: { messages, warnings } };
-}
-
-function incompleteAreas(own: OwnTranslations, language: string): Finding[] {
-  const composed = catalog.filter(({ isComposed }) => isComposed).map(({ name }) => name);
-  const [path] = Object.keys(own)
-    .filter((tag) => appliesTo(tag, language))
-    .flatMap((tag) => composed.filter((name) => name in own[tag]!).map((name) => [tag, name]));
-  const missing = missingComposed(language, own);
-  if (path === undefined || missing.length === 0) return [];
-  const quoted = (names: readonly string[]) => listed(names.map((name) => `\`${name}\``));
-  const message = `some sentences of scenes stay English, because \`${language}\` lacks ${counted(missing.length, "message")} in the areas ${quoted(composed)}`;
-  const hint = `A sentence is translated when all of its messages are. Continue with ${quoted(missing.slice(0, 5))}.`;
-  return [{ path, message, hint }];
-}
-
-function unusedLanguages(own: OwnTranslations, used: readonly string[]): Finding[] {
-  return Object.keys(own)
-    .filter((tag) => !used.some((language) => appliesTo(tag, language)))
-    .map((tag) => ({
-      path: [tag],
+function unusedLanguages({ tags }: MessageFile, course: Course, file: string): LessonProblem[] {
+  const used = ["en", ...usedLanguages(course)];
+  return [...tags]
+    .filter(([tag]) => !used.some((language) => appliesTo(tag, language)))
+    .map(([tag, at]) => ({
+      file,
+      ...at,
       message: `neither the course nor a lesson has the language \`${tag}\``,
       hint: `Write \`"language": "${tag}"\` in course.json, or remove these messages.`,
     }));
-}
-
-function* unknownPlaceholders(own: OwnTranslations) {
-  for (const [tag, areas] of Object.entries(own))
-    for (const { name, english } of catalog)
-      for (const [key, message] of Object.entries(areas[name] ?? {})) {
-        const known = placeholdersFor(english[key]!);
-        const unknown = placeholdersIn(message).find((placeholder) => !known.includes(placeholder));
-        if (unknown === undefined) continue;
-        yield {
-          path: [tag, name, key],
-          message:
-            unknown.length === 1
-              ? `a \`${unknown}\` in \`${name}.${key}\` is doubled, or has no partner`
-              : `\`${unknown}\` is not a placeholder of \`${name}.${key}\``,
-          hint: known.length === 0 ? "Remove it: this message has none." : `Use only ${listed(known)}.`,
-        };
-      }
 }
