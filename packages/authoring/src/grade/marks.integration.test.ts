@@ -24,6 +24,8 @@ const single = (exercise, answer) =>
   });
 const canvas = (...marks) =>
   `Student,ID,Section,Week 1 (8)\n    Points Possible,,,10.00\n${["Adams", "Brown", "Clark", "Davis", "Evans"].map((name, at) => `${name},${at + 1},A,${marks[at] ?? ""}\n`).join("")}`;
+/** The upload has only the rows with a mark. */
+const upload = (...marks) => canvas(...marks).replace(/^( +Points.*|.*,)\n/gm, "");
 
 write({
   "export.csv": canvas(),
@@ -63,7 +65,10 @@ test("a Canvas download becomes rows, marks, a gradebook and feedback", async ()
     Not matched with a row of the gradebook:
       guest (9), mark 10: no row has this id.
 
-    In the gradebook without a file, and left unchanged:
+    No mark, because none of their files could be judged:
+      Davis (4)
+
+    No mark, because no file was found:
       Evans (5)
 
     Late, with no points deducted:
@@ -76,7 +81,7 @@ test("a Canvas download becomes rows, marks, a gradebook and feedback", async ()
       labs/set: the same answer from adams (1); brown (2)"
   `);
   expect(status).toBe(1);
-  expect([read("export.csv"), read("export-graded.csv")]).toEqual([canvas(), canvas(10, 5, 0)]);
+  expect([read("export.csv"), read("export-graded.csv")]).toEqual([canvas(), upload(10, 5, 0)]);
   expect(read("marks.csv").trim().split("\r\n")).toEqual([
     "student,id,late,first-lesson/patient-enough,set/requests,set/restarts,total,possible,note,in time",
     "Adams,1,,4,3,3,10,10,,10",
@@ -131,7 +136,7 @@ week-2,Adams,0,,,,`,
   expect((await again()).text).toContain(
     "Corrected by corrections.csv:\n  Brown (2): 4 points instead of 5\n  Evans (5): 4 points",
   );
-  expect(read("export-graded.csv")).toBe(canvas(10, 4, 0, "", 4));
+  expect(read("export-graded.csv")).toBe(upload(10, 4, 0, "", 4));
   expect(read("marks.csv")).toContain(
     "Brown,2,late,2,3,0,4,10,Corrected from 5. One <day> late. PRIVATE,\r\n",
   );
@@ -186,9 +191,10 @@ test(
   "anonymous marking shows no typed name, and an unmatched student gives status 2",
   { tags: "deep" },
   async () => {
-    const worksheet = (mark) =>
-      `Identifier,Status,Grade,Maximum grade,Grade can be changed\nParticipant 1,Submitted,${mark},100.00,Yes\n`;
-    write({ "sheet.csv": worksheet("") });
+    write({
+      "sheet.csv":
+        "Identifier,Status,Grade,Maximum grade,Grade can be changed\nParticipant 1,Submitted,,100.00,Yes\n",
+    });
     for (const id of [1, 2, 3])
       write({
         [`moodle/outer/Participant_${id}_assignsubmission_file/r.json`]: receiptWith(code.full, {
@@ -196,7 +202,8 @@ test(
         }),
       });
     const { status, text } = await grade("moodle --gradebook sheet.csv --column Grade --out moodle.csv");
-    expect([status, read("sheet-graded.csv")]).toEqual([2, worksheet(100)]);
+    expect([status, read("sheet-graded.csv")]).toEqual([2, "Identifier,Grade\nParticipant 1,100\n"]);
+    expect(text).toContain('Moodle refuses an upload without the column "Last modified (grade)"');
     expect(text).toMatch(/9 "passes"\..*scaled to the column's 100 points.*Participant \(3\), mark 100/s);
     expect(read("moodle.csv")).not.toContain("Typed");
   },

@@ -6,6 +6,7 @@ import { assignedSeed } from "@lightcone/notebook/exercises";
 import { parse } from "csv-parse/sync";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { drillSource, openDrillCourse } from "../../test/drill-course.ts";
+import { csvOf } from "./csv.ts";
 import { readClassFiles } from "./submissions/class-files.ts";
 
 const { folder, read, write, lightcone } = openDrillCourse();
@@ -34,6 +35,18 @@ const worksheet = (titles, rows) =>
     ...rows.map((row, place) => `Participant ${place + 1},${row},,100.00,Yes,"1 December 2026, 9:30 AM",-,`),
   ].join("\n");
 const column = (file, title) => parse(read(file), { columns: true, bom: true }).map((row) => row[title]);
+
+/** The worksheet that Moodle exports after it has taken the upload for `NAME.csv`. */
+function afterUpload(name) {
+  const [rows, changes] = [name, `${name}-graded`].map((file) =>
+    parse(read(`${file}.csv`), { columns: true }),
+  );
+  const merged = rows.map((row) => ({
+    ...row,
+    ...changes.find((each) => each.Identifier === row.Identifier),
+  }));
+  return csvOf([Object.keys(rows[0]), ...merged.map(Object.values)]);
+}
 
 test("groups get marks and comments, and a second run keeps a tutor's work", async () => {
   handIn("groups/in/Ramp;D 12_3_assignsubmission_file", "Student Alpha, Learner Beta");
@@ -66,12 +79,12 @@ test("groups get marks and comments, and a second run keeps a tutor's work", asy
     "Ramp;D 12_3_assignsubmission_file_feedback.html",
   ]);
 
-  write("groups/b.csv", read("groups/a-graded.csv").replace(",70,", ",85.00,").replace("<p>", "Good.<p>"));
+  write("groups/b.csv", afterUpload("groups/a").replace(",70,", ",85.00,").replace("<p>", "Good.<p>"));
   write("groups/corrections.csv", "");
   expect((await lightcone("grade groups/in --gradebook groups/b.csv --comments")).text).toContain(
     "keeps 85.00",
   );
-  expect(column("groups/b-graded.csv", "Grade")).toEqual(["100", "85.00", "100"]);
+  expect(column("groups/b-graded.csv", "Grade")).toEqual(["100"]);
   expect(column("groups/b-graded.csv", "Feedback comments")[0]).toMatch(
     /^<p>Good\.<\/p><p>Automatic feedback: 5 of 5/,
   );
@@ -158,12 +171,31 @@ test("students read the course's language, and a second run replaces its comment
   expect(comments[0]).toMatch(/^<p>Comentarios .*5 de 5 puntos.*\(100, ref/);
   write(
     "spanish/b.csv",
-    read("spanish/a-graded.csv")
+    afterUpload("spanish/a")
       .replace(/<\/?p>/g, " ")
       .replace("&#225;", "á"),
   );
-  await lightcone("grade spanish/in --gradebook spanish/b.csv --comments");
-  expect(column("spanish/b-graded.csv", "Feedback comments")).toEqual([comments[0].replace("&#225;", "á")]);
+  const again = () => lightcone("grade spanish/in --gradebook spanish/b.csv --comments");
+  expect((await again()).text).toContain("nothing to upload");
+  write("spanish/corrections.csv", "assignment,student,points\none,1,4");
+  await again();
+  expect(column("spanish/b-graded.csv", "Feedback comments")[0].match(/Comentarios .*?puntos/g)).toEqual([
+    "Comentarios automáticos: 4 de 5 puntos",
+  ]);
+});
+
+test("a locked mark is listed with its feedback page, and only a kept edit changes the exit status", async () => {
+  handIn("locked/in/Student Alpha_1_assignsubmission_file", "Student Alpha");
+  write("locked/a.csv", worksheet("Status", [`Student Alpha,${submitted}`]).replace("Yes", "No"));
+  const grade = () => lightcone("grade locked/in --gradebook locked/a.csv --feedback locked/pages.zip");
+  expect(await grade()).toEqual({
+    status: 0,
+    text: expect.stringMatching(
+      /nothing to upload.*changed:\s+Student Alpha \(1\), mark 100.*feedback page.*Alpha/s,
+    ),
+  });
+  write("locked/a-graded.csv", "by hand");
+  expect(await grade()).toEqual({ status: 2, text: expect.stringContaining("so do not upload it") });
 });
 
 test("in Canvas, a middle name and a group are not signs of copying", async () => {

@@ -12,7 +12,7 @@ export const grade = command({
     marks: text("FILE", "writes a table with the points of each student"),
     gradebook: text(
       "FILE",
-      `the platform's table. The command fills in a copy, whose name ends in "-graded"`,
+      `the platform's table. The command writes the changes to a file whose name ends in "-graded"`,
     ),
     column: text("NAME", "the column to fill in, if the table has several for points"),
     comments: flag("also writes each student's points and your comments into Moodle's worksheet"),

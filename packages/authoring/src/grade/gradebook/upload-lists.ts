@@ -12,7 +12,7 @@ type Lists = Record<string, readonly string[]>;
 const MAX_LINE_LENGTH = 110;
 
 export function listDecisions(book: Gradebook, decisions: readonly Decision[]): Lists {
-  const inEnglish = "switch Moodle to English, and download the worksheet again";
+  const inEnglish = "switch Moodle to English, and download both files again";
   const byOutcome: Record<MarkOutcome, [heading: string, list: (group: Decision[]) => string[]]> = {
     locked: ["Left out, because Moodle does not allow this mark to be changed", listMarks],
     maybeLocked: [`Left out, because it is unclear which marks are locked; ${inEnglish}`, listMarks],

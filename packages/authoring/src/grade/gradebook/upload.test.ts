@@ -1,0 +1,201 @@
+/** What an upload for Moodle contains, and what the instructor reads about it. */
+import { createHash } from "node:crypto";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { parse } from "csv-parse/sync";
+import { beforeEach, describe, expect, test } from "vitest";
+import { openGradebook } from "../inputs.ts";
+import { openOutputs } from "../outputs.ts";
+import { withFeedback } from "./comments.ts";
+import { decideRows } from "./decide.ts";
+import { listDecisions } from "./upload-lists.ts";
+import { writeUpload } from "./write-upload.ts";
+
+let folder: string;
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), "upload "));
+  return () => rmSync(folder, { recursive: true });
+});
+
+const write = (name, text) => writeFileSync(join(folder, name), text);
+const read = (name) => readFileSync(join(folder, name), "utf8");
+const uploads = () => readdirSync(folder).filter((name) => name.startsWith("a-graded"));
+const uploadedRows = () => parse(read("a-graded.csv")).slice(1);
+
+const morning = "martes, 1 de diciembre de 2026, 09:30";
+const linesFor = (points) => [`${points} points.`];
+/** Our passage as Moodle exports it. */
+const passage = (points) => withFeedback("", linesFor(points), points).html.replace(/<\/?p>/g, "  ");
+
+function download(rows, maximum = "100,00") {
+  const header = "Id,Name,Status,Grade,Maximum,Can be changed,Time (submission),Time (grade),Comments";
+  const lines = rows.map(
+    ({ mark = "", canChange = "Sí", time = "-", comment = "" }, at) =>
+      `P${at + 1},Student,Enviado,"${mark}","${maximum}",${canChange},"${morning}","${time}","${comment}"`,
+  );
+  write("a.csv", [header, ...lines].join("\n"));
+}
+
+/** Gives each row its points out of 100, or null for no file. */
+async function grade(points, { writesComments = false, file = "a.csv" } = {}) {
+  const opened = await openGradebook({ gradebook: { file, writesComments } }, folder);
+  const { book } = opened;
+  const marks = book.students.map((row, at) => ({ row, points: points[at], isAbsent: points[at] === null }));
+  const planned = decideRows(book, marks, 100, (mark) =>
+    writesComments && !mark.isAbsent ? linesFor(mark.points) : [],
+  );
+  const outputs = openOutputs(folder);
+  const lines = [];
+  const say = (line) => lines.push(line);
+  const decisions = await writeUpload(opened, planned, { assignment: "one", possible: 100, outputs, say });
+  await outputs.close();
+  for (const [heading, list] of Object.entries(listDecisions(book, decisions)))
+    if (list.length > 0) say(`${heading}: ${list.join(" ")}`);
+  return { text: lines.join("\n"), spared: [...outputs.spared] };
+}
+
+test("the summary counts the marks in the file, and names every other student", async () => {
+  download([
+    {},
+    { mark: "10,00", time: morning, comment: "See this link." },
+    { mark: "50,00", time: morning },
+    { canChange: "No" },
+    { time: "01/12/2026 09:30" },
+    {},
+    { time: morning, comment: "Where is your file?" },
+    { mark: "70,00", time: morning, comment: passage(40) },
+  ]);
+  expect((await grade([62.5, 50, 50, 50, 50, 110, null, 50])).text).toMatchInlineSnapshot(`
+    "a-graded.csv has 2 marks for Moodle.
+    The marks are in the column "Grade".
+    Left out, because Moodle does not allow this mark to be changed: Student (4), mark 50
+    Left out, because the time of the last grading is unreadable; switch Moodle to English, and download both files again: Student (5), mark 50
+    Left out, because Moodle takes no mark above 100: Student (6), mark 110
+    Left out, because somebody has changed the mark in Moodle; to replace it, empty its cell in the worksheet: Student (8) keeps 70,00 instead of 50. The earlier mark was 40.
+    No mark, because no file was found: Student (7)
+    The gradebook already has the right mark: Student (3)
+    The upload replaces an earlier mark: Student (2): 50 instead of 10,00"
+  `);
+  expect(read("a-graded.csv")).toBe(
+    'Id,Name,Grade,Time (grade)\nP1,Student,"62,5","-"\nP2,Student,"50","2026-12-01 09:30"\n',
+  );
+});
+
+test.each([
+  ["Ja", "Nein"],
+  ["Oui", "Non"],
+  ["Ano", "Ne"],
+  ["Ναι", "Όχι"],
+  ["はい", "いいえ"],
+])("%s allows a change, and %s keeps out both mark and comment", async (yes, no) => {
+  download([{ canChange: no }, { canChange: yes }]);
+  expect((await grade([5, 5], { writesComments: true })).text).toContain("1 mark and 1 comment");
+  expect(uploadedRows().map(([id]) => id)).toEqual(["P2"]);
+});
+
+test("unknown words for yes and no are not guessed", async () => {
+  download([{ canChange: "Haa" }, { canChange: "Maya" }]);
+  expect((await grade([5, 5])).text).toMatch(
+    /nothing to upload.*unclear which marks are locked.*\(1\).*\(2\)/s,
+  );
+});
+
+test("full points are not rounded above the maximum", async () => {
+  download([{}], "1,125");
+  await grade([100]);
+  expect(uploadedRows()).toEqual([["P1", "Student", "1,125", "-"]]);
+});
+
+describe("with comments", () => {
+  const options = { writesComments: true };
+
+  test("one corrected mark rewrites no other comment, wherever a tutor has written", async () => {
+    const comments = [passage(5), `${passage(5)} Good.`, passage(5).replace("points.", "points. Good!")];
+    download(comments.map((comment) => ({ mark: "5,00", time: morning, comment })));
+    const { text } = await grade([6, 5, 5], options);
+    expect(text).toContain("1 mark and 1 comment");
+    expect(text).not.toContain("formatting");
+    expect(uploadedRows().map(([id]) => id)).toEqual(["P1"]);
+  });
+
+  test("a new comment leaves a right mark alone", async () => {
+    download([{ mark: "5,00" }]);
+    expect((await grade([5], options)).text).toContain("0 marks and 1 comment");
+    expect(uploadedRows()).toEqual([["P1", "Student", "", "-", expect.stringContaining("5 points")]]);
+  });
+
+  test("a new mark never erases a tutor's words, and a loss of formatting is announced", async () => {
+    download([{ comment: `Good. ${passage(5)}` }, {}]);
+    expect((await grade([5, null], options)).text).not.toContain("formatting");
+    expect(uploadedRows()).toEqual([["P1", "Student", "5", "-"]]);
+    expect((await grade([5, 5], options)).text).toMatch(/formatting.*without --comments: Student \(1\)$/);
+    expect(uploadedRows()[0][4]).toMatch(/Good\..*5 points/);
+  });
+
+  test("a mark that Moodle shows rounded is compared by its comment", async () => {
+    const row = { mark: "63", comment: passage(62.5) };
+    download([row, row], "100");
+    await grade([62.5, 63], options);
+    expect(uploadedRows().map(([id, , mark]) => [id, mark])).toEqual([["P2", "63"]]);
+  });
+
+  test("no backslash hides a quote from PHP", async () => {
+    download([{ comment: String.raw`Write \"" here.` }]);
+    await grade([5], options);
+    expect(uploadedRows()[0][4]).toContain('Write &#92;" here.');
+  });
+});
+
+describe("after an earlier upload", () => {
+  beforeEach(async () => {
+    download([{ time: morning }]);
+    await grade([5]);
+  });
+
+  test("a run without changes removes it", async () => {
+    download([{ mark: "5,00", time: morning }]);
+    expect((await grade([5])).text).toMatch(/nothing to upload.*\nThe earlier a-graded.csv .* was removed/);
+    expect(uploads()).toEqual([]);
+  });
+
+  test("an edited version stays, and the one beside it is removed", async () => {
+    write("a-graded.csv", "by hand");
+    await grade([5]);
+    expect(uploads()).toHaveLength(2);
+    download([{ mark: "5,00", time: morning }]);
+    expect((await grade([5])).spared).toEqual([["a-graded.csv", null]]);
+    expect(uploads().map(read)).toEqual(["by hand"]);
+  });
+
+  test("another result of the same download comes with a reminder", async () => {
+    expect((await grade([5])).text).not.toContain("If you have uploaded");
+    expect((await grade([6])).text).toContain("If you have uploaded");
+  });
+
+  test("a row of an older download keeps its time, and is not counted", async () => {
+    download([{}, {}]);
+    expect((await grade([5, 5])).text).toMatch(/has 1 mark .*is older than.*not counted.*Student \(1\)$/s);
+    expect(uploadedRows()[0]).toEqual(["P1", "Student", "5", "-"]);
+  });
+
+  test("that upload stands for its download, unless it was edited", async () => {
+    const file = "a-graded.csv";
+    expect((await grade([5], { file })).text).toContain("a.csv was read instead");
+    expect(read("a-graded-graded.csv")).toBe(read(file));
+    write(file, read(file).replace('"5"', "7"));
+    await expect(grade([5], { file })).rejects.toThrow("is an earlier upload");
+  });
+});
+
+test("an upload of release 1.2.0 is removed too", async () => {
+  const hash = createHash("sha256").update("whole table").digest("hex");
+  write("a-graded.csv", "whole table");
+  write(
+    ".lightcone-graded.json",
+    JSON.stringify({ version: 1, hashes: { "a-graded.csv": hash }, times: {} }),
+  );
+  download([{ mark: "5,00" }]);
+  await grade([5]);
+  expect(uploads()).toEqual([]);
+});
