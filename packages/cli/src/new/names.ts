@@ -1,8 +1,14 @@
 import { toKebabCase } from "@lightcone/lessons";
+import anyAscii from "any-ascii";
 
-/** A permanent name in kebab-case for a title: "Café & clocks" becomes `cafe-clocks`. Empty if the title has no Latin letter. */
-export const nameFrom = (title: string): string =>
-  toKebabCase(title.normalize("NFD").replace(/\p{Mark}/gu, ""));
+/** A permanent name in kebab-case for a title: "Größe & Zeit" becomes `grosse-zeit`. Empty if the title has no Latin letter. */
+export function nameFrom(title: string): string {
+  const words = title
+    .normalize("NFD")
+    .replace(/\p{Mark}/gu, "")
+    .replace(/(?<=[\p{Ll}\d])(?<!ß)(?=\p{Lu})/gu, " "); // ß also occurs among capitals
+  return toKebabCase(words.replace(/\p{Script=Latin}+/gu, (letters) => anyAscii(letters).toLowerCase()));
+}
 
 /** What to do if `nameFrom` finds no name. */
 export const needsLetters = (title: string) =>
