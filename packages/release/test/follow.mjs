@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { stripVTControlCharacters } from "node:util";
+import { expect } from "@playwright/test";
 import { readCourse } from "./browser.mjs";
 import { section } from "./manual.mjs";
 
@@ -13,6 +14,7 @@ import { section } from "./manual.mjs";
  * @typedef {object} Options
  * @property {(command: string) => string} [adapt] Returns the command to run in place of the page's.
  * @property {(url: string) => Promise<unknown>} [use] Gets the address of each server.
+ * @property {boolean} [waitsForDev] Repeats the commands until `dev` has recorded what they need, as the tutorial advises.
  */
 
 /**
@@ -25,8 +27,10 @@ export async function follow(terminal, heading, options = {}) {
   const blocks = section(heading).blocks();
   assert(blocks.length > 0, `The manual has nothing to follow under "${heading}".`);
   for (const block of blocks) {
-    if (block.language === "console") await type(terminal, block.code, options);
-    else save(terminal, block);
+    const enter = () => type(terminal, block.code, options);
+    if (block.language !== "console") save(terminal, block);
+    else if (options.waitsForDev) await expect(enter).toPass({ timeout: 300_000 });
+    else await enter();
   }
 }
 

@@ -18,12 +18,12 @@ export async function proveTutorial(terminal, source) {
     async use(url) {
       await visit(url, (page) => writeLesson(terminal, page));
       await proveNames(terminal);
+      await follow(terminal, "Find the solution", { waitsForDev: true });
+      await follow(terminal, "Add an exercise");
+      await follow(terminal, "Test the test", { adapt: expectFailure });
+      await follow(terminal, "Set an assignment", { waitsForDev: true });
     },
   });
-  await follow(terminal, "Find the solution");
-  await follow(terminal, "Add an exercise");
-  await follow(terminal, "Test the test", { adapt: expectFailure });
-  await follow(terminal, "Set an assignment");
   await proveTypes(terminal);
   await terminal.run("git init --bare ../pages.git");
   await follow(terminal, "Build and publish the site", {
