@@ -27,10 +27,18 @@ export async function build(
     !existsSync(folder) || isExport(folder) || (await readdir(folder).catch(() => null))?.length === 0;
   if (!isFree || contains(folder, course)) {
     print(`✗ ${out} contains other files, which the site would replace. Choose another folder with --out.\n`);
+    print(
+      "  Files for the host, such as CNAME, belong in host-files/, which every build copies into the site.\n",
+    );
+    return 2;
+  }
+  if (contains(resolve(course, "host-files"), folder)) {
+    print("✗ Every build copies host-files/ into the site. Choose another folder with --out.\n");
     return 2;
   }
   const begun = performance.now();
   const shownAs = relative(cwd, course).replaceAll(sep, "/");
+  let notices: readonly string[];
   try {
     const options = {
       folder: course,
@@ -43,7 +51,7 @@ export async function build(
       origin,
       compress,
     };
-    await (list === undefined ? exportCourse(options) : exportCourses(options, list));
+    notices = await (list === undefined ? exportCourse(options) : exportCourses(options, list));
   } catch (error) {
     print(`✗ The site was not built.\n${(error as Error).message}\n`);
     return 1;
@@ -56,6 +64,7 @@ export async function build(
     print(
       "  It has no sitemap, no oEmbed files and no pictures in link previews. To get them, add your host's address: --origin https://example.org\n",
     );
+  for (const notice of notices) print(`  ${notice}\n`);
   print(await warningAboutLargeFiles(folder));
   return 0;
 }

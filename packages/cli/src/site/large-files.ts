@@ -1,4 +1,4 @@
-import { readdir, stat } from "node:fs/promises";
+import { lstat, readdir } from "node:fs/promises";
 import { join, sep } from "node:path";
 
 const mebibyte = 2 ** 20;
@@ -13,7 +13,7 @@ const limits = [
 export async function warningAboutLargeFiles(site: string): Promise<string> {
   const lines: string[] = [];
   for (const file of (await readdir(site, { recursive: true })).sort()) {
-    const size = (await stat(join(site, file))).size / mebibyte;
+    const size = (await lstat(join(site, file))).size / mebibyte;
     const refusing = limits.filter(({ mebibytes }) => size > mebibytes);
     const hosts = refusing.map(({ host, mebibytes }) => `${host} (${mebibytes} MiB)`).join(" and ");
     if (refusing.length > 0)

@@ -132,9 +132,12 @@ test("dev ends with the outputs of the last save and of the newest module", { ta
 });
 
 test("build writes the site for a host, and reports mistakes in the course", async () => {
-  const exportCourse = vi.fn(async ({ out }) => void (await mkdir(out)));
+  const exportCourse = vi.fn(({ out }) => mkdir(out).then(() => ["warning: the build kept CNAME"]));
   const args = ["build", "--base", "/course", "--origin", "https://example.org"];
-  expect(await lightcone(args, { exportCourse })).toMatchObject({ status: 0 });
+  expect(await lightcone(args, { exportCourse })).toEqual({
+    status: 0,
+    printed: expect.stringContaining("\n  warning: the build kept CNAME\n"),
+  });
   const options = {
     folder: course,
     out: join(course, "out"),
@@ -164,6 +167,7 @@ test("build names each file that is too large for a host, and still succeeds", a
       await writeFile(join(out, "files", name), "");
       await truncate(join(out, "files", name), bytes);
     }
+    return [];
   }
   const { status, printed } = await lightcone(["build"], { exportCourse });
   expect(printed.match(/warning: .*/g)).toEqual([
@@ -173,8 +177,8 @@ test("build names each file that is too large for a host, and still succeeds", a
   expect(status).toBe(0);
 });
 
-test.each([".", "..", "a"])(
-  "build does not replace the folder %s, which contains other files",
+test.each([".", "..", "a", "host-files/site"])(
+  "build does not replace the folder %s, which is for other files",
   async (out) => {
     const exportCourse = vi.fn(async () => {});
     const site = { exportCourse, isExport: () => false };

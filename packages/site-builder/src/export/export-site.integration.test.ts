@@ -19,8 +19,8 @@ const read = (file: string) => readFile(join(folder, "out", file));
 test("a build replaces the whole site, unless it fails", async () => {
   const out = join(folder, "out");
   const build = (file: string, rules = async () => headerRules([], "")) =>
-    replaceSite(out, (staging) => writeFile(join(staging, file), "").then(rules));
-  await build("first.html");
+    replaceSite({ out }, (staging) => writeFile(join(staging, file), "").then(rules));
+  await build("index.html");
   await build("second.html");
   await expect(build("third.html", () => Promise.reject(new Error("a mistake")))).rejects.toThrow(
     "a mistake",

@@ -1,10 +1,12 @@
 /** The exports that `lightcone build` makes: of one course, or of several with a front page. */
+import { existsSync } from "node:fs";
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join, posix } from "node:path";
 import type { CourseList } from "@lightcone/lessons/load";
 import { frontPage, missingPage } from "../html/front-page.ts";
 import { compressFolder } from "./compress.ts";
 import { headerRules, type Rule } from "./headers.ts";
+import { HOST_FILES } from "./host-files.ts";
 import { openBuild, type BuildOptions } from "./open-build.ts";
 import { pruneCompiled } from "./prune.ts";
 import { replaceSite } from "./site-folder.ts";
@@ -16,20 +18,20 @@ type Export = BuildOptions & {
   readonly compress?: boolean;
 };
 
-/** Exports the site of a course. Rejects with all its mistakes. */
-export const exportCourse = ({ out, compress = true, ...course }: Export): Promise<void> =>
-  replaceSite(out, async (folder) => {
+/** Exports the site of a course, and returns notices for its author. Rejects with all its mistakes. */
+export const exportCourse = ({ out, compress = true, ...course }: Export): Promise<string[]> =>
+  replaceSite({ out, course: course.folder }, async (folder) => {
     const rules = await writeCourse(course, folder);
     if (compress) await compressFolder(folder, [out]);
     return rules;
   });
 
 /** Exports each course of a list under its name, and the front page. Rejects with the mistakes of all courses. */
-export const exportCourses = (
+export async function exportCourses(
   { out, compress = true, ...site }: Export & { readonly folder: string },
   list: CourseList,
-): Promise<void> =>
-  replaceSite(out, async (folder) => {
+): Promise<string[]> {
+  const notices = await replaceSite({ out, course: site.folder }, async (folder) => {
     const { basePath = "" } = site;
     const first = join(folder, list.courses[0]?.name ?? "");
     const mistakes: string[] = [];
@@ -56,6 +58,13 @@ export const exportCourses = (
     if (compress) await compressFolder(folder);
     return [...top, ...rules];
   });
+  const misplaced = list.courses
+    .filter(({ name }) => existsSync(join(site.folder, name, HOST_FILES)))
+    .map(
+      ({ name }) => `warning: the site lacks ${name}/${HOST_FILES}/. Move that folder beside courses.json.`,
+    );
+  return [...notices, ...misplaced];
+}
 
 async function writeCourse(course: BuildOptions, folder: string): Promise<Rule[]> {
   const build = await openBuild(course, folder);

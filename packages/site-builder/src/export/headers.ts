@@ -67,8 +67,8 @@ export const embedRules = (basePath: string) =>
  * not enough, the last rules with `frame-ancestors 'none'` are left out: `X-Frame-Options` still keeps other sites from framing their
  * pages, but embeds do not work without their rules.
  */
-export function withinLimits(rules: Rule[]): Rule[] {
-  if (rules.length <= mostRules) return rules;
+export function withinLimits(rules: Rule[], limit = mostRules): Rule[] {
+  if (rules.length <= limit) return rules;
   const shared = rules.map((rule) => {
     const pattern = rule.pattern.replace(/\/lessons\/[^/]+\/$/, "/lessons/*");
     // The site or a course may itself be in a folder "lessons". Its sandbox must stay in its frame.
@@ -79,7 +79,7 @@ export function withinLimits(rules: Rule[]): Rule[] {
   });
   const fewer = [...new Map(shared.map((rule) => [rule.pattern, rule])).values()];
   const optional = fewer.filter(({ headers }) => headers.some(([, value]) => value.endsWith(unframed)));
-  const leftOut = new Set(optional.reverse().slice(0, Math.max(0, fewer.length - mostRules)));
+  const leftOut = new Set(optional.reverse().slice(0, Math.max(0, fewer.length - limit)));
   return fewer.filter((rule) => !leftOut.has(rule));
 }
 
@@ -91,10 +91,21 @@ export function formatHeaders(rules: Rule[]) {
   return `${lines.join("\n")}\n`;
 }
 
-/** Reads a `_headers` file. Throws an error for a line that is neither a path nor a header. */
+/** The author's rules follow this line. Only the host reads them, because each host extends the syntax. */
+const ownRulesHeading = "# The course's own rules:\n";
+
+/** Our rules, and then the text of the author's own `_headers`. */
+export function formatSiteHeaders(rules: Rule[], own: string): string {
+  const ownCount = own.match(/^[^\s#]/gm)?.length ?? 0;
+  const ours = formatHeaders(withinLimits(rules, mostRules - ownCount));
+  return own === "" ? ours : ours + ownRulesHeading + own;
+}
+
+/** Reads our rules in a `_headers` file. Throws an error for a line that is neither a path nor a header. */
 export function parseHeaders(text: string): Rule[] {
   const rules: Rule[] = [];
-  text.split("\n").forEach((line, index) => {
+  const [ours = ""] = text.split(ownRulesHeading);
+  ours.split("\n").forEach((line, index) => {
     if (line.trim() === "" || line.trimStart().startsWith("#")) return;
     if (/^\S/.test(line)) {
       rules.push({ pattern: line.trim(), headers: [] });

@@ -1,31 +1,77 @@
+import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { cp, mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { removeAfterExit } from "@lightcone/lessons/remove-after-exit";
-import { formatHeaders, withinLimits, type Rule } from "./headers.ts";
+import { clearSite, MARKERS } from "./clear-site.ts";
+import { formatSiteHeaders, type Rule } from "./headers.ts";
+import { addHostFiles, HOST_FILES } from "./host-files.ts";
 
 /** The first line of `_headers`. It marks a folder that a later build may replace. */
 const signature = "# This folder is a site made by Lightcone.\n";
 
+/** The built files that hosts tell their users to edit. A comment in `_headers` has their checksums. */
+const editable = ["_headers", "robots.txt", "404.html"];
+const checksumLine = /^# Checksums: (.*)\n/m;
+
 /** Whether a folder contains an export, of one course or of several. */
 export const isExport = (folder: string): boolean =>
-  [".nojekyll", "_headers"].every((name) => existsSync(join(folder, name))) &&
-  (existsSync(join(folder, "_next")) || readFileSync(join(folder, "_headers"), "utf8").startsWith(signature));
+  MARKERS.every((name) => existsSync(join(folder, name))) &&
+  (existsSync(join(folder, "_next")) || readText(folder, "_headers").startsWith(signature));
 
-/** Replaces `out` by the site that `write` puts into a temporary folder, with the headers that it returns. If it rejects, `out` stays. */
-export async function replaceSite(out: string, write: (folder: string) => Promise<Rule[]>): Promise<void> {
+/**
+ * Replaces `out` by the site that `write` puts into a temporary folder, with the headers that it returns, and with the files for the
+ * host from the folder `course`. If `write` rejects, `out` stays. Returns notices about the author's own changes to `out`.
+ */
+export async function replaceSite(
+  { out, course }: { readonly out: string; readonly course?: string | undefined },
+  write: (folder: string) => Promise<Rule[]>,
+): Promise<string[]> {
   const staging = await mkdtemp(join(tmpdir(), "lightcone-build-"));
   removeAfterExit(staging);
   try {
     const rules = await write(staging);
-    await rm(out, { recursive: true, force: true });
+    const ownHeaders = course === undefined ? "" : await addHostFiles(course, staging);
+    await writeMarkers(staging, formatSiteHeaders(rules, ownHeaders));
     await mkdir(out, { recursive: true });
-    // These two come first, so that the next build also replaces an interrupted one.
-    await writeFile(join(out, "_headers"), signature + formatHeaders(withinLimits(rules)));
-    await writeFile(join(out, ".nojekyll"), ""); // GitHub Pages would leave out folders that begin with an underscore
+    const notices = [...editWarnings(out, staging), ...(await clearSite(out, staging))];
+    // These come first, so that the next build also replaces an interrupted one.
+    for (const name of MARKERS) await cp(join(staging, name), join(out, name));
     await cp(staging, out, { recursive: true });
+    return notices;
   } finally {
     await rm(staging, { recursive: true, force: true });
   }
 }
+
+async function writeMarkers(site: string, headers: string): Promise<void> {
+  const texts = editable.map((name) => (name === "_headers" ? signature + headers : readText(site, name)));
+  await writeFile(
+    join(site, "_headers"),
+    `${signature}# Checksums: ${texts.map(checksum).join(" ")}\n${headers}`,
+  );
+  await writeFile(join(site, ".nojekyll"), ""); // GitHub Pages would leave out folders that begin with an underscore
+}
+
+function editWarnings(out: string, next: string): string[] {
+  const built = checksumLine.exec(readText(out, "_headers"))?.[1];
+  if (built === undefined) return [];
+  const isLost = (name: string) => {
+    const text = readText(out, name);
+    return text !== "" && text !== readText(next, name) && !built.includes(checksum(text));
+  };
+  return editable
+    .filter(isLost)
+    .map(
+      (name) =>
+        `warning: the build replaced ${name}, which had been edited. Write yours in ${HOST_FILES}/${name}.`,
+    );
+}
+
+const checksum = (text: string) =>
+  createHash("sha256").update(text.replace(checksumLine, "")).digest("hex").slice(0, 8);
+
+/** Empty if there is no such file. Git may have changed the ends of its lines. */
+const readText = (folder: string, name: string) =>
+  existsSync(join(folder, name)) ? readFileSync(join(folder, name), "utf8").replaceAll("\r\n", "\n") : "";

@@ -49,5 +49,6 @@ jobs:
       - uses: actions/upload-pages-artifact@v5
         with:
           path: out
+          include-hidden-files: true # such as host-files/.well-known
       - id: publish
         uses: actions/deploy-pages@v5
