@@ -44,6 +44,8 @@ export { loadTasks } from "./assignments/load-tasks.ts";
 export type { Bundle } from "./components/bundle.ts";
 export { standardColors } from "./theme/colors.ts";
 export type { Theme, ThemeFont } from "./theme/read-theme.ts";
+export { hiddenSolutionWarnings } from "./settings/hidden-solutions.ts";
+export { settingWarnings } from "./settings/in-course.ts";
 export { sitePages } from "./text/addresses.ts";
 export { loadCourseList, type CourseList } from "./course/course-list.ts";
 export { courseProblems, nameProblems } from "./diagnostics/course-problems.ts";

@@ -1,7 +1,7 @@
 /** The outputs that a built site shows: the recorded ones if they belong to the code, and otherwise computed ones. */
 import { join } from "node:path";
 import type { LessonIR } from "@lightcone/lessons";
-import { openCourse, type CourseReader } from "@lightcone/lessons/load";
+import { hiddenSolutionWarnings, openCourse, type CourseReader } from "@lightcone/lessons/load";
 import { libraryProblem } from "../check/run-lesson.ts";
 import type { CommandContext } from "../commands.ts";
 import { isCheckedByRelease, libraryFile } from "../course/course-files.ts";
@@ -35,6 +35,8 @@ export async function recordingsForSite(
   const setting = { course, libraryHash: libraryHashOf(course) };
   const runners: Runner[] = [];
   const files: Record<string, string> = {};
+  for (const warning of await hiddenSolutionWarnings(course, lessons))
+    context.print(`${formatProblem(warning)}\n\n`);
   try {
     for (const lesson of lessons) {
       for (const warning of lesson.warnings ?? []) context.print(`${formatProblem(warning)}\n\n`);

@@ -3,6 +3,7 @@ import {
   assignmentProblems,
   courseProblems,
   labProblems,
+  settingWarnings,
   type CourseReader,
   type References,
 } from "@lightcone/lessons/load";
@@ -27,6 +28,7 @@ export async function problemsBetween(reader: CourseReader): Promise<readonly Pr
     ...(theme.ok ? [] : theme.problems),
     ...courseProblems(course.value, texts, references.value, reader.nameOf),
     ...assignmentProblems(course.value, texts, labs, reader.nameOf("course.json")),
+    ...(await settingWarnings(reader, texts)),
     ...labProblems(course.value, labs, texts, reader.nameOf("course.json")),
     ...(isComplete && course.value.rules?.unusedReferences
       ? uncitedWorks(course.value, texts, references.value, reader.nameOf)

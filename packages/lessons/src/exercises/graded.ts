@@ -13,7 +13,8 @@ export function gradedProblems(
     const { id, isGraded, test, finalTest, position } = exercise;
     if (!isGraded) {
       const message = `the exercise \`${id}\` has a final test, but the site would show its solution`;
-      const hint = "Write `<Exercise graded ...>`, or move the checks of final-test.ts to test.ts.";
+      const hint =
+        "To hide it, assign the exercise without `showSolutions`, or write `<Exercise graded ...>`. To show it, move the checks of final-test.ts to test.ts.";
       return finalTest ? [{ file, ...position, message, hint }] : [];
     }
     const others = exercises.filter((other) => other !== exercise);

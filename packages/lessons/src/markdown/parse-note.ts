@@ -11,6 +11,7 @@ import { readingMinutes } from "../text/reading-time.ts";
 import { nameLanguages, showAlerts, showEmoji } from "./github-marks.ts";
 import { notationField, prepareFormulas, type Formula } from "../text/notation.ts";
 import { readTheorems } from "../text/theorems.ts";
+import { noteHeadWarnings } from "../settings/in-note.ts";
 import { readNoteHead } from "./note-head.ts";
 import { parseNoteText, warnIn } from "./note-text.ts";
 import { readOutline } from "./outline.ts";
@@ -44,6 +45,7 @@ function readNote(
 ): LessonReading {
   const warn = warnIn(file, problems);
   const { rest, isDraft, ...head } = readNoteHead(text);
+  problems.push(...noteHeadWarnings(text, { ...head, rest, isDraft }, file));
   const { tree, body, cells, prepared } = parseNoteText(
     rest,
     file,

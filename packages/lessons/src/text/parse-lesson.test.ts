@@ -50,6 +50,7 @@ describe("a good lesson", () => {
     expect(lessonOf(frontMatter + body)).toEqual({
       slug: "clocks",
       file: "lessons/clocks/lesson.mdx",
+      warnings: [expect.objectContaining({ message: expect.stringContaining("`seed=42` has no effect") })],
       title: "Clocks",
       summary: "Why clocks lie.",
       objectives: ["read a clock", "distrust it"],

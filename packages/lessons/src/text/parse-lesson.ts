@@ -31,6 +31,7 @@ import { withoutPrivateNotes } from "./private-notes.ts";
 import { proseNumbers } from "./prose-numbers.ts";
 import { quotes } from "./quotes.ts";
 import { readingMinutes } from "./reading-time.ts";
+import { attributeWarnings } from "../settings/in-lesson.ts";
 import { insertSharedParts } from "../shared-parts/insert-parts.ts";
 import type { SharedParts } from "../shared-parts/types.ts";
 import { anchorsOf } from "../course/successors.ts";
@@ -84,7 +85,11 @@ export function parseLesson(text: string, source: LessonSource): LessonReading {
   // Omitted text may be the cause of an error, such as a link to one of its headings.
   if (!reading.ok) return { ok: false, problems: [...reading.problems, ...published.value.warnings] };
   const lesson = finished(reading.lesson, source);
-  const warnings = inFileOrder([...published.value.warnings, ...(lesson.warnings ?? [])]);
+  const warnings = inFileOrder([
+    ...published.value.warnings,
+    ...(lesson.warnings ?? []),
+    ...attributeWarnings(lesson, source.files),
+  ]);
   return { ok: true, lesson: warnings.length > 0 ? { ...lesson, warnings } : lesson };
 }
 

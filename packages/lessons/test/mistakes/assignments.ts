@@ -63,7 +63,7 @@ export const assignments: readonly Mistake[] = [
     broken: changed({ showSolutions: true }, finalTest),
     fixed: changed({}, finalTest),
     message:
-      "7:1 the exercise `vote` has a final test, but the site would show its solution — Write `<Exercise graded ...>`, or move the checks of final-test.ts to test.ts.",
+      "7:1 the exercise `vote` has a final test, but the site would show its solution — To hide it, assign the exercise without `showSolutions`, or write `<Exercise graded ...>`. To show it, move the checks of final-test.ts to test.ts.",
   },
   {
     name: "a week with an unknown assignment",

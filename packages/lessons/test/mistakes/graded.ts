@@ -12,7 +12,7 @@ export const graded: readonly Mistake[] = [
     broken: exercise(finalTest),
     fixed: exercise(finalTest, gradedTask),
     message:
-      "7:1 the exercise `vote` has a final test, but the site would show its solution — Write `<Exercise graded ...>`, or move the checks of final-test.ts to test.ts.",
+      "7:1 the exercise `vote` has a final test, but the site would show its solution — To hide it, assign the exercise without `showSolutions`, or write `<Exercise graded ...>`. To show it, move the checks of final-test.ts to test.ts.",
   },
   {
     name: "a final test with another name",

@@ -31,7 +31,7 @@ const forHost = [".well-known/security.txt", "CNAME", "_redirects", "google12.ht
 
 test("every build copies the course's files for the host, which replace its own", async () => {
   await write(join(course, "host-files"), [...forHost, "404.html", ".git/config", ".DS_Store"]);
-  for (const _ of ["fresh", "repeated"]) {
+  for (let builds = 0; builds < 2; builds++) {
     expect(await build("404.html", "404.html.gz")).toEqual([]);
     for (const path of [...forHost, "404.html"]) expect(await read(path)).toBe("own");
     for (const path of ["404.html.gz", ".git/config", ".DS_Store"]) expect(await read(path)).toBeNull();
