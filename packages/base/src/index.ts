@@ -24,6 +24,7 @@ export {
   type Predicate,
   record,
 } from "./predicates.ts";
+export { receiptFileName, type ReceiptSubject, withoutReceiptName } from "./receipt-names.ts";
 export {
   byzantineTimer,
   deadEndCaption,
@@ -52,7 +53,7 @@ export {
   withAreas,
 } from "./translator.ts";
 export { inOneLanguage } from "./one-language.ts";
-export { directionOf, isEnglish, listedIn, numberIn } from "./locale.ts";
+export { dateIn, directionOf, isEnglish, listedIn, numberIn } from "./locale.ts";
 
 export { answerMessages } from "./messages/answer.ts";
 export { assignmentMessages } from "./messages/assignment.ts";

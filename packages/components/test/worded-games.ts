@@ -4,6 +4,7 @@ import { weakeningWords } from "../src/figures/player/notice.ts";
 import { applyPress } from "../src/session/play/presses.ts";
 import { replayWords } from "../src/session/play/replay.ts";
 import { sceneOf } from "../src/session/play/scene.ts";
+import { describeProgress } from "../src/session/play/search-progress.ts";
 import { verdictOn } from "../src/session/play/verdict.ts";
 import { gameExecution } from "./other-packages.ts";
 
@@ -81,6 +82,10 @@ function notices(translation) {
     ...attacks.map((attack) => replayWords({ ...attack, run: 0 }, rulesIn(translation))),
     weakeningWords({ failures: true, loss: true, duplication: true }, play),
     weakeningWords({ loss: true }, play),
+    describeProgress(
+      { setting: { number: 1, total: 3 }, run: { number: 2, total: 2 }, plays: 32 },
+      translator(gameMessages, translation),
+    ),
   ];
 }
 

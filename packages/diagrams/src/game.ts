@@ -25,6 +25,7 @@ export {
   type FoundPlay,
   isSameSetting,
   searchGame,
+  type SearchProgress,
   type Survived,
 } from "./opponent/search-game.ts";
 export { movesIn, type Turn } from "./scene/story/change.ts";

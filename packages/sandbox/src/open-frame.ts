@@ -95,7 +95,8 @@ const isolate = (element: HTMLIFrameElement) => element.sandbox.add("allow-scrip
 
 /** Hides the frame but keeps it in the layout, because browsers slow down frames with `display: none`. */
 function hide(element: HTMLIFrameElement) {
-  element.title = "Cell sandbox";
+  element.title = "Cell sandbox"; // only tools show it: screen readers skip the frame
+  element.lang = "en";
   element.tabIndex = -1;
   element.ariaHidden = "true";
   Object.assign(element.style, {

@@ -5,6 +5,7 @@ import { workIn } from "@lightcone/lessons/work-in";
 import { notFound } from "next/navigation";
 import type { ReactNode } from "react";
 import { address } from "../../src/address.ts";
+import { Deadline } from "../../src/assignments/deadline.tsx";
 import { worthOf } from "../../src/assignments/assigned.ts";
 import { course } from "../../src/content.ts";
 import { Frame } from "../../src/frame.tsx";
@@ -97,7 +98,7 @@ function Due({ assignment, translation }: Translated & { readonly assignment: As
     <>
       ,{" "}
       {t.node("dueAfterTitle", {
-        deadline: <time dateTime={assignment.deadline}>{assignment.deadline}</time>,
+        deadline: <Deadline deadline={assignment.deadline} lang={t.mark("dueAfterTitle").lang} />,
       })}
     </>
   );

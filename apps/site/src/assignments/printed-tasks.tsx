@@ -6,7 +6,7 @@ import type { ReadCourse } from "../content.ts";
 import { labTitle } from "../labs/lab-title.ts";
 import { inLanguage } from "../language.ts";
 import { tasksIn } from "./assigned.ts";
-import { messagesOf } from "@lightcone/components/messages";
+import { messagesOf, type Translated } from "@lightcone/components/messages";
 
 type Props = { readonly assignment: Assignment; readonly course: ReadCourse };
 
@@ -34,7 +34,7 @@ export function PrintedTasks({ assignment, course }: Props) {
       {[...new Set(ofLabs.map(({ lab }) => lab))].map((lab) => (
         <section key={lab.name} {...inLanguage(lab.language)}>
           <h2>{labTitle(lab, course.translation)}</h2>
-          <LabText lab={lab} source={lab.overview} />
+          <LabText lab={lab} source={lab.overview} translation={course.translation} />
           {lab.stages
             .filter((stage) => ofLabs.some(({ stages }) => stages.includes(stage)))
             .map(({ number, title, task }) => (
@@ -45,7 +45,7 @@ export function PrintedTasks({ assignment, course }: Props) {
                     title,
                   })}
                 </h3>
-                <LabText lab={lab} source={task} />
+                <LabText lab={lab} source={task} translation={course.translation} />
               </section>
             ))}
         </section>
@@ -57,9 +57,11 @@ export function PrintedTasks({ assignment, course }: Props) {
 async function LabText({
   lab,
   source: { text, file },
-}: {
+  translation,
+}: Translated & {
   readonly lab: Lab;
   readonly source: LabStage["task"];
 }) {
-  return <div dangerouslySetInnerHTML={{ __html: await labHtml(text, { ...lab, file, address }) }} />;
+  const html = await labHtml(text, { ...lab, file, address }, lab.reuse ? undefined : translation);
+  return <div dangerouslySetInnerHTML={{ __html: html }} />;
 }

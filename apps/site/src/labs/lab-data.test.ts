@@ -1,4 +1,5 @@
 import { join } from "node:path";
+import { translationFor } from "@lightcone/lessons/catalog";
 import { openCourse } from "@lightcone/lessons/load";
 import { expect, test } from "vitest";
 import { labData } from "./lab-data.ts";
@@ -28,4 +29,14 @@ test("a graded lab keeps its recorded scenes", async () => {
   }));
   const data = await labData({ ...lab.value, stages, isGraded: true }, { title: "", parts: [] });
   expect(data.stages.map(({ scene }) => scene)).toEqual([execution, undefined]);
+});
+
+test("the words around the overview have the language of the course", async () => {
+  const overview = { ...lab.value.overview, text: "| a |\n| - |\n| 1 |" };
+  const assignments = [{ id: "eins", title: "Übungsblatt 1", exercises: {}, labs: { lab: 5 } }];
+  const course = { title: "", parts: [], assignments, translation: translationFor("de") };
+  const { overviewHtml } = await labData({ ...lab.value, overview }, course);
+  expect(overviewHtml).toMatch(
+    /Lies zuerst: .*aria-label="Tabelle".*Gehört zu „<a [^>]*>Übungsblatt 1<\/a>“\./s,
+  );
 });

@@ -1,3 +1,4 @@
+import { exerciseMessages, siteMessages, translator } from "@lightcone/base";
 import type { LabData } from "@lightcone/components/lab";
 import { outlineTests, ownerOf, type Lab } from "@lightcone/lessons";
 import { labHtml } from "@lightcone/lessons/compile";
@@ -13,21 +14,22 @@ const link = (title: string, path: string) =>
 /** Everything that the site publishes of a lab: never its bugs and other solutions, and the reference only if it is not graded. */
 export async function labData(
   lab: Lab,
-  course: Pick<ReadCourse, "title" | "parts" | "assignments">,
+  course: Pick<ReadCourse, "title" | "parts" | "assignments" | "translation">,
 ): Promise<LabData> {
-  const html = (text: string, { file } = lab.overview) => labHtml(text, { ...lab, file, address });
+  const translation = lab.reuse ? undefined : course.translation;
+  const t = translator(siteMessages, translation);
+  const html = (text: string, { file } = lab.overview) =>
+    labHtml(text, { ...lab, file, address }, translation);
   const links = course.parts
     .flatMap(({ lessons }) => lessons.filter(({ slug }) => lab.lessons.includes(slug)))
     .map(({ slug, title }) => link(title, lessonPath(slug)));
   const assigned = (course.assignments ?? []).filter(({ labs }) =>
     Object.keys(labs).map(ownerOf).includes(lab.name),
   );
-  const assignments = assigned.map(({ id, title }) => link(title, assignmentPath(id)));
-  const partOf =
-    assignments.length === 0
-      ? ""
-      : `\n\nPart of the assignment${assignments.length > 1 ? "s" : ""} ${assignments.join(" · ")}.`;
-  const reading = `Read first: ${[...links, "[How labs work](/docs/labs/)"].join(" · ")}`;
+  const partOf = assigned.map(({ id, title }) =>
+    translator(exerciseMessages, translation)("partOf", { title: link(title, assignmentPath(id)) }),
+  );
+  const reading = t("readFirst", { links: [...links, link(t("howLabsWork"), "/docs/labs/")].join(" · ") });
   const stages = lab.stages.map(async ({ id, number, title, checks, task, hints, reference, scene }) => ({
     id,
     number,
@@ -41,7 +43,9 @@ export async function labData(
   return {
     name: lab.name,
     title: lab.title,
-    overviewHtml: await html(`${reading}\n\n${lab.overview.text}${partOf}${creditMarkdown(lab.reuse)}`),
+    overviewHtml: await html(
+      [reading, lab.overview.text, ...partOf].join("\n\n") + creditMarkdown(lab.reuse),
+    ),
     start: lab.start.text,
     tests: outlineTests(lab.tests),
     stages: await Promise.all(stages),

@@ -2,6 +2,7 @@ import { siteMessages } from "@lightcone/base";
 import { messagesOf } from "@lightcone/components/messages";
 import { neighbors, type LessonIR } from "@lightcone/lessons";
 import { address } from "../address.ts";
+import { Deadline } from "../assignments/deadline.tsx";
 import type { ReadCourse } from "../content.ts";
 import { inLanguage } from "../language.ts";
 import { lessonPath } from "../pages.ts";
@@ -86,7 +87,9 @@ function Neighbor({
       </span>
       <strong {...inLanguage(to.language)}>{to.title}</strong>
       {to.deadline !== undefined && (
-        <span>{t.node("due", { deadline: <time dateTime={to.deadline}>{to.deadline}</time> })}</span>
+        <span>
+          {t.node("due", { deadline: <Deadline deadline={to.deadline} lang={t.mark("due").lang} /> })}
+        </span>
       )}
     </a>
   );

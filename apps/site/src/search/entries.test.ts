@@ -16,7 +16,7 @@ test.each(["homework", "homew", "deadline", "submit", "when is the homework due?
   (question) => {
     expect(search(question).map(({ entry }) => [entry.title, entry.within])).toContainEqual([
       "Problem set 1",
-      "Due 2026-12-01 12:00",
+      "Due December 1, 2026 at 12:00",
     ]);
   },
 );

@@ -3,6 +3,7 @@ import type { Lab, LessonIR } from "@lightcone/lessons";
 import { paragraphsOf } from "@lightcone/lessons/compile";
 import type { Passage } from "@lightcone/lessons/load";
 import { address } from "../address.ts";
+import { formatDeadline } from "../assignments/deadline.tsx";
 import type { ReadCourse } from "../content.ts";
 import { passagesIn } from "../passages.ts";
 import {
@@ -77,7 +78,9 @@ export function entriesOf(
       kind: "page",
       url: address(assignmentPath(id)),
       title,
-      within: deadline ? t("due", { deadline }) : t("assignments"),
+      within: deadline
+        ? t("due", { deadline: formatDeadline(deadline, t.mark("due").lang) })
+        : t("assignments"),
       aliases: searches.split(/[,،、，]/),
       keywords: searches,
       texts: [summary],

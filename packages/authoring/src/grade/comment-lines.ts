@@ -15,7 +15,7 @@ export function commentLines(mark: Mark, { subjects, possible }: GradedClass, t:
     subject.tasks.map((task) => {
       const judged = work.best.get(subject);
       return t(judged ? "task" : "unansweredTask", {
-        title: task.title,
+        title: beforeColon(task.title, t),
         points: pointsOf(task, judged),
         possible: task.points,
       });
@@ -24,3 +24,7 @@ export function commentLines(mark: Mark, { subjects, possible }: GradedClass, t:
   const change = points === work.points ? [] : [t("totalChanged", { earned: work.points })];
   return [total, ...tasks, ...change, ...comments];
 }
+
+/** Quotes a title that ends in punctuation. Other lines keep their released form, so that grading again does not rewrite them. */
+const beforeColon = (title: string, t: Wording) =>
+  /\p{Terminal_Punctuation}$/u.test(title) ? t("quoted", { title }) : title;

@@ -14,7 +14,7 @@ export const exerciseMessages = {
     receipt: "Download receipt",
     cellsUseReference: "The cells below use the reference solution until yours passes.",
     cellsWait: "The cells that use this answer show recordings until it passes.",
-    partOf: "Part of the assignment {title}.",
+    partOf: "Counts toward “{title}”.",
     cellsUseOwn: "The cells below use your solution.",
     cellsUseEarlier: "The cells below use your code that passed, until your new code passes too.",
     ignoredChanges:

@@ -10,6 +10,7 @@ export const feedbackMessages = {
       one: "{points} of {count} point for your group's work.",
       other: "{points} of {count} points for your group's work.",
     },
+    quoted: "“{title}”",
     task: "{title}: {points} of {possible}.",
     unansweredTask: "{title}: {points} of {possible} (no answer).",
     totalChanged: "Your instructor has set the total; the checks gave {earned}.",

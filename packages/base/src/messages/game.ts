@@ -41,6 +41,9 @@ export const gameMessages = {
     // Searches and their verdicts
     attacking: "The opponent is attacking your code…",
     searching: "Searching for a way to win…",
+    settingOf: "setting {number} of {total}",
+    runOf: "run {number} of {total}",
+    playsTried: { one: "{count} play tried", other: "{count} plays tried" },
     searchStopped: "The search was stopped before it had a result.",
     noWin: "The search found no way to win.",
     searchFailed: "The search failed.",

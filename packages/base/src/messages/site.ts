@@ -61,6 +61,8 @@ export const siteMessages = {
     labsLead:
       "In a lab, you build one program in stages, and the simulator tests each stage. You can work in the page or in your own editor. [How labs work]",
     labTitle: "Lab: {title}",
+    readFirst: "Read first: {links}",
+    howLabsWork: "How labs work",
     wholeCourse: "The whole course",
     allInOrder: "All lessons in order.",
     mapLead:

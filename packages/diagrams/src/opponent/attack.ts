@@ -1,5 +1,4 @@
 /** Searches for the shortest play that wins a game, or that makes its code throw. */
-import { counted } from "@lightcone/base";
 import type { Meter, Run } from "@lightcone/simulation";
 import { goalOf, type Outcome, outcomeOf, type Position } from "../game/position.ts";
 import { horizonOf } from "../game/timing.ts";
@@ -74,7 +73,7 @@ export function attack(
 ): Attack | null {
   let plays = 0;
   // The search has its own limit, so it only tells the host that it is alive.
-  const progress: Meter = { spend: () => meter?.spend(0, `${counted(plays, "play")} tried`) };
+  const progress: Meter = { spend: () => meter?.spend(0, String(plays)) }; // `searchGame` reads this count
   const table = tableFor(run, progress);
   const goal = goalOf(table.start);
   if (goal === undefined) return null;

@@ -1,5 +1,4 @@
 /** Judges a repair by the attacks and the duties of its second round. */
-import { counted } from "@lightcone/base";
 import type { Meter, Run } from "@lightcone/simulation";
 import { outcomeOf, type Position } from "../game/position.ts";
 import { horizonOf } from "../game/timing.ts";
@@ -25,7 +24,7 @@ export function attackRepair(
   { meter, effort = ROUND_EFFORT }: Pick<AttackOptions, "meter" | "effort"> = {},
 ): Attack {
   let plays = 0;
-  const progress: Meter = { spend: () => meter?.spend(0, `${counted(plays, "play")} tried`) };
+  const progress: Meter = { spend: () => meter?.spend(0, String(plays)) }; // `searchGame` reads this count
   const round = new RoundPlays(run, rules, progress);
   const table = tableFor(run, progress);
   const unprovoked = defeatIn(round.after([]));

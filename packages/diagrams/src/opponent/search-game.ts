@@ -40,8 +40,13 @@ type Search = {
   readonly isAttack: boolean;
   /** Whether the author's solution, if it wins, is the answer even though a shorter play may exist. */
   readonly prefersSolution: boolean;
-  readonly onStatus: (status: string) => void;
+  readonly onStatus: (progress: SearchProgress) => void;
 };
+
+type Ordinal = { readonly number: number; readonly total: number };
+
+/** The setting and the run that the opponent is searching, and the plays that it has tried there. */
+export type SearchProgress = { readonly setting: Ordinal; readonly run: Ordinal; readonly plays?: number };
 
 export async function searchGame({
   ask,
@@ -61,14 +66,17 @@ export async function searchGame({
     const plays: FoundPlay[] = [];
     const checksDuty = isAttack && isSameSetting(setting, usual);
     for (const run of runs) {
-      const part = [
-        ...(settings.length > 1 ? [`setting ${place + 1} of ${settings.length}`] : []),
-        ...(runs.length > 1 ? [`run ${runs.indexOf(run) + 1} of ${runs.length}`] : []),
-      ];
-      onStatus(part.join(", "));
+      const part = {
+        setting: { number: place + 1, total: settings.length },
+        run: { number: runs.indexOf(run) + 1, total: runs.length },
+      };
+      // The opponent's status is its number of plays. The cells that run before it may report other things.
+      const report = (status: string) =>
+        onStatus(/^\d+$/.test(status) ? { ...part, plays: Number(status) } : part);
+      onStatus(part);
       const answer = await ask(
         { kind: "attack", run, searches: total, checksDuty, prefersSolution },
-        { inputs: setting, onStatus: (status) => onStatus([...part, status].join(", ")) },
+        { inputs: setting, onStatus: report },
       );
       const result = readAttack(answer);
       if (typeof result === "string") return { kind: "failed", message: result, setting };

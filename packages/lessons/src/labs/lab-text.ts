@@ -1,4 +1,5 @@
 /** The Markdown of a lab, for its page and for the search. */
+import { escapeHtml, textMessages, type Translation, translator } from "@lightcone/base";
 import { visit } from "unist-util-visit";
 import { markdown, parseAside, treeHtml } from "../exercises/markdown-html.ts";
 import { withTargets, type Origin } from "../files/written-addresses.ts";
@@ -7,7 +8,7 @@ import { themes } from "../theme/code-colors.ts";
 import { textOf } from "../text/tree.ts";
 
 /** HTML with colored code, and with tables that scroll. The text must be trusted. */
-export async function labHtml(text: string, origin: Origin): Promise<string> {
+export async function labHtml(text: string, origin: Origin, translation?: Translation): Promise<string> {
   const highlighter = await loadHighlighter();
   const tree = parseAside(text);
   withTargets(origin)(tree);
@@ -22,8 +23,12 @@ export async function labHtml(text: string, origin: Origin): Promise<string> {
     });
     node.data = { hChildren: colored.children.filter((child) => child.type === "element") };
   });
+  const label = escapeHtml(translator(textMessages, translation)("table"));
   return treeHtml(tree)
-    .replaceAll("<table>", '<div class="lc-table" role="group" aria-label="Table" tabindex="0"><table>')
+    .replaceAll(
+      "<table>",
+      () => `<div class="lc-table" role="group" aria-label="${label}" tabindex="0"><table>`,
+    )
     .replaceAll("</table>", "</table></div>");
 }
 

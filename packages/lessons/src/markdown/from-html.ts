@@ -1,4 +1,5 @@
 /** Turns sanitized HTML into the kind of tree that an MDX lesson has, so that pages, slides and the search read both alike. */
+import { textMessages, type Translation, translator } from "@lightcone/base";
 import type rehypeRaw from "rehype-raw";
 import { visit } from "unist-util-visit";
 import type { Tree } from "../text/tree.ts";
@@ -21,7 +22,8 @@ const named = ({ children }: HtmlElement, name: string) =>
   children.filter((child): child is HtmlElement => child.type === "element" && child.tagName === name);
 
 /** `kept` has the nodes whose numbers are in the attribute `data-kept-node`. */
-export function fromHtml(html: Html, kept: readonly Content[]): Tree {
+export function fromHtml(html: Html, kept: readonly Content[], translation?: Translation): Tree {
+  const t = translator(textMessages, translation);
   const inside = ({ children }: Html | HtmlElement): Content[] => children.flatMap(convert);
 
   function convert(node: HtmlNode): Content | Content[] {
@@ -33,6 +35,7 @@ export function fromHtml(html: Html, kept: readonly Content[]): Tree {
     if (/^[ou]l$/.test(name) && named(node, "li").length === node.children.filter(isFilled).length)
       return list(node);
     if (name === "table") return table(node);
+    if (name === "input") return other({ ...node, properties: { ...properties, ariaLabel: t("done") } }, []);
     return (name === "pre" ? preformatted : other)(node, inside(node));
   }
 
@@ -64,7 +67,7 @@ export function fromHtml(html: Html, kept: readonly Content[]): Tree {
         ...body.flatMap((row) => named(row, "th")),
       ].length === 0;
     if (!isPlain) {
-      const properties = { className: ["lc-table"], role: "group", ariaLabel: "Table", tabIndex: 0 };
+      const properties = { className: ["lc-table"], role: "group", ariaLabel: t("table"), tabIndex: 0 };
       return tagOf({ ...element, tagName: "div", properties }, [
         tagOf(element, inside(element).filter(isFilled)),
       ]);
@@ -97,12 +100,11 @@ function other(element: HtmlElement, children: Content[]): Content | Content[] {
   const [first] = children;
   if (name === "code" && children.length === 1 && first?.type === "text" && !first.value.includes("\n"))
     return nodeOf(element, { type: "inlineCode", value: first.value });
-  const hProperties = name === "input" ? { ...rest, ariaLabel: "Done" } : rest;
   // As a tag of MDX, an element that is alone in a paragraph would lose the paragraph.
   return nodeOf(element, {
     type: name === "strong" ? name : "emphasis",
     children,
-    data: { hName: name, hProperties },
+    data: { hName: name, hProperties: rest },
   });
 }
 

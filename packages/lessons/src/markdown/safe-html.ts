@@ -41,7 +41,7 @@ export function withSafeHtml(tree: Tree, warn: Warn, translation?: Translation):
     .use(() => (raw: Html) => visit(raw, "element", (element) => prepare(element, warn)))
     .use(rehypeSanitize, schema)
     .runSync(tree);
-  return fromHtml(html, kept);
+  return fromHtml(html, kept, translation);
 }
 
 /** Keeps the anchor of `<a name>`, and reports the addresses that the sanitizer will remove. */

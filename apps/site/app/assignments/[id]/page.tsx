@@ -4,6 +4,7 @@ import "katex/dist/katex.min.css";
 import type { Metadata } from "next";
 import { notFound } from "next/navigation";
 import { address } from "../../../src/address.ts";
+import { Deadline } from "../../../src/assignments/deadline.tsx";
 import { worthOf } from "../../../src/assignments/assigned.ts";
 import { assignmentData } from "../../../src/assignments/assignment-data.ts";
 import { LinkedText } from "../../../src/assignments/linked-text.tsx";
@@ -51,7 +52,11 @@ export default async function Assignment(props: Props) {
           </p>
         )}
         {deadline !== undefined && (
-          <p>{t.node("deadline", { deadline: <time dateTime={deadline}>{deadline}</time> })}</p>
+          <p>
+            {t.node("deadline", {
+              deadline: <Deadline deadline={deadline} lang={t.mark("deadline").lang} />,
+            })}
+          </p>
         )}
         <AssignmentPage
           assignment={await assignmentData(assignment, await course())}

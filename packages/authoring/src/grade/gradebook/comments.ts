@@ -97,7 +97,15 @@ function withoutOpening(paragraph: string, sentences: readonly string[]): string
 }
 
 const number = /\d+(?:[.,]\d+)?/;
-const withAnyNumbers = (line: string) => new RegExp(line.split(number).map(literally).join(number.source));
+/** Quotation marks are optional, because earlier releases put none around a title. */
+const withAnyNumbers = (line: string) =>
+  new RegExp(
+    line
+      .split(number)
+      .map(literally)
+      .join(number.source)
+      .replace(/[„“”«»]/g, "$&?"),
+  );
 
 const checksumOf = (text: string) =>
   createHash("sha256").update(text.normalize().replace(/\s/g, "")).digest("hex").slice(0, 6);

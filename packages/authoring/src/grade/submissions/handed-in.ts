@@ -1,4 +1,5 @@
 /** The files that a class has handed in, each with its receipt and its owner. */
+import { withoutReceiptName } from "@lightcone/base";
 import { encodingOf } from "@lightcone/lessons/decode-text";
 import type { DrillTry, Receipt, AssignmentReceipt, ReceiptAnswer } from "@lightcone/notebook/exercises";
 import { receiptIn } from "../../exercises/read-receipt.ts";
@@ -68,9 +69,9 @@ export function contentOf(found: ClassFile): Omit<HandedIn, "owner"> & { readonl
   const other = { file, heading: start.split("\n", 1)[0]!, receipt: null };
   if (/\.(rar|7z|tar|t?gz|bz2|xz)$/i.test(file))
     return { ...other, receipt: "this archive is not a zip. Replace it with the receipt in it." };
+  const hasReceiptName = /\.json$/i.test(file) && withoutReceiptName(file) !== file;
   // A student may have renamed the receipt, or taken saved work for one.
-  if (!/receipt[^/]*\.json$/i.test(file) && !/"format"\s*:\s*"lightcone-(receipt|saved-work)"/.test(start))
-    return other;
+  if (!hasReceiptName && !/"format"\s*:\s*"lightcone-(receipt|saved-work)"/.test(start)) return other;
   if (bytes === null)
     return {
       ...other,

@@ -1,5 +1,5 @@
 /** Decides whose each file is: by the platform's label, or else by its folder and the typed name. */
-import { groupBy } from "@lightcone/base";
+import { groupBy, withoutReceiptName } from "@lightcone/base";
 import { findLabels, type Labeled } from "./find-labels.ts";
 import type { Label } from "./platforms.ts";
 
@@ -79,7 +79,7 @@ function blackboardPeople(files: readonly Clues[], labels: ReadonlyMap<string, L
 function submissionPathOf(path: string): string {
   const [first, ...rest] = path.split("/");
   if (rest.length > 0) return first!.replace(/\.zip$/i, "");
-  return path.replace(/\.\w+$/, "").replace(/[\s_.-]*receipt.*$/i, "");
+  return withoutReceiptName(path.replace(/\.\w+$/, ""));
 }
 
 /**

@@ -81,7 +81,7 @@ export function OpponentRow(props: RowProps) {
             </details>
           )}
           {status !== "" && (
-            <p className="lc-search-details" {...t.english}>
+            <p className="lc-search-details" {...languageMarkOf(game.t, status)}>
               {status}
             </p>
           )}

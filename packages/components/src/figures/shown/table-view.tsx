@@ -1,8 +1,9 @@
 "use client";
-import { tableVerdictIn } from "@lightcone/base";
+import { figureMessages, tableVerdictIn } from "@lightcone/base";
 import { type InputValue, inputId } from "@lightcone/notebook/inputs";
 import { useContext } from "react";
 import { NotebookContext, useNotebook } from "../../ui/page/context.ts";
+import { useMessages } from "../../ui/page/language.tsx";
 import { valueOf } from "../../session/inputs.ts";
 import { runsCells } from "../../session/session.ts";
 
@@ -15,37 +16,40 @@ type Table = {
 type IsLive = { readonly isLive: boolean };
 
 /** A table from a cell. The first column has the headings of the rows. */
-export const TableView = ({ columns, rows, isLive }: Table & IsLive) => (
-  <div className="lc-table" role="group" aria-label="Table" tabIndex={0}>
-    <table data-numbers={rows.every((row) => row.slice(1).every(isNumeric)) || undefined}>
-      <thead>
-        <tr>
-          {columns.map((column, place) =>
-            column === "" ? (
-              <td key={place} />
-            ) : (
-              <th key={place} scope="col">
-                {column}
-              </th>
-            ),
-          )}
-        </tr>
-      </thead>
-      <tbody>
-        {rows.map(([first, ...others], row) => (
-          <tr key={row}>
-            <th scope="row">{first}</th>
-            {others.map((cell, place) => (
-              <td key={place} {...marksOf(String(isPreset(cell) ? cell.text : cell))}>
-                {isPreset(cell) ? <PresetCell {...cell} isLive={isLive} /> : cell}
-              </td>
-            ))}
+export function TableView({ columns, rows, isLive }: Table & IsLive) {
+  const t = useMessages(figureMessages);
+  return (
+    <div className="lc-table" role="group" {...t.label("table")} tabIndex={0}>
+      <table data-numbers={rows.every((row) => row.slice(1).every(isNumeric)) || undefined}>
+        <thead>
+          <tr>
+            {columns.map((column, place) =>
+              column === "" ? (
+                <td key={place} />
+              ) : (
+                <th key={place} scope="col">
+                  {column}
+                </th>
+              ),
+            )}
           </tr>
-        ))}
-      </tbody>
-    </table>
-  </div>
-);
+        </thead>
+        <tbody>
+          {rows.map(([first, ...others], row) => (
+            <tr key={row}>
+              <th scope="row">{first}</th>
+              {others.map((cell, place) => (
+                <td key={place} {...marksOf(String(isPreset(cell) ? cell.text : cell))}>
+                  {isPreset(cell) ? <PresetCell {...cell} isLive={isLive} /> : cell}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
 
 /** A number, perhaps with a mark, a word and a unit. A table of these is aligned on the right. */
 const isNumeric = (cell: Name | Preset) =>

@@ -1,4 +1,4 @@
-import { receiptMessages } from "@lightcone/base";
+import { receiptFileName, receiptMessages, type ReceiptSubject } from "@lightcone/base";
 import type { AssignmentReceipt } from "@lightcone/notebook/exercises";
 import { useEffect, useId, useRef, useState, type ReactNode } from "react";
 import { useCourseCode } from "../../ui/page/context.ts";
@@ -13,12 +13,19 @@ type Props = { readonly exercise: string; readonly receipt: Json };
 /** Downloads the receipt of one answer in a lesson or a lab. */
 export function ReceiptForm({ exercise, receipt }: Props) {
   const { slug, course, savedWork } = useCourseCode().session;
-  const file = `receipt-${slug.replace("/", "-")}-${exercise}.json`;
-  return <DownloadForm file={file} receipt={receipt} course={course} names={savedWork} takesFocus />;
+  return (
+    <DownloadForm
+      subject={{ slug, exercise }}
+      receipt={receipt}
+      course={course}
+      names={savedWork}
+      takesFocus
+    />
+  );
 }
 
 type DownloadProps = {
-  readonly file: string;
+  readonly subject: ReceiptSubject;
   /** Null until it is known. */
   readonly receipt: Json | AssignmentReceipt;
   readonly course: string | undefined;
@@ -35,7 +42,8 @@ type DownloadProps = {
 /** Asks for the reader's name, and downloads a receipt. */
 export function DownloadForm(props: DownloadProps) {
   const t = useMessages(receiptMessages);
-  const { file, receipt, course, names, knownName, hasVariants, warning, takesFocus } = props;
+  const { subject, receipt, course, names, knownName, hasVariants, warning, takesFocus } = props;
+  const file = receiptFileName(subject, t.mark().lang);
   const [isHeldBack, setHeldBack] = useState(false);
   if (isHeldBack && warning === undefined) setHeldBack(false);
   const [downloaded, setDownloaded] = useState<string | null>(null);

@@ -117,8 +117,8 @@ function Tasks({ assignment, urls, session }: Props & { readonly session: Assign
                 <li key={href}>
                   <a href={href} {...language}>
                     {title}
-                  </a>
-                  : {state === "triesLeft" ? t.node(state, { count: left }) : t.node(state)}.
+                  </a>{" "}
+                  – {state === "triesLeft" ? t.node(state, { count: left }) : t.node(state)}.
                 </li>
               ))}
             </ul>
@@ -127,7 +127,7 @@ function Tasks({ assignment, urls, session }: Props & { readonly session: Assign
       )}
       <noscript>{t.node("noScripts")}</noscript>
       <DownloadForm
-        file={`receipt-assignment-${id}.json`}
+        subject={{ assignment: id }}
         receipt={view && session.receipt()}
         course={course}
         names={session.names}

@@ -12,6 +12,7 @@ import { awardMark, type Game, gameOf, hasEarnedWin, isSecondRound } from "./gam
 import { type Purpose, requestSearch, searchRequestFor } from "./games.ts";
 import { judgeAttack, type Judgment } from "./judge-attack.ts";
 import type { CellStatus, GameVersion, Play, Search, SearchResult } from "./play.ts";
+import { describeProgress } from "./search-progress.ts";
 import type { PlayerParts } from "./player.ts";
 import type { Action } from "./reduce.ts";
 import { saveWin } from "./replay.ts";
@@ -102,7 +103,7 @@ export function createOpponent({ plays, address, session }: PlayerParts, dispatc
       isAttack: purpose === "attack",
       // Edited code may not need all moves of the author's solution.
       prefersSolution: purpose === "hint" ? !hasOwnEdits(game) : purpose === "solution" && !game.isEdited,
-      onStatus: report,
+      onStatus: (progress) => report(describeProgress(progress, game.t)),
     });
     const { earnsMark, ...judged } =
       purpose === "attack"

@@ -3,6 +3,7 @@ import { doubtAbout, searchGame } from "@lightcone/diagrams/game";
 import { translationFor } from "@lightcone/lessons/catalog";
 import { settingAfter, settingsOf } from "@lightcone/notebook/input-values";
 import { expect, test } from "vitest";
+import { describeProgress } from "./search-progress.ts";
 import { verdictOn } from "./verdict.ts";
 
 const delay = { name: "ms", label: "Delay", kind: "slider", value: 1, min: 1, max: 3, step: 1, unit: "ms" };
@@ -98,4 +99,28 @@ test("a translated verdict has no English for the value of a toggle", () => {
   const t = translator(gameMessages, translationFor("es"));
   const { headline } = verdictOn({ ...won(0), setting: { cache: true } }, "attack", { goal, inputs, t });
   expect(headline).toBe("Tu código perdió con la opción «Caché» activada.");
+});
+
+test("the progress of a search has the language of the lesson", async () => {
+  const t = translator(gameMessages, translationFor("de"));
+  const shown = [];
+  async function ask(_, { onStatus }) {
+    onStatus("drawing, 5 values read");
+    onStatus("1200");
+    return { type: "attack", data: survived };
+  }
+  await searchGame({
+    ask,
+    runs: [0, 1],
+    sample: settingsOf([], []),
+    usual: {},
+    current: {},
+    isAttack: true,
+    onStatus: (progress) => shown.push(describeProgress(progress, t)),
+  });
+  expect(shown.slice(1, 4)).toEqual([
+    "Ablauf 1 von 2",
+    "Ablauf 1 von 2, 1.200 Partien ausprobiert",
+    "Ablauf 2 von 2",
+  ]);
 });
