@@ -1,6 +1,7 @@
 import { MOST_CHARACTERS } from "./limits.ts";
 import { isLog, isOperationLine } from "./log-history.ts";
 import type { HistoryFormat } from "./reading.ts";
+import { layoutOf, MIN_COLUMNS } from "./syntax/table.ts";
 import { Unreadable } from "./unreadable.ts";
 
 /** The signatures of binary files, after they were decoded as UTF-8 or as Latin-1, and what to do instead. */
@@ -55,9 +56,16 @@ export function formatOf(text: string): Exclude<HistoryFormat, "lightcone"> {
   if (/^[\s[]*\{\s*"[^"\n]*"(?::|\s+:[\s"\d[{])/.test(head)) return isLogInJson(head) ? "log" : "json";
   if (/^[\s[(,]*(?:[{^\])]|#[\w.:]*\s?\{|#_|$)|^[[(]\s*;/.test(head)) return "edn";
   if (/^[rw]\(\s*-?\d/.test(head)) return "polysi";
-  if (isLog(text)) return "log";
+  if (isLog(text)) return isTableQuotingLog(text) ? "csv" : "log";
   if (isOperationLine(head)) return "txt";
   return /^[[(]/.test(head) ? "edn" : "csv";
+}
+
+/** A cell may name Jepsen's loggers, as in an error message. A header with single words comes before it. */
+function isTableQuotingLog(text: string): boolean {
+  const layout = layoutOf(text);
+  if (!layout?.splitsRows || isLog(text.slice(0, layout.header.end))) return false;
+  return layout.header.cells.filter((name) => /^[A-Z]?[a-z]\w*$/.test(name)).length >= MIN_COLUMNS;
 }
 
 const isLogInJson = (head: string): boolean => /^.*"logger_name"\s*:\s*"jepsen\./.test(head);

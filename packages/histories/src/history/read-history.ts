@@ -5,7 +5,7 @@ import { formatOf, textOf } from "./format.ts";
 import { isJepsenOperation, readJepsenHistory } from "./jepsen-history.ts";
 import { readLogHistory, readTextHistory } from "./log-history.ts";
 import { readMappedHistory } from "./mapping/mapped-history.ts";
-import { parseMapping } from "./mapping/mapping.ts";
+import { type Mapping, parseMapping, parts } from "./mapping/mapping.ts";
 import { rowsIn } from "./mapping/paths.ts";
 import { failMeansInLog } from "./meaning.ts";
 import { beginsAsOwnHistory, isOwnHistory, readOwnHistory } from "./own-history.ts";
@@ -167,7 +167,7 @@ function sourceOf(
   if (format === "txt") return readTextHistory(text, listener);
   if (format === "json" && beginsAsOwnHistory(text)) return null;
   const mapping = parseMapping(options.mapping ?? "");
-  const { entries, lines } = syntaxOf(text, format, listener);
+  const { entries, lines } = syntaxOf(text, format, mapping, listener);
   if (format === "json" && isOwnHistory(entries)) return null;
   if (entries.length === 1 && isFields(entries[0]!.value) && "valid?" in entries[0]!.value)
     throw new Unreadable(
@@ -187,6 +187,7 @@ const isForeign = ({ value }: Row): boolean => isFields(value) && !("type" in va
 function syntaxOf(
   text: string,
   format: HistoryFormat,
+  mapping: Mapping,
   listener: Listener,
 ): { readonly entries: readonly Row[]; readonly lines: ReadonlyMap<Value, number> } {
   if (format === "edn") return { entries: entriesOf(new EdnScanner(text), listener), lines: new Map() };
@@ -194,7 +195,7 @@ function syntaxOf(
     const scanner = new JsonScanner(text);
     return { entries: entriesOf(scanner, listener), lines: scanner.lines };
   }
-  const layout = layoutOf(text);
+  const layout = layoutOf(text, [...parts, ...Object.values(mapping.fields).flat()]);
   if (layout === null)
     throw new Unreadable(
       1,

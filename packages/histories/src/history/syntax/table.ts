@@ -11,29 +11,65 @@ import { JsonScanner } from "./json.ts";
 type Cells = { readonly cells: readonly string[]; readonly line: number; readonly end: number };
 
 /** The separator of a table, and the row with the names of its columns. */
-export type Layout = { readonly separator: string; readonly header: Cells };
+export type Layout = {
+  readonly separator: string;
+  readonly header: Cells;
+  /** Whether the header has names that the caller expects. */
+  readonly isExpected: boolean;
+  /** Whether the separator also splits the rows below the header. */
+  readonly splitsRows: boolean;
+};
 
 /** The header is among the first rows. Titles and empty rows may come before it. */
 const FIRST_ROWS = 30;
+export const MIN_COLUMNS = 3;
 
-/** The layout of a table with at least three columns; null if the text is not such a table. */
-export function layoutOf(text: string): Layout | null {
-  let best: Layout | null = null;
-  for (const separator of [",", ";", "\t", "|"]) {
-    let count = 0;
-    try {
-      for (const row of rowsOf(text, separator)) {
-        if (++count > FIRST_ROWS) break;
-        const names = namesIn(row);
-        if (names.length < 3 || !names.every((name) => /^[^[{\d-].{0,79}$/.test(name))) continue;
-        if (best === null || names.length > namesIn(best.header).length) best = { separator, header: row };
-        break;
-      }
-    } catch (error) {
-      if (!(error instanceof Unreadable)) throw error;
+/**
+ * The layout of a table with at least three columns; null if the text is not such a table. Of two equally likely headers, the
+ * earlier one counts, because the later one is the content of a cell.
+ */
+export function layoutOf(text: string, expectedNames: readonly string[] = []): Layout | null {
+  const expected = new Set(expectedNames.map((name) => name.toLowerCase()));
+  const isExpected = (row: Cells) =>
+    namesIn(row).filter((name) => expected.has(name.toLowerCase())).length >= MIN_COLUMNS;
+  const layouts = [",", ";", "\t", "|"].flatMap((separator): Layout[] => {
+    const rows = firstRows(text, separator, 2 * FIRST_ROWS);
+    const top = rows.slice(0, FIRST_ROWS);
+    const header = top.find(isExpected) ?? top.find(hasOnlyNames);
+    if (header === undefined) return [];
+    const below = rows.filter((row) => row.line > header.line && namesIn(row).length > 0);
+    // The last row may be cut off.
+    const whole = below.length > 1 ? below.slice(0, -1) : below;
+    const splitsRows = whole.length > 0 && whole.every(({ cells }) => cells.length >= MIN_COLUMNS);
+    return [{ separator, header, isExpected: isExpected(header), splitsRows }];
+  });
+  layouts.sort(
+    (a, b) =>
+      Number(b.isExpected) - Number(a.isExpected) ||
+      Number(b.splitsRows) - Number(a.splitsRows) ||
+      a.header.line - b.header.line ||
+      a.header.cells[0]!.length - b.header.cells[0]!.length,
+  );
+  return layouts[0] ?? null;
+}
+
+/** With a wrong separator, a quotation mark may never close. The rows before it still count. */
+function firstRows(text: string, separator: string, count: number): Cells[] {
+  const rows: Cells[] = [];
+  try {
+    for (const row of rowsOf(text, separator)) {
+      rows.push(row);
+      if (rows.length === count) break;
     }
+  } catch (error) {
+    if (!(error instanceof Unreadable)) throw error;
   }
-  return best;
+  return rows;
+}
+
+function hasOnlyNames(row: Cells): boolean {
+  const names = namesIn(row);
+  return names.length >= MIN_COLUMNS && names.every((name) => /^[^[{\d-].{0,79}$/.test(name));
 }
 
 const namesIn = ({ cells }: Cells) => (cells[0]!.startsWith("# ") ? [] : cells.filter((cell) => cell !== ""));
