@@ -170,3 +170,10 @@ describe("an exercise that has a receipt", () => {
     },
   );
 });
+
+test("control characters in a receipt do not reach the terminal", async () => {
+  const receipt = JSON.parse(await readFile(receiptOf("method-sell-once"), "utf8"));
+  const file = join(folder, "colored.json");
+  await writeFile(file, JSON.stringify({ ...receipt, lesson: "\x1b[31mred" }));
+  expect((await judgedIn(released, file)).lines.join()).toContain("?[31mred");
+});

@@ -15,8 +15,10 @@ export async function checkReceipt(
   file: string,
   { course, cwd, print, stallSeconds, locate }: CommandContext,
 ): Promise<number> {
+  // The lines quote a student's file, whose control characters must not reach the terminal.
+  const say = (text: string) => print(text.replace(/(?![\n\t])\p{Cc}/gu, "?"));
   const refuse = (reason: string) => {
-    print(`✗ ${file}: ${reason}\n`);
+    say(`✗ ${file}: ${reason}\n`);
     return 2;
   };
   const receipt = await readReceipt(resolve(cwd, file));
@@ -31,7 +33,7 @@ export async function checkReceipt(
       const { isSame, text, details } = verdict;
       const lines = [...details, ...changes.sentences].map((line) => `  ${line}\n`);
       const answer = `the answer to "${exercise}" of "${lesson}"`;
-      print(`${isSame ? "✓" : "✗"} ${file}: ${answer} ${text}\n${lines.join("")}`);
+      say(`${isSame ? "✓" : "✗"} ${file}: ${answer} ${text}\n${lines.join("")}`);
     }
     return judged.every(({ verdict }) => verdict.isSame) ? 0 : 1;
   } catch (error) {

@@ -12,7 +12,8 @@ import { Refusal } from "./refusal.ts";
 import { findAssignment } from "./subjects.ts";
 import { assignmentOf, isReceipt, readHandedIn, type HandedIn } from "./submissions/handed-in.ts";
 
-const mostTableBytes = 10_000_000;
+/** Moodle's worksheet includes the online texts. This allows 30 kB each for 3,000 students. */
+const mostTableBytes = 100_000_000;
 
 const statOf = (path: string) => stat(path).catch(() => null);
 
@@ -80,7 +81,7 @@ async function readDownload(file: string, request: Download["request"], cwd: str
     if (!found?.isFile()) throw new Refusal("there is no such file.");
     if (found.size > mostTableBytes)
       throw new Refusal(
-        `it has more than ${mostTableBytes / 1e6} MB. Export only the column of this assignment.`,
+        `it has more than ${mostTableBytes / 1e6} MB. Export only the column of this assignment, or one group at a time.`,
       );
     const bytes = await readFile(path);
     return { request, file, bytes, book: readGradebook(bytes, request.column) };

@@ -3,6 +3,7 @@ import { readdir, readFile, stat } from "node:fs/promises";
 import { dirname, join, relative, resolve } from "node:path";
 import { listed } from "@lightcone/base";
 import { didYouMean, type Assignment } from "@lightcone/lessons";
+import type { HeaderFinder } from "../gradebook/cells.ts";
 import { readSheet } from "../gradebook/sheet.ts";
 import { Refusal } from "../refusal.ts";
 
@@ -40,7 +41,7 @@ const correctionColumns = [
 ] as const;
 
 const tableName = "corrections.csv";
-const mostBytes = 1_000_000;
+const mostBytes = 10_000_000;
 
 /** The table lies beside the folder or zip of the class. */
 export const correctionsPath = (classPath: string, cwd: string): string =>
@@ -72,12 +73,17 @@ export async function readCorrections(
 
 const columnOf = (title: string) => title.toLowerCase().replace(/^same.?as$/, "same as");
 
+const hasColumn = (row: readonly string[], name: string) => row.map(columnOf).includes(name);
+
+const findHeader: HeaderFinder = (rows) =>
+  rows.findIndex((row) => hasColumn(row, "assignment") && hasColumn(row, "student"));
+
 /** @throws {Refusal} at the first mistake. */
 export function correctionsIn(bytes: Buffer, assignments: readonly string[]): Correction[] {
-  const { rows } = readSheet(bytes);
+  const { rows } = readSheet(bytes, findHeader);
   if (!rows.flat().some(Boolean)) return [];
-  const top = rows.findIndex((row) => row.map(columnOf).includes("student"));
-  const header = rows[top]?.map(columnOf) ?? [];
+  const top = findHeader(rows);
+  const header = (rows[top] ?? rows.find((row) => hasColumn(row, "student")) ?? []).map(columnOf);
   checkHeader(header);
   return rows.flatMap((cells, index) => {
     if (index <= top || !cells.some(Boolean) || cells.map(columnOf).join() === header.join()) return [];

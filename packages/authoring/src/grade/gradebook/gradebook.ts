@@ -1,6 +1,7 @@
 /** The table of a learning platform, with the column to fill. */
 import { Refusal } from "../refusal.ts";
 import type { Platform } from "../submissions/platforms.ts";
+import type { HeaderFinder } from "./cells.ts";
 import { isNumber, layoutOf, type Layout, type Listed } from "./layouts.ts";
 import { readSheet, type Sheet } from "./sheet.ts";
 
@@ -34,9 +35,12 @@ export type Gradebook = {
 /** People add titles and empty rows above the header. */
 const mostRowsAbove = 10;
 
+const findHeader: HeaderFinder = (rows) =>
+  rows.slice(0, mostRowsAbove).findIndex((row, index) => layoutOf(row, rows.slice(index + 1)) !== null);
+
 /** @throws {Refusal} if the file is not the table of a platform, or if it is unclear which column to fill. */
 export function readGradebook(bytes: Buffer, columnName?: string): Gradebook {
-  const sheet = readSheet(bytes);
+  const sheet = readSheet(bytes, findHeader);
   for (const [top, header] of sheet.rows.slice(0, mostRowsAbove).entries()) {
     const layout = layoutOf(header, sheet.rows.slice(top + 1));
     if (layout === null) continue;
@@ -47,7 +51,7 @@ export function readGradebook(bytes: Buffer, columnName?: string): Gradebook {
         throw new Refusal(`row ${row + 1} has more cells than the header. Export the table again.`);
       return student === null ? [] : [{ ...student, row, cell: cells[column.index] ?? "" }];
     });
-    const point = decimalPointIn(column.possible, layout.platform) ?? decimalPointOf(sheet);
+    const point = decimalPointIn(column.possible, layout.platform) ?? decimalPointOf(sheet, top, layout);
     const { platform, commentsAt } = layout;
     return {
       platform,
@@ -103,11 +107,16 @@ function decimalPointIn(possible: string, platform: Platform): string | undefine
   return undefined;
 }
 
-/** The platform reads numbers in the language in which it wrote them. */
-function decimalPointOf({ rows, delimiter }: Sheet): string {
+/** The totals of Canvas and Brightspace, which take no points. */
+const totalTitle = /(Current|Final) (Score|Points)|(Numerator|Denominator)$/;
+
+/** The platform reads numbers in the language in which it wrote them. Only marks show it, because people write the other cells. */
+function decimalPointOf({ rows, delimiter }: Sheet, headerAt: number, layout: Layout): string {
   const decimals = /[.,](?=(\d\d?|\d{4,})$)/;
+  const hasMarks = rows[headerAt]!.map((title, at) => layout.columnAt(at) !== null || totalTitle.test(title));
   const example = rows
-    .flat()
+    .slice(headerAt + 1)
+    .flatMap((row) => row.filter((_, at) => hasMarks[at]))
     .find((cell) => isNumber(cell) && decimals.test(cell) && !Number.isNaN(numberIn(cell, ".")));
   return decimals.exec(example ?? "")?.[0] ?? (delimiter === ";" ? "," : ".");
 }

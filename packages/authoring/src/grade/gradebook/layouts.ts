@@ -82,27 +82,18 @@ function moodle(header: Row, rows: readonly Row[]): Layout | null {
   const students = rows.filter((row) => identifier.test(row[0]!));
   const [first] = students;
   if (first === undefined || !header[1] || identifier.test(header[0]!)) return null;
-  // The column after the maximum says yes or no, unless the state of a marking workflow comes between them.
-  // An id number may come before these columns, and free text after them.
-  const isWorkflowState = (at: number) =>
-    /^[^\d@]+$/.test(first[at] ?? "") && /^\D{1,5}$/.test(first[at + 1] ?? "");
-  const maximumAt = first.findIndex(
-    (cell, at) =>
-      at > 1 &&
-      isNumber(cell) &&
-      /^[-\d.,]*$/.test(first[at - 1]!) &&
-      (/^\D{0,5}$/.test(first[at + 1] ?? "") || isWorkflowState(at + 1)) &&
-      students.every((row) => row[at] === cell),
-  );
+  const maximumAt = findMaximum(students);
   const gradeAt = maximumAt - 1;
+  // A title above the header is narrower than the table. An assignment with a scale has no maximum.
+  const isHeader = maximumAt < 0 ? rows[0] === first && first.length > 2 : Boolean(header[maximumAt]);
+  if (!isHeader) return null;
   const columns = header.map((title, at) => [title, ...students.map((row) => row[at] ?? "")]);
   const statusAt = findStatusColumn(columns.slice(0, gradeAt));
-  const later = [...columns.keys()].slice(maximumAt + 1);
-  const titled = later.filter((at) => /[(（].+[)）]$/.test(header[at]!)).slice(0, 2);
-  const timesAt = titled.length === 2 ? titled : later.filter((at) => columns[at]!.slice(1).every(isTime));
+  const timesAt = findTimes(columns, maximumAt);
   const gradingTimeAt = timesAt.at(-1);
   const [submittedAt = -1] = timesAt;
-  const lockAt = submittedAt > 0 ? submittedAt - 1 : maximumAt + (isWorkflowState(maximumAt + 1) ? 2 : 1);
+  const lockAt =
+    submittedAt > 0 ? submittedAt - 1 : maximumAt + (isWorkflowState(first, maximumAt + 1) ? 2 : 1);
   const readLock = lockReader(columns[lockAt]?.slice(1) ?? []);
   const mayHaveMarker = submittedAt === maximumAt + 3;
   const groupsFrom = Math.max(2, statusAt + 1, gradeAt - (mayHaveMarker ? 2 : 1));
@@ -132,6 +123,40 @@ function moodle(header: Row, rows: readonly Row[]): Layout | null {
   };
 }
 
+/** A group or a department may also be a number that all students share. Only the maximum has yes or no and a time after it. */
+function findMaximum(students: readonly Row[]): number {
+  const first = students[0]!;
+  const candidates = [...first.keys()].filter(
+    (at) =>
+      at > 1 &&
+      (/^\D{0,5}$/.test(first[at + 1] ?? "") || isWorkflowState(first, at + 1)) &&
+      students.every((row) => row[at] === first[at]) &&
+      students.some((row) => /^[-\d.,]*$/.test(row[at - 1]!)) &&
+      isNumber(first[at]!),
+  );
+  const isLock = (at: number) => yesOrNo.test(first[at] ?? "") && isTime(first[at + 1] ?? "");
+  const certain = candidates.find(
+    (at) => isLock(at + 1) || (isWorkflowState(first, at + 1) && isLock(at + 2)),
+  );
+  return certain ?? candidates[0] ?? -1;
+}
+
+const yesOrNo = /^\D{1,5}$/;
+
+const isWorkflowState = (row: Row, at: number) =>
+  /^[^\d@]+$/.test(row[at] ?? "") && yesOrNo.test(row[at + 1] ?? "");
+
+/** Texts and comments can look like times, so the two titles count first: they end in parentheses, or at least begin alike. */
+function findTimes(columns: readonly Row[], maximumAt: number): number[] {
+  const title = (at: number) => columns[at]![0]!;
+  const later = [...columns.keys()].slice(maximumAt + 1);
+  const titled = later.filter((at) => /[(（][^(（]+[)）]$/.test(title(at))).slice(0, 2);
+  if (titled.length === 2) return titled;
+  const timed = later.filter((at) => columns[at]!.slice(1).every(isTime));
+  const alike = timed.filter((at) => title(at).slice(0, 4) === title(timed[0]!).slice(0, 4));
+  return alike.length === 2 ? alike : timed;
+}
+
 const readGradingTime = (cell: string) => (/^'?-$/.test(cell) ? "" : minuteIn(cell));
 
 /** Moodle writes a dash if there is no time. */
@@ -140,9 +165,9 @@ const isTime = (cell: string) =>
 
 /** A column is named like `Homework [Total Pts: 20 Score] |1672899`. The third one has the username in every language. */
 function blackboard(header: Row): Layout | null {
-  const column = /^(.*?) ?(?:\[[^[\]\d]*([\d.,]+) ?([^[\]]*)\])? ?\|\d+$/;
+  const column = /^(.*?) ?(?:\[[^[\]\d]*(\d[\d.,]*)(?![\d.,]) ?([^[\]]*)\])? ?\|\d+$/;
   const firstMarkAt = header.findIndex((cell) => column.test(cell));
-  if (firstMarkAt < 0) return null;
+  if (firstMarkAt < 0 || header.length < 2) return null;
   const named = indexOf(header, "username");
   const idAt = named < 0 ? 2 : named;
   return {

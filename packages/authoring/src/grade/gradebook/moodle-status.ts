@@ -26,9 +26,9 @@ const partsOf = (cell: string) => cell.split(/ [-–—](?= |$)/);
  * a site can add columns such as the department.
  */
 export function findStatusColumn(columns: readonly (readonly string[])[]): number {
-  const known = columns.findLastIndex(
-    ([name = "", ...cells]) => title.test(name) || cells.some((cell) => submitted.test(cell)),
-  );
+  const titled = columns.findLastIndex(([name = ""]) => title.test(name));
+  if (titled >= 0) return titled;
+  const known = columns.findLastIndex((cells) => cells.some((cell) => submitted.test(cell)));
   if (known >= 0) return known;
   if (columns.length === 2) return 1;
   const fitting = columns.slice(2).filter(([, ...cells]) => {

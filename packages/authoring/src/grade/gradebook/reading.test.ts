@@ -1,0 +1,162 @@
+import { deep } from "@lightcone/config/covered";
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { correctionsIn } from "../corrections/read.ts";
+import { readGradebook } from "./gradebook.ts";
+
+const time = "Tuesday, 1 December 2026, 9:30 AM";
+const pieces = [
+  ...',;\t|"\n\r\\é-',
+  "\r\n",
+  "1,5",
+  time,
+  'say("a\\"b", [1,2,3]);',
+  ";".repeat(30),
+  "\t".repeat(30),
+  "\nsep=;\n",
+  "\nStudent;ID;Section;HW (8)\n",
+  "\nassignment\tstudent\n",
+  "HW |17",
+  "Submitted for grading",
+];
+const freeText = fc.string({ unit: fc.constantFrom(...pieces) });
+const style = fc.record({
+  delimiter: fc.constantFrom(...",;\t"),
+  lineEnd: fc.constantFrom("\n", "\r\n", "\r"),
+  encoding: fc.constantFrom("utf8", "utf16le", "latin1"),
+  above: fc.constantFrom([], ["sep=;"], ["Marks by week, student, and task; final", ""]),
+  quotesAll: fc.boolean(),
+});
+
+function save(
+  rows,
+  { delimiter = ",", lineEnd = "\n", encoding = "utf8", above = [], quotesAll = false } = {},
+) {
+  const quote = (cell) =>
+    quotesAll || cell.includes(delimiter) || /["\r\n]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell;
+  const lines = [...above, ...rows.map((row) => row.map(quote).join(delimiter))];
+  return Buffer.from(lines.join(lineEnd), encoding);
+}
+
+const title = "HW a,b,c,d,e,f,g;h;i;j;k;l;m";
+const tables = {
+  Moodle: (texts) => [
+    "Identifier,Full name,Status,Group,Grade,Maximum grade,Grade can be changed,Last modified (submission),Online text,Last modified (grade),Feedback comments".split(
+      ",",
+    ),
+    ...texts.map((text, id) => [
+      `Participant ${id}`,
+      "Zoë",
+      "Draft (not submitted)",
+      text.slice(0, 40),
+      "7",
+      "10",
+      "Yes",
+      time,
+      text,
+      "-",
+      text,
+    ]),
+  ],
+  Canvas: (texts) => [
+    ["Student", "ID", "Section", "Notes", `${title} (8)`],
+    ["Points Possible", "", "", "", "10"],
+    ...texts.map((text, id) => ["Zoë", `${id}`, text, text, "7"]),
+  ],
+  Blackboard: (texts) => [
+    ["Name", "Username", `${title} [Total Pts: 10 Score] |8`, "Feedback to Learner"],
+    ...texts.map((text, id) => ["Zoë", `${id}`, "7", text]),
+  ],
+  Brightspace: (texts) => [
+    [
+      "Username",
+      "First Name",
+      "Notes Text Grade",
+      `${title} Points Grade <Numeric MaxPoints:10>`,
+      "End-of-Line Indicator",
+    ],
+    ...texts.map((text, id) => [`#${id}`, "Zoë", text, "7", "#"]),
+  ],
+};
+
+function expectReading(platform, texts, saved) {
+  const book = readGradebook(save(tables[platform](texts), saved));
+  expect(book).toMatchObject({ platform, possible: 10 });
+  expect(book.numberIn("1.500")).toBe(saved.delimiter === ";" ? 1500 : 1.5);
+  expect(book.students.map(({ id, name, cell }) => `${id} ${name} ${cell}`)).toEqual(
+    texts.map((_, id) => `${id} Zoë 7`),
+  );
+  if (platform !== "Moodle") return;
+  expect(book.students.map(book.commentFor)).toEqual(texts);
+  expect(book.students[0]).toMatchObject({ gradedAt: "", status: { state: "draft", time } });
+}
+
+describe.each(Object.keys(tables))("no cell decides how a table of %s is read", (platform) => {
+  test("however it is saved", () => {
+    fc.assert(
+      fc.property(fc.array(freeText, { minLength: 1 }), style, (texts, saved) =>
+        expectReading(platform, texts, saved),
+      ),
+      { numRuns: deep(30, 1000) },
+    );
+  });
+
+  test("even if all students have the same text", () => {
+    for (const text of pieces) expectReading(platform, [text, text], {});
+  });
+});
+
+test.each([...",;\t"])("3,000 students may paste code into a worksheet with %j", (delimiter) => {
+  const code = "\tstate.count += f(a,b);\n";
+  const texts = fc
+    .sample(freeText, { seed: 1, numRuns: 3000 })
+    .map((text, index) => text + code.repeat(index === 0 ? 1500 : deep(0, 150)));
+  expectReading("Moodle", texts, { delimiter });
+});
+
+test("no comment decides how the corrections are read", () => {
+  fc.assert(
+    fc.property(fc.array(freeText), style, (texts, saved) => {
+      const rows = [
+        ["comment", "assignment", "student", "points"],
+        ...texts.map((text) => [text, "hw", "Zoë", "7,5"]),
+      ];
+      expect(correctionsIn(save(rows, saved), ["hw"])).toMatchObject(
+        texts.map((text) => ({ student: "Zoë", points: 7.5, comment: text.replace(/\s+/g, " ").trim() })),
+      );
+    }),
+    { numRuns: deep(30, 1000) },
+  );
+});
+
+test("a number that all students share is not taken for Moodle's maximum", () => {
+  const rows = [
+    [
+      "Identifier",
+      "Full name",
+      "Status",
+      "From",
+      "Due",
+      "Cut-off",
+      "Group",
+      "Grade",
+      "Maximum",
+      "Changeable",
+      "Submitted",
+      "Graded",
+    ],
+    ["Participant 1", "Zoë", "Submitted for grading", "", "", "", "3", "", "10", "Yes", time, "-"],
+  ];
+  expect(readGradebook(save(rows))).toMatchObject({ column: "Grade", possible: 10 });
+});
+
+test("comments that look like times are comments, also under titles without parentheses", () => {
+  const [header, row] = tables.Moodle([time]);
+  const book = readGradebook(save([header.map((text) => text.replace(/[()]/g, "")), row]));
+  expect([book.students[0].gradedAt, book.commentFor(book.students[0])]).toEqual(["", time]);
+});
+
+test("a broken character in one cell does not overrule the byte order mark", () => {
+  const bytes = Buffer.concat([Buffer.from("\uFEFF"), save(tables.Moodle(["cut"])), Buffer.of(0xc3)]);
+  expect(readGradebook(bytes).students[0].name).toBe("Zoë");
+});
