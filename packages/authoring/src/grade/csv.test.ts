@@ -19,6 +19,7 @@ describe("a spreadsheet takes no cell for a formula:", () => {
     ["\t=1+1", "'=1+1"],
     ["＝1+1", "'＝1+1"],
     ["Ada;=1+1", `"Ada;'=1+1"`],
+    ['Ada;"=1+1', `"Ada;'""=1+1"`],
     ['=HYPERLINK("x","y")', `"'=HYPERLINK(""x"",""y"")"`],
     ["Ada-Lovelace @ home", "Ada-Lovelace @ home"],
   ])("%j", (text, cell) => {

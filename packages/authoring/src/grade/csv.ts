@@ -4,8 +4,13 @@ export const csvOf = (rows: readonly (readonly string[])[]): string =>
 
 function cell(text: string): string {
   const line = text.replace(/[\p{Cc}\u2028\u2029]+/gu, " ").trim();
-  // Spreadsheets take text that begins like this for a formula, also in the wide letters of East Asia. Where a comma
-  // separates decimals, they also begin new cells at semicolons, and not every quote prevents that.
-  const safe = line.replace(/(?<=^|;)(?=\s*[=+\-@＝＋－＠])/g, "'");
+  const safe = escapeFormulas(line);
   return /[",;]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }
+
+/**
+ * Spreadsheets take text that begins like this for a formula, also in the wide letters of East Asia. Where a comma separates
+ * decimals, they also begin new cells at semicolons, and not every quote prevents that.
+ */
+export const escapeFormulas = (text: string): string =>
+  text.replace(/(?<=^|;)(?=[\s"]*[=+\-@＝＋－＠])/g, "'");

@@ -16,7 +16,8 @@ const submitted =
   /^(Submitted for grading|Zur Bewertung abgegeben|Remis pour évaluation|Enviado para calificar|Opdracht ingestuurd|評定のために?提出|已經繳交|مسلمة للتقييم)/i;
 /** Languages agree in the form of "Draft (not submitted)". */
 const draft = /^[^\d(（]+[(（][^\d)）]+[)）]$/;
-const title = /^(stat(us|ut|o)|estado|estat|[ée]tat|durum|статус|ステータス|状态|狀態|الحالة)$/i;
+const title =
+  /^(stat(us|ut|o)|estado|estat|[ée]tat|durum|egoera|κατάσταση|상태|حالت|статус|ステータス|状态|狀態|الحالة)$/i;
 const year = /\p{Nd}{4}/u;
 
 const partsOf = (cell: string) => cell.split(/ [-–—](?= |$)/);

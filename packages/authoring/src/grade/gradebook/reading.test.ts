@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { correctionsIn } from "../corrections/read.ts";
 import { readGradebook } from "./gradebook.ts";
+import { formatUpload } from "./upload-file.ts";
 
 const time = "Tuesday, 1 December 2026, 9:30 AM";
 const pieces = [
@@ -154,6 +155,12 @@ test("comments that look like times are comments, also under titles without pare
   const [header, row] = tables.Moodle([time]);
   const book = readGradebook(save([header.map((text) => text.replace(/[()]/g, "")), row]));
   expect([book.students[0].gradedAt, book.commentFor(book.students[0])]).toEqual(["", time]);
+});
+
+test("a name is text in the upload, and a username stays as it is", () => {
+  const book = readGradebook(Buffer.from("Name,Username,HW |8\n=SUM(1),-zoe,\n"));
+  const upload = formatUpload(book, [{ row: book.students[0], mark: 5, outcome: "new" }]);
+  expect(String(upload).replaceAll('"', "")).toContain("\n'=SUM(1),-zoe,5\n");
 });
 
 test("a broken character in one cell does not overrule the byte order mark", () => {

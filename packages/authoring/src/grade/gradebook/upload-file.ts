@@ -1,4 +1,5 @@
 /** The file for the platform. An importer takes every cell for a wanted value, so the file has only the rows and columns that it needs. */
+import { escapeFormulas } from "../csv.ts";
 import { isUploaded, needsCommentColumn, type Decision } from "./decide.ts";
 import type { Gradebook } from "./gradebook.ts";
 
@@ -18,7 +19,9 @@ export function formatUpload({ source }: Gradebook, decisions: readonly Decision
     // Moodle skips a row if its own record is newer than this time, which it cannot read in a translated form.
     if (column === layout.gradingTimeAt) return row.gradedAt || "-";
     if (column === commentsAt && comment) return comment.html;
-    return sheet.exactText(row.row, column);
+    const text = sheet.exactText(row.row, column);
+    // Students may choose their names, which no importer needs. An id must stay as it is, and cannot call a function.
+    return column === commentsAt || /^[\p{L}\p{N}_.@+-]*$/u.test(text) ? text : escapeFormulas(text);
   }
 
   function formatLine(row: number, textAt: (column: number) => string): string {
