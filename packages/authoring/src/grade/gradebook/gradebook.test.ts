@@ -1,6 +1,7 @@
 import { parse } from "csv-parse/sync";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { escapeFormulas } from "../csv.ts";
 import { marksOf } from "../marks.ts";
 import { ownersOf } from "../submissions/owners.ts";
 import { decideRows } from "./decide.ts";
@@ -229,7 +230,12 @@ test("each mark stays beside its student, whatever the other cells contain", () 
       const marks = book.students.map((row, at) => ({ row, points: at }));
       expect(parse(formatUpload(book, decideRows(book, marks, 100)), { delimiter })).toEqual([
         header,
-        ...names.map((name, at) => [name.replace(/[\r\n]+/g, " "), `${at + 1}`, "A", `${at}`]),
+        ...names.map((name, at) => [
+          escapeFormulas(name).replace(/[\r\n]+/g, " "),
+          `${at + 1}`,
+          "A",
+          `${at}`,
+        ]),
       ]);
     }),
   );
