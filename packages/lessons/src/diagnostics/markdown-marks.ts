@@ -12,6 +12,11 @@ const backtick: Words = {
   hint: "Write a second one after the code, or `\\`` for the character.",
 };
 
+const dollar: Words = {
+  message: "this dollar sign does not belong to a formula",
+  hint: "Write a formula between two of them, `$n > 3f$`, or `\\$` for the character.",
+};
+
 const outsideFormula: Words = {
   message: "this command works only in a formula",
   hint: "Put it between dollar signs, as in `$\\eqref{name}$`.",
@@ -19,7 +24,7 @@ const outsideFormula: Words = {
 
 /** Whether braces on the same line belong to a tag or to code, and only look like code of MDX because of this mistake. */
 export const bringsBraces = ({ message }: Words): boolean =>
-  [tagEnd, backtick, outsideFormula].some((words) => words.message === message);
+  [tagEnd, backtick, dollar, outsideFormula].some((words) => words.message === message);
 
 export const openFormula: Words = {
   message: "this formula is never closed",
@@ -91,8 +96,7 @@ export const inText: readonly Mark[] = [
   { pattern: /(?<!\\)`/, ...backtick },
   {
     pattern: /(?<![\\\w$])\$(?=[A-Za-z\\(])|(?<=[A-Za-z)}])\$(?=[\s.,;:)]|$)/,
-    message: "this dollar sign does not belong to a formula",
-    hint: "Write a formula between two of them, `$n > 3f$`, or `\\$` for the character.",
+    ...dollar,
   },
   { pattern: /\/>/, ...tagEnd },
 ];

@@ -75,15 +75,25 @@ export function markdownProblems(tree: Tree, text: string, file: string): Lesson
       ? start
       : parent.position.start.offset! + Math.max(0, sourceOf(parent).indexOf(source));
     const prose = openings.has(node) ? source.replace(boxMarker, ({ length }) => " ".repeat(length)) : source;
-    for (const mark of inText) {
-      const index = prose.search(mark.pattern);
-      if (index < 0) continue;
-      report(from + index, mark);
-      return;
-    }
+    for (const { index, mark } of findMarks(prose)) report(from + index, mark);
     return;
   });
   return problems;
+}
+
+/** One mistake often leaves several signs, so a sentence gets at most one mark. */
+function findMarks(prose: string): { index: number; mark: Words }[] {
+  const found: { index: number; mark: Words }[] = [];
+  const marked = new Set<number>();
+  const sentenceAt = (index: number) => prose.slice(0, index).split(/[.?!]\s/).length;
+  for (const mark of inText.filter(({ pattern }) => pattern.test(prose)))
+    for (const { 0: sign, index } of prose.matchAll(new RegExp(mark.pattern, `${mark.pattern.flags}g`))) {
+      // Asterisks and tildes come in pairs, which may enclose several sentences.
+      const isSecond = /^[*_~$]/.test(sign) && found.at(-1)?.mark === mark;
+      if (!isSecond && !marked.has(sentenceAt(index))) found.push({ index, mark });
+      marked.add(sentenceAt(index)).add(sentenceAt(index + sign.length));
+    }
+  return found;
 }
 
 function paragraphMistake(node: TreeNode, source: string, parent: TreeNode | undefined): Words | null {

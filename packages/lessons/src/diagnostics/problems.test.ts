@@ -28,7 +28,7 @@ describe("front matter", () => {
   });
 
   test("is not closed", () => {
-    expect(problemsOf(["---", "title: Clocks", "", "Hello."])).toEqual([
+    expect(problemsOf(["---", "title: Clocks", "summary: Why.", "", "Hello."])).toEqual([
       "lesson.mdx:1:1 the front matter is not closed — Begin the file with `---`, the lines `title:` and `summary:`, and another `---`.",
     ]);
   });
@@ -234,6 +234,7 @@ describe("a lesson", () => {
   test("with a brace or an angle bracket in the prose", () => {
     expect(inBody("For n <3 and a set {1; 2}.")).toEqual([
       "lesson.mdx:7:7 MDX reads `<3` as the beginning of a tag — Write `\\<3`, or put the text in backticks.",
+      "lesson.mdx:7:20 MDX reads text in braces as code, and this is not code — Write `\\{` for a brace in the text, or put the text in backticks.",
     ]);
     expect(inBody("A set {1; 2}.")).toEqual([
       "lesson.mdx:7:7 MDX reads text in braces as code, and this is not code — Write `\\{` for a brace in the text, or put the text in backticks.",

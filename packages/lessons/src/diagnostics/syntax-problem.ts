@@ -15,23 +15,29 @@ export type SyntaxCode = "missing-end-tag" | "missing-slash" | "bad-comment";
 /** The place and the cause of a syntax error in a text. */
 export function mdxProblem(
   text: string,
-  { reason, line, column }: Failure,
+  failure: Failure,
   file: string,
 ): { problem: LessonProblem; code: SyntaxCode | undefined } {
+  const { offset, message, hint, code } = explainFailure(text, failure);
+  const before = text.slice(0, offset).split("\n");
+  return { problem: { file, line: before.length, column: before.at(-1)!.length + 1, message, hint }, code };
+}
+
+/** The same with an offset. */
+export function explainFailure(text: string, { reason, line, column }: Failure): Found {
   const lines = text.split("\n");
   const offsetOf = (line: number, column: number) =>
     lines.slice(0, line - 1).reduce((sum, each) => sum + each.length + 1, 0) + column - 1;
   const end = offsetOf(line ?? lines.length, column ?? lines.at(-1)!.length + 1);
   const [, tagLine, tagColumn] = / \((\d+):(\d+)-\d+:\d+\)/.exec(reason) ?? [];
   const tag = tagLine === undefined ? end : offsetOf(Number(tagLine), Number(tagColumn));
-  const { offset, message, hint, code } =
+  return (
     conflict(text, end) ??
     inImport(text, reason, end) ??
     inTags(text, reason, { end, tag }) ??
     inBraces(text, reason, end) ??
-    inTag(text, reason, end);
-  const before = text.slice(0, offset).split("\n");
-  return { problem: { file, line: before.length, column: before.at(-1)!.length + 1, message, hint }, code };
+    inTag(text, reason, end)
+  );
 }
 
 /** Git marks two versions of a passage with `<<<<<<<`, `=======` and `>>>>>>>`. */
@@ -60,21 +66,11 @@ function inImport(text: string, reason: string, end: number): Found | null {
 function inTags(text: string, reason: string, { end, tag }: { end: number; tag: number }): Found | null {
   const [, closing, open] =
     /^Unexpected closing tag `<\/(.*?)>`, expected .* for `<(.*?)>`/.exec(reason) ?? [];
-  if (closing !== undefined && open !== undefined) {
-    const message = `\`</${closing}>\` does not close \`<${open}>\``;
-    const isMisspelled = closing.toLowerCase() === open.toLowerCase();
-    const hint = isMisspelled ? `Write \`</${open}>\`.` : `Write \`</${open}>\` in its place or before it.`;
-    return { offset: end, message, hint };
-  }
+  if (closing !== undefined && open !== undefined) return wrongEnd(closing, open, end);
   if (/^Unexpected closing slash/.test(reason)) {
     const offset = text.lastIndexOf("<", end);
     const name = /^<\/\s*([\w.-]*)/.exec(text.slice(offset))?.[1] ?? "";
-    const message = `\`</${name}>\` closes nothing`;
-    return {
-      offset,
-      message,
-      hint: isVoid(name) ? `Write \`<${name} />\`.` : "Remove it, or write the first tag.",
-    };
+    return strayEnd(name, offset);
   }
   const [, name, , part] =
     /^Expected (?:a|the) closing tag (?:for )?`<\/?(.*?)>`( .*(?:end of|after the end of) `(\w+)`)?/.exec(
@@ -85,7 +81,20 @@ function inTags(text: string, reason: string, { end, tag }: { end: number; tag: 
     : unclosed(text, name, part, tag === end ? text.lastIndexOf(`<${name}`, end) : tag);
 }
 
-function unclosed(text: string, name: string, part: string | undefined, offset: number): Found {
+export function wrongEnd(closing: string, open: string, offset: number): Found {
+  const isMisspelled = closing.toLowerCase() === open.toLowerCase();
+  const hint = isMisspelled ? `Write \`</${open}>\`.` : `Write \`</${open}>\` in its place or before it.`;
+  return { offset, message: `\`</${closing}>\` does not close \`<${open}>\``, hint };
+}
+
+export const strayEnd = (name: string, offset: number): Found => ({
+  offset,
+  message: `\`</${name}>\` closes nothing`,
+  hint: isVoid(name) ? `Write \`<${name} />\`.` : "Remove it, or write the first tag.",
+});
+
+/** `part` is the type of the token or the node that ends before the element does. */
+export function unclosed(text: string, name: string, part: string | undefined, offset: number): Found {
   const message = `the tag \`<${name}>\` is never closed`;
   if (isVoid(name))
     return { offset, code: "missing-slash", message, hint: `End it with a slash: \`<${name} />\`.` };
@@ -121,6 +130,9 @@ const parts: Readonly<Record<string, string>> = {
   link: "a link",
   listItem: "an item of a list",
   blockQuote: "a quotation",
+  blockquote: "a quotation",
+  heading: "a heading",
+  tableCell: "a cell of a table",
   atxHeading: "a heading",
   tableData: "a cell of a table",
   tableHeader: "a cell of a table",

@@ -11,6 +11,8 @@ export type YamlMistake = {
 /** A line with a key or an item of a list: what comes before the value, and the value. */
 const entry = /^( *- +| *[\w-]+:(?: +|$))(.*)$/;
 
+const validEscape = /\\(?:[0abefnrtvNLP_ "/\\\t]|[xuU](?=[\da-fA-F]{2}))/g;
+
 /** At most one mistake for each line. Texts without these mistakes may still be wrong. */
 export function yamlMistakes(text: string): readonly YamlMistake[] {
   const mistakes: YamlMistake[] = [];
@@ -18,12 +20,13 @@ export function yamlMistakes(text: string): readonly YamlMistake[] {
   let isBlock: RegExp | null = null; // the lines of a text after `|` or `>`
   let open: string | null = null; // the quote or bracket that an earlier line has opened
   let section = { isEmpty: false, indent: -1 }; // the last key at the margin, and the indentation of its items
+  let last: { line: number; message: string } | undefined;
   for (const [place, line] of lines.entries()) {
     const report = (index: number, message: string, hint: string) => {
-      const last = mistakes.at(-1);
       // All lines of a list that is indented with tabs have the same mistake.
-      if (last?.message !== message || last.line < place)
+      if (last?.message !== message || last.line < place || index > line.search(/\S/))
         mistakes.push({ line: place + 1, column: index + 1, message, hint });
+      last = { line: place + 1, message };
     };
     if (isBlock?.test(line) || line.trim() === "") continue;
     isBlock = null;
@@ -57,7 +60,10 @@ export function yamlMistakes(text: string): readonly YamlMistake[] {
       isBlock = new RegExp(`^ {${/^ */.exec(line)![0].length + 1}}`);
       continue;
     }
-    const rest = lines.slice(place + 1).join("\n");
+    const rest = lines
+      .slice(place + 1)
+      .join("\n")
+      .split(/^[\w-]+: /m, 1)[0]!;
     const closing = { '"': '"', "'": "'", "[": "]", "{": "}" }[value[0]!];
     if (closing !== undefined && !value.slice(1).includes(closing)) {
       if (rest.includes(closing)) open = closing;
@@ -111,6 +117,8 @@ function lineMistake(line: string): readonly [number, string, string] | null {
 /** A value without quotes that YAML reads as something else than text, or one that ends at a quote inside it. */
 function valueMistake(value: string): { readonly index: number; readonly message: string } | null {
   const [whole] = /^"(?:[^"\\]|\\.)*"|^'(?:[^']|'')*'/.exec(value) ?? [];
+  const escape = whole?.startsWith('"') ? whole.replace(validEscape, "  ").indexOf("\\") : -1;
+  if (escape >= 0) return { index: escape, message: "a backslash between double quotes must be doubled" };
   if (whole !== undefined)
     return /^\s*(?:#.*)?$/.test(value.slice(whole.length))
       ? null
@@ -138,6 +146,6 @@ function valueMistake(value: string): { readonly index: number; readonly message
 /** The value in double quotes, as an example. Long values are cut. */
 function quoted(value: string): string {
   const bare = value.replace(/^(['"])(.*)\1$/, "$2").trim();
-  const text = bare.length > 60 ? "..." : bare.replace(/\\?"/g, '\\"');
+  const text = bare.length > 60 ? "..." : bare.replace(/\\?(["\\])/g, "\\$1");
   return `"${text}"`;
 }

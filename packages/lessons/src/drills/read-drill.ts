@@ -12,15 +12,18 @@ export function readDrill(
   section: string | null,
 ): { readonly drill: LessonDrill | null; readonly problems: readonly LessonProblem[] } {
   const { line, column } = node.position!.start;
-  const refuse = (message: string, hint: string, at = { file: lesson.file, line, column }) => ({
+  const { sound, problems: inAttributes } = readBySchema(node, drillSchema, lesson.file);
+  const problems = [...inAttributes];
+  const place = { file: lesson.file, line, column };
+  const refuse = (message: string, hint: string, at = place) => ({
     drill: null,
-    problems: [{ ...at, message, hint }],
+    problems: [...problems, { ...at, message, hint }],
   });
-  const { value, problems } = readBySchema(node, drillSchema, lesson.file);
-  if (value === null) return { drill: null, problems };
-  if (node.children.length > 0) return refuse("`Drill` cannot have any content", "Close its tag with `/>`.");
+  if (node.children.length > 0)
+    problems.push({ ...place, message: "`Drill` cannot have any content", hint: "Close its tag with `/>`." });
+  if (sound.id === undefined) return { drill: null, problems };
 
-  const { id, title = id[0]!.toUpperCase() + id.slice(1).replaceAll("-", " ") } = value;
+  const { id, title = id[0]!.toUpperCase() + id.slice(1).replaceAll("-", " ") } = sound;
   const path = `drills/${id}.ts`;
   const source = lesson.files[path]?.replace(/\r\n?/g, "\n");
   if (source === undefined)

@@ -75,7 +75,12 @@ export function readAnswers(folder: AnswerFolder, notation?: Notation) {
     .split(/^---[ \t]*$/m)
     .map((hint) => hint.trim())
     .filter((hint) => hint !== "");
-  return { answers: { ...(explanation && { explanation }), right, wrong, hints }, problems };
+  // Wrong answers refer to each other, so they are judged only if all have their feedback.
+  const hasFeedback = !wrong.some(({ file }) => problems.some((problem) => problem.file === file));
+  return {
+    answers: { ...(explanation && { explanation }), right, wrong: hasFeedback ? wrong : [], hints },
+    problems,
+  };
 }
 
 /** The text of the comment at the beginning of a file; "" if there is none. */

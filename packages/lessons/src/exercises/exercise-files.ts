@@ -53,7 +53,7 @@ export function readExerciseFolder(
     }
   const { answers, problems: inFiles } = readAnswers(opened, notation);
   problems.push(...inFiles);
-  if (problems.length > 0) return { texts: null, problems };
+  if (Object.keys(needed).some((name) => !own.includes(`${name}.ts`))) return { texts: null, problems };
   return {
     texts: {
       start: sourceOf("start.ts"),

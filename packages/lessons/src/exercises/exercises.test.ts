@@ -115,9 +115,12 @@ describe("an exercise", () => {
     expect(problemsOf(["```ts cell id=vote", "1;", "```", "", ...renamed], folder)).toEqual([
       "votes/lesson.mdx:13:1 the id `vote` is already taken on line 7 — Choose another id: cells, exercises and questions of a lesson cannot share one.",
     ]);
-    expect(problemsOf(renamed.map((line) => line.replace('["once", "vote"]', '"once"')))[0]).toContain(
-      'the formerIds of `Exercise` cannot be "once" — Write `formerIds={["..."]}`',
-    );
+    expect(
+      problemsOf(
+        renamed.map((line) => line.replace('["once", "vote"]', '"once"')),
+        folder,
+      )[0],
+    ).toContain('the formerIds of `Exercise` cannot be "once" — Write `formerIds={["..."]}`');
   });
 
   test("cannot have the id of a cell or a question", () => {

@@ -1,9 +1,10 @@
-import { notebook, parseCell } from "@lightcone/notebook";
+import { notebook } from "@lightcone/notebook";
 import { visit } from "unist-util-visit";
 import { importedNames } from "../components/read-imports.ts";
 import { readDrill } from "../drills/read-drill.ts";
 import type { LessonCell, LessonDrill, LessonProblem, Notation } from "../text/ir.ts";
-import { didYouMean } from "../diagnostics/nearest.ts";
+import { didYouMean, typosBetween } from "../diagnostics/nearest.ts";
+import { declaredNames } from "../recovery/sound-parts.ts";
 import { idOf, type Tree } from "../text/tree.ts";
 import { readExerciseFolder, strayFolders, type ExerciseFiles } from "./exercise-files.ts";
 import { type QuestionContext, readQuestion } from "./read-question.ts";
@@ -21,7 +22,11 @@ export type ExerciseReading = {
 export function readExercises(
   tree: Tree,
   text: string,
-  lesson: QuestionContext & { readonly files: ExerciseFiles; readonly notation: Notation },
+  lesson: QuestionContext & {
+    readonly files: ExerciseFiles;
+    readonly notation: Notation;
+    readonly hasAllCells: boolean;
+  },
 ): ExerciseReading {
   const { file, cells, files } = lesson;
   const exercises: LessonExercise[] = [];
@@ -31,12 +36,15 @@ export function readExercises(
   const problems: LessonProblem[] = [];
   const taken = new Map(cells.map(({ id, position }) => [id, position.line - 1]));
   const claimed: string[] = [];
+  const isMisspelledExercise = (name: string | null) =>
+    name !== null && typosBetween(name, "Exercise") <= 2 && !importedNames(tree).includes(name);
   let isClear = true; // whether the id of every exercise is known
   let section: string | null = null;
 
   visit(tree, (node) => {
     if (node.type === "heading") section = idOf(node) ?? section;
     if (node.type !== "mdxJsxFlowElement" && node.type !== "mdxJsxTextElement") return;
+    if (node.name !== "Exercise" && isMisspelledExercise(node.name)) isClear = false;
     const isDrill = node.name === "Drill" && !hasOwnDrill;
     if (!isDrill && node.name !== "Exercise" && node.name !== "Quiz" && node.name !== "Predict") return;
     const { line, column } = node.position!.start;
@@ -56,17 +64,17 @@ export function readExercises(
       }
     };
     if (node.name === "Exercise") {
-      const { value, problems: inAttributes } = readBySchema(node, exerciseSchema, file);
+      const { value, sound, problems: inAttributes } = readBySchema(node, exerciseSchema, file);
       problems.push(...inAttributes);
-      if (value === null) {
+      if (sound.id === undefined) {
         isClear = false;
         return;
       }
-      for (const name of [value.id, ...value.formerIds]) take(name);
-      claimed.push(value.id);
-      const { texts, problems: inFolder } = readExerciseFolder(files, value.id, at, lesson.notation);
+      for (const name of [sound.id, ...(sound.formerIds ?? [])]) take(name);
+      claimed.push(sound.id);
+      const { texts, problems: inFolder } = readExerciseFolder(files, sound.id, at, lesson.notation);
       problems.push(...inFolder);
-      if (texts === null) return;
+      if (texts === null || value === null) return;
       const { graded, ...attributes } = value;
       const place = { section, position: { line, column } };
       exercises.push({ ...attributes, ...(graded && { isGraded: true }), ...texts, usedBy: [], ...place });
@@ -90,7 +98,9 @@ export function readExercises(
     drills,
     problems: [
       ...problems,
-      ...unknownForbids(exercises, cells, file),
+      ...(lesson.hasAllCells && isClear && claimed.length === exercises.length
+        ? unknownForbids(exercises, cells, file)
+        : []),
       ...(isClear ? strayFolders(files, claimed, file) : []),
     ],
   };
@@ -103,9 +113,10 @@ function unknownForbids(
   file: string,
 ): LessonProblem[] {
   if (!exercises.some(({ forbids }) => forbids)) return [];
-  const names = [...cells.map(({ source }) => source), ...exercises.map(({ solution }) => solution.text)]
-    .map((source) => parseCell(source))
-    .flatMap((parsed) => (parsed.ok ? parsed.cell.declares.map(({ name }) => name) : []));
+  const names = [
+    ...cells.map(({ source }) => source),
+    ...exercises.map(({ solution }) => solution.text),
+  ].flatMap(declaredNames);
   return exercises.flatMap(({ forbids = [], position }) =>
     forbids
       .filter((name) => !names.includes(name))

@@ -30,14 +30,12 @@ export function readQuestion(
 ): { readonly question: LessonQuestion | null; readonly problems: readonly LessonProblem[] } {
   const isPrediction = element.name === "Predict";
   const read = readBySchema(element, isPrediction ? predictSchema : quizSchema, file);
-  if (read.value === null) return { question: null, problems: read.problems };
   const { line, column } = element.position!.start;
-  const problems: LessonProblem[] = [];
+  const problems: LessonProblem[] = [...read.problems];
   const report = (at: Point, message: string, hint: string) =>
     problems.push({ file, line: at.line, column: at.column, message, hint });
 
-  const { id, kind, min, max, step, tolerance, unit, keepOrder, context, review } = read.value;
-  const cell = "cell" in read.value ? (read.value.cell as string) : null;
+  const cell = "cell" in read.sound ? (read.sound.cell as string) : null;
   const bound = cells.find((one) => one.id === cell);
   if (cell !== null && bound === undefined)
     report(
@@ -69,7 +67,17 @@ export function readQuestion(
   else if (ask === "")
     report({ line, column }, `this ${element.name} has no question`, "Write the question before the list.");
   const options = list === undefined ? [] : list.children.map((item) => optionOf(item, text));
-  if (list !== undefined) problems.push(...optionProblems(list, options, kind, file));
+  // A tag without attributes may have lost its kind with the others.
+  if (list !== undefined && read.sound.kind !== undefined && element.attributes.length > 0)
+    problems.push(...optionProblems(list, options, read.sound.kind, file));
+  for (const inner of foreignElements(element))
+    report(
+      inner.position!.start,
+      `\`${inner.name}\` cannot be inside a question`,
+      "Write only Markdown, `<Cite>`, `<Term>` and `<Claim>` between the tags of a question.",
+    );
+  if (read.value === null) return { question: null, problems };
+  const { id, kind, min, max, step, tolerance, unit, keepOrder, context, review } = read.value;
   let range: NumberRange | null = null;
   if (kind === "number") {
     if (min === undefined || max === undefined || min >= max)
@@ -81,15 +89,6 @@ export function readQuestion(
     else range = { min, max, step, tolerance, unit };
   }
   if (problems.length > 0) return { question: null, problems };
-  const inner = elementsIn(element).find(({ name }) => !/^(?:Cite|Term|Claim)$/.test(name ?? ""));
-  if (inner !== undefined) {
-    report(
-      inner.position!.start,
-      `\`${inner.name}\` cannot be inside a question`,
-      "Write only Markdown, `<Cite>`, `<Term>` and `<Claim>` between the tags of a question.",
-    );
-    return { question: null, problems };
-  }
   const why = markdown(parts.slice(place + 1));
   const question = {
     id,
@@ -108,12 +107,13 @@ export function readQuestion(
   return { question: { ...question, shuffledOrder: fixedShuffle(options.length, id) }, problems };
 }
 
-/** The elements inside another one. */
-function elementsIn(element: MdxElement): readonly MdxElement[] {
+/** The outermost elements in a question that it cannot show. */
+function foreignElements(element: MdxElement): readonly MdxElement[] {
   const found: MdxElement[] = [];
   visit(element, (node: TreeNode) => {
-    if (node !== element && (node.type === "mdxJsxFlowElement" || node.type === "mdxJsxTextElement"))
-      found.push(node);
+    if (node === element || !("attributes" in node) || /^(?:Cite|Term|Claim)$/.test(node.name ?? "")) return;
+    found.push(node);
+    return "skip";
   });
   return found;
 }

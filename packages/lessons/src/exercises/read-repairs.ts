@@ -10,16 +10,18 @@ type Lesson = {
   readonly cells: readonly LessonCell[];
   readonly files: ExerciseFiles;
   readonly notation: Notation;
+  /** Whether a cell with a broken fence may have this id. */
+  readonly mayBeCell: (id: string) => boolean;
 };
 
 /** A folder with this name may also contain pictures or other lessons, so only these files count as misplaced. */
 const answerPath = /^repairs\/(?:([^/]+)\/)?(?:(?:solution|(?:right|wrong)-[^/]+)\.ts|hints\.md)$/;
 
-export function readRepairs({ file, cells, files, notation }: Lesson) {
+export function readRepairs({ file, cells, files, notation, mayBeCell }: Lesson) {
   const base = file.replace(/[^/]+$/, "");
   const ids = cells.map(({ id }) => id);
   const repairs: LessonRepair[] = [];
-  const problems = misplacedAnswers(files, ids, base);
+  const problems = misplacedAnswers({ files, mayBeCell }, ids, base);
   for (const game of ids) {
     const folder = openAnswerFolder(files, "repair", game, base);
     const { own, sourceOf } = folder;
@@ -33,11 +35,15 @@ export function readRepairs({ file, cells, files, notation }: Lesson) {
 }
 
 /** One problem for each folder. */
-function misplacedAnswers(files: ExerciseFiles, ids: readonly string[], base: string): LessonProblem[] {
+function misplacedAnswers(
+  { files, mayBeCell }: Pick<Lesson, "files" | "mayBeCell">,
+  ids: readonly string[],
+  base: string,
+): LessonProblem[] {
   const problems = new Map<string, LessonProblem>();
   for (const path of Object.keys(files).sort()) {
     const [match, folder = ""] = answerPath.exec(path) ?? [];
-    if (match === undefined || ids.includes(folder)) continue;
+    if (match === undefined || ids.includes(folder) || mayBeCell(folder)) continue;
     const isLoose = folder === "";
     problems.set(folder, {
       file: base + path,

@@ -1,8 +1,9 @@
 import { z } from "zod";
-import { inBraces, readElement, type MdxElement } from "../text/elements.ts";
+import { inBraces, isComputed, readElement, type MdxElement } from "../text/elements.ts";
 import type { LessonProblem, Position } from "../text/ir.ts";
 import { isKebabCase } from "../course/names.ts";
 import { misspelled, suggest } from "../diagnostics/nearest.ts";
+import { soundFields } from "../recovery/sound-fields.ts";
 
 const text = (hint: string) =>
   z.string({ error: hint }).refine((value) => value.trim() !== "", { error: hint });
@@ -68,8 +69,9 @@ export function readBySchema<T>(
   const start = element.position!.start;
   const own = { line: start.line, column: start.column };
   const parsed = schema.safeParse(values);
-  if (parsed.success && problems.length === 0) return { value: parsed.data, places, problems: [] };
-  const issues = parsed.success || problems.length > 0 ? [] : parsed.error.issues;
+  if (parsed.success && problems.length === 0)
+    return { value: parsed.data, sound: parsed.data, places, problems: [] };
+  const issues = (parsed.error?.issues ?? []).filter(({ path }) => !isComputed(path[0], element, values));
   const unknown = issues.flatMap((issue) => (issue.code === "unrecognized_keys" ? issue.keys : []));
   const missing = issues.map(({ path }) => String(path[0])).filter((name) => values[name] === undefined);
   const meant = misspelled(unknown, missing);
@@ -96,11 +98,23 @@ export function readBySchema<T>(
       },
     ];
   });
-  return { value: null, places, problems: [...problems, ...complaints] };
+  // An attribute that is computed or misspelled must not get its default.
+  const names = Object.keys(schema.shape);
+  const unclear = [
+    ...misspelled(unknown, names),
+    ...names.filter((name) => isComputed(name, element, values)),
+  ];
+  const sound = soundFields<T>(schema, {
+    ...Object.fromEntries(unclear.map((name) => [name, NaN])),
+    ...values,
+  });
+  return { value: null, sound, places, problems: [...problems, ...complaints] };
 }
 
 type Read<T> = {
   readonly value: T | null;
+  /** The attributes without mistakes. */
+  readonly sound: Partial<T>;
   readonly places: Readonly<Record<string, Position>>;
   readonly problems: readonly LessonProblem[];
 };

@@ -3,7 +3,7 @@ import { ownAnchors } from "../text/addresses.ts";
 import { picturesAmong } from "../files/pictures.ts";
 import { readAddresses } from "../files/written-addresses.ts";
 import { mixedParenthesesWarnings } from "../text/escaped-parentheses.ts";
-import type { LessonProblem } from "../text/ir.ts";
+import type { LessonIR, LessonProblem } from "../text/ir.ts";
 import type { LessonReading, LessonSource } from "../text/parse-lesson.ts";
 import { inFileOrder, isError, type Warn } from "../diagnostics/problem.ts";
 import { proseNumbers } from "../text/prose-numbers.ts";
@@ -17,6 +17,8 @@ import { parseNoteText, warnIn } from "./note-text.ts";
 import { readOutline } from "./outline.ts";
 import { sizeProblem, tooDeep, isTooDeep } from "./limits.ts";
 import { tableBarWarnings } from "../diagnostics/table-bars.ts";
+import { findOpenBlocks } from "../recovery/open-blocks.ts";
+import { soundParts } from "../recovery/sound-parts.ts";
 
 export function parseNote(
   text: string,
@@ -61,35 +63,37 @@ function readNote(
   const theorems = readTheorems(tree, ownAnchors(tree), warn, translation);
   showAlerts(tree, translation);
   nameLanguages(tree, "text");
-  if (problems.some(isError)) return { ok: false, problems: inFileOrder(problems) };
   const addresses = readAddresses(tree, file);
-  return {
-    ok: true,
-    lesson: {
-      slug,
-      file,
-      ...head,
-      ...outline,
-      cells,
-      body,
-      tree,
-      ...notationField({ ...prepared, theorems }),
-      inputs: [],
-      exercises: [],
-      questions: [],
-      mentions: [],
-      links: [],
-      ...(isDraft && { draft: true }),
-      format: "markdown",
-      title: title ?? titleOfFile(file, slug),
-      readingMinutes: readingMinutes(tree),
-      anchors: [...ownAnchors(tree), ...(outline.titleId ? [outline.titleId] : [])],
-      addresses,
-      pictures: picturesAmong(addresses),
-      numbers: proseNumbers(tree),
-      warnings: inFileOrder(problems),
-    },
+  const lesson: LessonIR = {
+    slug,
+    file,
+    ...head,
+    ...outline,
+    cells,
+    body,
+    tree,
+    ...notationField({ ...prepared, theorems }),
+    inputs: [],
+    exercises: [],
+    questions: [],
+    mentions: [],
+    links: [],
+    ...(isDraft && { draft: true }),
+    format: "markdown",
+    title: title ?? titleOfFile(file, slug),
+    readingMinutes: readingMinutes(tree),
+    anchors: [...ownAnchors(tree), ...(outline.titleId ? [outline.titleId] : [])],
+    addresses,
+    pictures: picturesAmong(addresses),
+    numbers: proseNumbers(tree),
   };
+  if (!problems.some(isError)) return { ok: true, lesson: { ...lesson, warnings: inFileOrder(problems) } };
+  const partial = soundParts(lesson, problems.filter(isError), {
+    text: rest,
+    file,
+    slips: findOpenBlocks(rest),
+  });
+  return { ok: false, problems: inFileOrder(problems), partial };
 }
 
 function showAsCode(node: Formula, error: unknown, warn: Warn): void {

@@ -5,6 +5,8 @@ import { removeInnerComments } from "../markdown/inner-comments.ts";
 import { isTooDeep, sizeProblem, tooDeep } from "../markdown/limits.ts";
 import { readNoteHead } from "../markdown/note-head.ts";
 import { parseNoteText } from "../markdown/note-text.ts";
+import { withSlips } from "../recovery/causes.ts";
+import { recover } from "../recovery/recover.ts";
 import { readCells } from "../text/cells.ts";
 import { readElsewhere } from "../text/element-names.ts";
 import { mixedParenthesesWarnings } from "../text/escaped-parentheses.ts";
@@ -75,19 +77,29 @@ function parseMarkdownPart(
 }
 
 function parseMdxPart(
-  text: string,
+  written: string,
   { file, prefix, elements }: { file: string; prefix: string; elements: readonly string[] | null },
   problems: LessonProblem[],
 ): ParsedPart | null {
-  const { tree, problem } = parseTree(text, file);
+  const strict = parseTree(written, file);
+  const isClosed = readCells(strict.tree, written, file).isClosed;
+  const recovered = strict.problem === null && isClosed ? null : recover(written, strict.problem === null);
+  if (strict.problem !== null && recovered === null) {
+    problems.push(strict.problem);
+    return null;
+  }
+  const { tree, text, slips } = recovered ?? { tree: strict.tree, text: written, slips: [] };
   removeInnerComments(tree, true);
   const { cells, problems: inFences } = readCells(tree, text, file);
-  const refusals = problem
-    ? [problem]
-    : [...inFences, ...cellProblems(cells, file), ...codeProblems(tree, file)];
-  problems.push(...refusals);
-  if (refusals.length > 0) return null;
-  problems.push(...prepareFile(tree, { text, file, elements }), ...mixedParenthesesWarnings(tree, file));
+  const refusals = [...inFences, ...cellProblems(cells, file), ...codeProblems(tree, file)];
+  const inText = prepareFile(tree, { text, file, elements }).filter(
+    ({ line }) => !refusals.some((one) => one.line === line),
+  );
+  problems.push(
+    ...withSlips({ text, file, slips }, [...refusals, ...inText]),
+    ...mixedParenthesesWarnings(tree, file),
+  );
+  if (refusals.length > 0 || slips.some(({ loses }) => loses === "attributes")) return null;
   addPrefix(tree, prefix);
   return { tree, text };
 }

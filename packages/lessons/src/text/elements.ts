@@ -53,6 +53,16 @@ export function readElement(
   return { values, places, problems };
 }
 
+/** Whether an attribute may be missing in the `values` only because `readElement` has refused it. */
+export const isComputed = (
+  name: PropertyKey | undefined,
+  { attributes }: MdxElement,
+  values: Attributes["values"],
+): boolean =>
+  name !== undefined &&
+  !Object.hasOwn(values, name) &&
+  attributes.some((one) => !("name" in one) || one.name === name);
+
 /** The value of a literal expression; null if it would have to be computed. */
 function literal(expression: Expression | null, allowsObjects = false): { readonly value: unknown } | null {
   switch (expression?.type) {

@@ -126,7 +126,7 @@ describe.each(["clocks.md", "clocks.mdx"])("in %s", (file) => {
 
 test("a broken formula is an error if TeX commands leave no doubt", () => {
   expect(read(raw`After \(GST\), wait \(\Delat\).`)).toMatchObject({
-    problems: [{ message: expect.stringContaining("Delat") }],
+    problems: [{ severity: "warning" }, { message: expect.stringContaining("Delat") }],
   });
 });
 

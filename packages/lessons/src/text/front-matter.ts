@@ -1,6 +1,9 @@
+import { parseDocument } from "yaml";
 import * as z from "zod";
 import { readDocument } from "../diagnostics/document.ts";
 import type { LessonProblem } from "./ir.ts";
+import { misspelled } from "../diagnostics/nearest.ts";
+import { soundFields } from "../recovery/sound-fields.ts";
 import { yamlMistakes } from "../diagnostics/yaml-mistakes.ts";
 
 const sentence = (hint: string) => z.string({ error: hint }).min(1, { error: hint });
@@ -39,6 +42,8 @@ export type FrontMatter = z.infer<typeof notebookSchema>;
 
 type Split = {
   readonly frontMatter: FrontMatter | null;
+  /** The keys without mistakes, if others have some. */
+  readonly soundKeys?: Partial<FrontMatter>;
   readonly problems: readonly LessonProblem[];
   /**
    * The text with empty lines in place of the front matter, so that positions are the same as in the file. Empty if nothing says
@@ -62,34 +67,76 @@ export function splitFrontMatter(text: string, file: string): Split {
   );
   const isOpen = lines[start]!.trimEnd() === "---";
   const end = isOpen ? lines.findIndex((line, index) => index > start && line.trimEnd() === "---") : -1;
-  if (end < 0) {
-    const found = isOpen ? unclosed(lines, start) : unopened(lines, start);
-    return {
-      frontMatter: null,
-      problems: [{ file, ...found }],
-      rest: found === absent ? text : "",
-      body: "",
-    };
-  }
-  const yaml = lines.slice(start + 1, end).join("\n");
-  const after = lines.slice(end + 1);
-  const parts = {
-    rest: [...lines.slice(0, end + 1).map(() => ""), ...after].join("\n"),
-    body: after.join("\n"),
-  };
-  const mistakes = yamlMistakes(yaml);
-  if (mistakes.length > 0) {
-    const problems = mistakes.map(({ line, ...words }) => ({ file, line: line + start + 1, ...words }));
-    return { frontMatter: null, problems, ...parts };
-  }
-  const reading = readDocument<FrontMatter>(yaml, /^notebook:/m.test(yaml) ? notebookSchema : schema, {
+  const split = end < 0 ? null : splitAt(lines, start + 1, end, file);
+  if (split?.frontMatter) return split;
+  // If the front matter lacks its end, a rule in the text may seem to be that end.
+  const hasProse = /\n\n(?:## |\p{Lu}[^:\n]*\n\n?$|\p{Lu}[^:\n]*\n\n)/u.test(
+    `${lines.slice(start + 1, end).join("\n")}\n`,
+  );
+  if (split !== null && !hasProse) return split;
+
+  const first = lines.findIndex((line) => /^(?:title|summary|objectives|needs)\s*[:=]/.test(line));
+  const last = [...lines, ""].findIndex(
+    (line, index) =>
+      index > first &&
+      (isRule(line) || (line.trim() === "" && !/^(?:[a-z]\w*:| +- )/.test(lines[index + 1] ?? ""))),
+  );
+  const found = isOpen ? unclosed(lines.slice(0, last + 2), start) : unopened(lines, start);
+  const problem = { file, ...found };
+  if (found === absent || first < 0)
+    return { frontMatter: null, problems: [problem], rest: found === absent ? text : "", body: "" };
+  const isFenced = /^[`~]{3}/.test(lines[start]!);
+  const guess = splitAt(isFenced ? text.replace(/[`~]{3,}\s*$/, "").split("\n") : lines, first, last, file);
+  return { ...guess, frontMatter: null, problems: [problem, ...guess.problems] };
+}
+
+/** The YAML is in the lines from `first` to before `end`. */
+function splitAt(lines: readonly string[], first: number, end: number, file: string): Split {
+  const body = lines.slice(end + 1).join("\n");
+  const rest = lines.map((line, index) => (index > end ? line : "")).join("\n");
+  return { ...readKeys(lines.slice(first, end), first, file), rest, body };
+}
+
+/** A key whose YAML is wrong is reported and left out, so that the schema still checks the others. */
+function readKeys(lines: readonly string[], linesBefore: number, file: string): Omit<Split, "rest" | "body"> {
+  const written = lines.join("\n");
+  const source = { file, line: linesBefore + 1, name: "the front matter" };
+  const wholeSchema = /^notebook:/m.test(written) ? notebookSchema : schema;
+  const problems: LessonProblem[] = yamlMistakes(written).map(({ line, ...words }) => ({
     file,
-    line: start + 2,
-    name: "the front matter",
-  });
-  return reading.ok
-    ? { frontMatter: reading.value, problems: [], ...parts }
-    : { frontMatter: null, problems: reading.problems, ...parts };
+    line: line + linesBefore,
+    ...words,
+  }));
+  if (problems.length === 0) {
+    const reading = readDocument<FrontMatter>(written, wholeSchema, source);
+    if (reading.ok) return { frontMatter: reading.value, problems };
+  }
+  if (/^<{7}/m.test(written) && problems.length > 0) return { frontMatter: null, problems };
+
+  let line = source.line;
+  let sound = "";
+  let omitted = "";
+  for (const entry of written.split(/(?<=\n)(?=[\w-]+\s*[:=])/)) {
+    const own = { ...source, line };
+    const next = line + entry.replace(/\n$/, "").split("\n").length;
+    const isReported = problems.some((problem) => problem.line >= own.line && problem.line < next);
+    const isBroken = isReported || parseDocument(entry).errors.length > 0;
+    const reading = isBroken && !isReported ? readDocument(entry, z.unknown(), own) : null;
+    if (reading?.ok === false) problems.push(...reading.problems);
+    if (isBroken) omitted += entry;
+    sound += isBroken ? entry.replace(/./g, "") : entry;
+    line = next;
+  }
+  if (omitted !== "" && !/^\w/m.test(sound)) return { frontMatter: null, problems };
+  const omittedKeys = omitted.match(/(?<=^[ \t]*)\w+(?=\s*[:=])/gm) ?? [];
+  const excused = misspelled(omittedKeys, ["title", "summary"]).map((key) => [key, z.unknown().optional()]);
+  const reading = readDocument(sound, wholeSchema.extend(Object.fromEntries(excused)), source);
+  if (!reading.ok) problems.push(...reading.problems);
+  return {
+    frontMatter: null,
+    problems,
+    soundKeys: soundFields(notebookSchema, Object(parseDocument(sound).toJS())),
+  };
 }
 
 const absent: Placed = { line: 1, column: 1, message: "the lesson has no front matter", hint: form };

@@ -1,6 +1,6 @@
 import { parseCell } from "@lightcone/notebook";
 import { visit } from "unist-util-visit";
-import { inBraces, readElement, type Attributes, type MdxElement } from "./elements.ts";
+import { inBraces, isComputed, readElement, type Attributes, type MdxElement } from "./elements.ts";
 import { inputSchemas, isInputElement } from "./input-schemas.ts";
 import type { LessonCell, LessonInput, LessonProblem } from "./ir.ts";
 import { misspelled, suggest } from "../diagnostics/nearest.ts";
@@ -21,10 +21,13 @@ export function readInputs(tree: Tree, cells: readonly LessonCell[], file: strin
       problems.push({ file, line: at.line, column: at.column, message, hint });
 
     problems.push(...inAttributes, ...placement(node, file));
-    if (inAttributes.length > 0) return;
     const parsed = inputSchemas[node.name].safeParse(values);
     if (!parsed.success) {
-      const issues = parsed.error.issues as readonly Issue[];
+      const issues = (parsed.error.issues as readonly Issue[]).filter(
+        // The rules that compare attributes would see the default of a computed one.
+        ({ code, path }) =>
+          inAttributes.length === 0 || (code !== "custom" && !isComputed(path[0], node, values)),
+      );
       const unknown = issues.flatMap(({ keys = [] }) => keys);
       const missing = issues.map(({ path }) => String(path[0])).filter((name) => values[name] === undefined);
       const meant = misspelled(unknown, missing);
@@ -33,6 +36,7 @@ export function readInputs(tree: Tree, cells: readonly LessonCell[], file: strin
           problems.push(...problemsOf(issue, node.name, { values, places }, { file, line, column }));
       return;
     }
+    if (inAttributes.length > 0) return;
     const { name } = parsed.data;
     const other = inputs.find((input) => input.name === name);
     const hint = "Rename one of them: each name in a lesson has one definition.";

@@ -11,7 +11,7 @@ import { picturesAmong } from "../files/pictures.ts";
 import { readAddresses } from "../files/written-addresses.ts";
 import { formerAnchorProblems } from "../diagnostics/former-anchors.ts";
 import { mixedParenthesesWarnings } from "./escaped-parentheses.ts";
-import { splitFrontMatter } from "./front-matter.ts";
+import { type FrontMatter, splitFrontMatter } from "./front-matter.ts";
 import { readHeadings, withShownTexts } from "./headings.ts";
 import { placeInputs } from "./input-places.ts";
 import { readInputs } from "./inputs.ts";
@@ -38,7 +38,12 @@ import { anchorsOf } from "../course/successors.ts";
 import { isOpenTag } from "../diagnostics/syntax-problem.ts";
 import { parseTree } from "./tree.ts";
 import { withCitations } from "./citations.ts";
-import { tableBarWarnings } from "../diagnostics/table-bars.ts";
+import { barsHint, tableBarWarnings } from "../diagnostics/table-bars.ts";
+import { damagesComponents, findLostNames, withoutLostUses, withSlips } from "../recovery/causes.ts";
+import { recover } from "../recovery/recover.ts";
+import type { Slip } from "../recovery/slip.ts";
+import { soundParts } from "../recovery/sound-parts.ts";
+import { literalMarkupWarnings } from "./literal-markup.ts";
 
 export type LessonReading =
   | { readonly ok: true; readonly lesson: LessonIR }
@@ -77,21 +82,43 @@ export type LessonSource = {
 export function parseLesson(text: string, source: LessonSource): LessonReading {
   const normal = text.replace(/^\uFEFF+/, "").replace(/\r\n?/g, "\n");
   const published = withoutPrivateNotes(normal, source.file);
-  if (!published.ok) return published;
-  const reading = parseEitherFormat(
-    source.keepsPrivateNotes ? published.value.preview : published.value.text,
-    source,
+  if (published.ok) {
+    const { preview, text: withoutNotes, warnings } = published.value;
+    // Omitted text may be the cause of an error, such as a link to one of its headings, so its warnings always appear.
+    return readText(source.keepsPrivateNotes ? preview : withoutNotes, source, warnings);
+  }
+  if (published.cause === undefined) return published;
+  const reading = readText(normal, source, []);
+  if (published.cause === "syntax" && !reading.ok) return reading;
+  const others = (reading.ok ? [] : reading.problems).filter(
+    ({ file, line }) => !published.problems.some((known) => known.file === file && known.line === line),
   );
-  // Omitted text may be the cause of an error, such as a link to one of its headings.
-  if (!reading.ok) return { ok: false, problems: [...reading.problems, ...published.value.warnings] };
-  const lesson = finished(reading.lesson, source);
-  const warnings = inFileOrder([
-    ...published.value.warnings,
-    ...(lesson.warnings ?? []),
-    ...attributeWarnings(lesson, source.files),
-  ]);
-  return { ok: true, lesson: warnings.length > 0 ? { ...lesson, warnings } : lesson };
+  return refuse([...published.problems, ...others], reading.ok ? reading.lesson : reading.partial);
 }
+
+function readText(text: string, source: LessonSource, known: readonly LessonProblem[]): LessonReading {
+  const reading = parseEitherFormat(text, source);
+  const problems = reading.ok ? known : [...reading.problems, ...known];
+  const read = reading.ok ? reading.lesson : reading.partial;
+  if (read === undefined) return refuse(problems);
+  const lesson = finished(read, source);
+  const inAttributes = reading.ok ? attributeWarnings(lesson, source.files) : [];
+  const all = inFileOrder([
+    ...problems,
+    ...inAttributes,
+    ...(lesson.warnings ?? []),
+    ...literalMarkupWarnings(lesson, text),
+  ]);
+  if (!reading.ok) return refuse(all, lesson);
+  return { ok: true, lesson: all.length > 0 ? { ...lesson, warnings: all } : lesson };
+}
+
+/** The partial lesson loses its text, so no page can be made of it. */
+const refuse = (problems: readonly LessonProblem[], partial?: LessonIR): LessonReading => ({
+  ok: false,
+  problems: inFileOrder(problems),
+  ...(partial && { partial: { ...partial, body: "", tree: null, warnings: [] } }),
+});
 
 function finished(lesson: LessonIR, source: LessonSource): LessonIR {
   const cited = withCitations(lesson, source.citedKeys);
@@ -137,18 +164,30 @@ type ParsedText = ReturnType<typeof splitFrontMatter> &
     readonly text: string;
     /** The text from which the fences of cells are read, if it is not `rest`. It has the same number of lines. */
     readonly fences?: string;
+    /** Present if `rest` is a repaired form of the text that was `written`. */
+    readonly recovery?: { readonly written: string; readonly slips: readonly Slip[] };
   };
 
 function parseMdx(text: string, source: LessonSource): LessonReading {
   const split = splitFrontMatter(text, source.file);
-  return readMdx({ text, ...split, ...parseTree(split.rest, source.file) }, source);
+  const parsed = parseTree(split.rest, source.file);
+  const reading = readMdx({ text, ...split, ...parsed }, source);
+  const recovered = reading.ok ? null : recover(split.rest, parsed.problem === null);
+  if (recovered === null) return reading;
+  const { tree, text: rest, slips } = recovered;
+  return readMdx(
+    { text, ...split, rest, tree, problem: null, recovery: { written: split.rest, slips } },
+    source,
+  );
 }
 
 /** @internal Reads a lesson whose tree another parser has made. */
 export function readParsedLesson(parsed: ParsedText, source: LessonSource): LessonReading {
   const reading = readMdx(parsed, source);
-  return reading.ok ? { ok: true, lesson: finished(reading.lesson, source) } : reading;
+  return reading.ok ? { ok: true, lesson: finished(reading.lesson, source) } : refuse(reading.problems);
 }
+
+const emptyHead: FrontMatter = { title: "", summary: "", objectives: [], needs: [], formerAnchors: {} };
 
 function readMdx(parsed: ParsedText, source: LessonSource): LessonReading {
   const { file, slug, files = {}, elements = null, language = "en", shufflesOptions = false } = source;
@@ -156,49 +195,57 @@ function readMdx(parsed: ParsedText, source: LessonSource): LessonReading {
   const { tree, problem: inSyntax, code, fences = rest } = parsed;
   removeInnerComments(tree, true);
   const { cells, problems: inFences, isClosed } = readCells(tree, fences, file);
+  const broken = { file, text: parsed.recovery?.written ?? rest, slips: parsed.recovery?.slips ?? [] };
+  // Parts of the text are missing in such a tree, and most other problems would follow from that.
+  if (inSyntax !== null || !isClosed || (rest === "" && frontMatter === null)) {
+    const cause = inSyntax !== null && (isClosed || !isOpenTag(code)) ? [inSyntax] : [];
+    return refuse([...inFrontMatter, ...withSlips(broken, [...inFences, ...cause])]);
+  }
   const { inputs, problems: inInputs } = readInputs(tree, cells, file);
-  const { formerAnchors = {}, notebook: isNotebook = false } = frontMatter ?? {};
+  const head = frontMatter ?? { ...emptyHead, ...parsed.soundKeys };
+  const { formerAnchors, notebook: isNotebook = false } = head;
+  const hasAllCells = inFences.length === 0 && !broken.slips.some(({ loses }) => loses === "cell");
+  const lost = findLostNames(broken, { cells, inputs });
+  const mayBeCell = (id: string) => !hasAllCells && lost.mayBeCell(id);
   const inText = prepareFile(tree, { text: rest, file, elements, isNotebook });
   const shared = insertSharedParts(tree, rest, source);
   const written = readHeadings(tree);
   const { notation, problems: inNotation } = readNotation(tree, file, source.translation);
-  const asked = readExercises(tree, rest, { file, cells, files, shufflesOptions, notation });
-  const { repairs, problems: inRepairs } = readRepairs({ file, cells, files, notation });
+  const asked = readExercises(tree, rest, { file, cells, files, shufflesOptions, notation, hasAllCells });
+  const { repairs, problems: inRepairs } = readRepairs({ file, cells, files, notation, mayBeCell });
   finishTree(tree, anchorsOf({ headings: written, formerAnchors, cells, ...asked }), source.translation);
   const headings = withShownTexts(written, tree, notation.macros);
   const { mentions, problems: inMentions } = readMentions(tree, file);
   const { components, problems: inComponents } = readComponents(tree, file, { inputs, cells });
   const parts = { headings, formerAnchors, cells, ...asked };
-  const problems = [...inFrontMatter, ...inFences];
-  if (inSyntax !== null && (isClosed || !isOpenTag(code))) problems.push(inSyntax);
-  // Otherwise parts of the text are missing in the tree, and most other problems would follow from that.
-  if (inSyntax === null && isClosed && rest !== "") {
-    problems.push(
-      ...formerAnchorProblems(parts, { text: normal, file }),
-      ...inInputs,
-      ...asked.problems,
-      ...inRepairs,
-      ...inMentions,
-      ...inComponents,
-      ...inNotation,
-      ...inText,
-      ...shared.problems.filter(isError),
-    );
-    if (elements !== null) problems.push(...addressProblems(tree, anchorsOf(parts), file));
-  }
-  if (frontMatter === null || problems.length > 0) return { ok: false, problems: inFileOrder(problems) };
+  const inBody = [
+    ...inFences,
+    ...inInputs,
+    ...asked.problems,
+    ...inRepairs,
+    ...inMentions,
+    ...inComponents,
+    ...inNotation,
+    ...inText,
+    ...shared.problems.filter(isError),
+    ...(elements === null ? [] : addressProblems(tree, anchorsOf(parts), file)),
+  ];
+  const inHead = [...inFrontMatter, ...formerAnchorProblems(parts, { text: normal, file })];
+  const errors = [...inHead, ...withSlips(broken, inBody)];
   const addresses = readAddresses(tree, file, true);
   const anchors = innerAnchors(tree);
   const warnings = [
-    ...shared.problems,
-    ...tableBarWarnings(tree, file),
+    ...shared.problems.filter((problem) => !isError(problem)),
+    ...tableBarWarnings(tree, file).filter(
+      ({ line }) => !errors.some((one) => one.line === line && one.hint === barsHint),
+    ),
     ...mixedParenthesesWarnings(tree, file),
     ...warningsInFiles(files, file),
   ];
   const lesson: LessonIR = {
     slug,
     file,
-    ...frontMatter,
+    ...head,
     readingMinutes: readingMinutes(tree),
     headings,
     cells: withSharedData(cells, components),
@@ -211,7 +258,7 @@ function readMdx(parsed: ParsedText, source: LessonSource): LessonReading {
     links: readLinks(tree),
     addresses,
     pictures: picturesAmong(addresses),
-    ...(components && { components }),
+    ...(components && inComponents.length === 0 && !damagesComponents(broken) && { components }),
     numbers: proseNumbers(tree),
     ...(anchors.length > 0 && { anchors }),
     ...notationField(notation),
@@ -220,8 +267,12 @@ function readMdx(parsed: ParsedText, source: LessonSource): LessonReading {
     body: shared.body.slice(rest.length - body.length),
     tree,
   };
-  const inChoices = choiceProblems(lesson);
-  if (inChoices.length > 0) return { ok: false, problems: inChoices };
+  if (frontMatter === null || parsed.recovery || errors.length > 0 || choiceProblems(lesson).length > 0) {
+    const causes = withoutLostUses(errors, { tree, file }, { ...lost, mayBeCell });
+    const inChoices = choiceProblems(soundParts(lesson, errors, broken, files));
+    const partial = soundParts(lesson, [...errors, ...inChoices], broken, files);
+    return { ok: false, problems: [...(causes.length > 0 ? causes : errors), ...inChoices], partial };
+  }
   // This comes last, because everything above reads the text as it was written.
   if (isEnglish(language)) quotes()(tree);
   return { ok: true, lesson };

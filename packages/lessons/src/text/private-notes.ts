@@ -24,6 +24,9 @@ type Published = {
   readonly hasDoubtfulAttribute: boolean;
 };
 
+/** `cause` says where the problems are, unless the text is too large to read. */
+type Removal = Loaded<Published> & { readonly cause?: "notes" | "syntax" };
+
 /** Notes can cite and draw. Everything else has code or saved work, which the build would lack. */
 const allowed = ["Cite", "Term", "Claim", "Figure"];
 
@@ -31,7 +34,7 @@ const ownLines =
   'Write `<div data-slide="notes">` and `</div>` on lines of their own, outside quotations and code.';
 
 /** The text of a file without its private notes. The other lines keep their numbers. */
-export function withoutPrivateNotes(text: string, file: string): Loaded<Published> {
+export function withoutPrivateNotes(text: string, file: string): Removal {
   if (!mayHaveMarks(text) && !mayHaveDoubtfulNotes(text))
     return { ok: true, value: { text, preview: text, warnings: [], hasDoubtfulAttribute: false } };
   const tooLarge = sizeProblem(text);
@@ -44,7 +47,7 @@ export function withoutPrivateNotes(text: string, file: string): Loaded<Publishe
   }
 }
 
-function removeNotes(text: string, file: string): Loaded<Published> {
+function removeNotes(text: string, file: string): Removal {
   const { rest } = readNoteHead(text);
   const isMdx = !/\.(?:md|markdown)$/i.test(file);
   const { tree, problem } = isMdx
@@ -56,6 +59,7 @@ function removeNotes(text: string, file: string): Loaded<Published> {
     blank,
   );
   const { openings, mistakes, warnings } = readSlideMarks(prose, isMdx);
+  const marks = openings.size + mistakes.length;
   const notes = findNotes(prose, openings, isMdx, mistakes);
   const isPrivate = within(notes);
   const elements = isMdx
@@ -74,10 +78,14 @@ function removeNotes(text: string, file: string): Loaded<Published> {
     )
       mistakes.push({ at, message: "this mark is indented, so it is shown as code", hint: ownLines });
   });
-  const [first] = placed(mistakes.length > 0 ? mistakes : doubtful.mistakes, rest, file);
-  if (first !== undefined) return { ok: false, problems: [first] };
+  const found = placed(mistakes.length > 0 ? mistakes : doubtful.mistakes, rest, file).filter(
+    ({ line }, index, all) => line !== all[index - 1]?.line,
+  );
+  // If it is unclear where some notes end, the later mistakes may follow from the first.
+  if (found.length > 0)
+    return { ok: false, problems: notes.length === marks ? found : found.slice(0, 1), cause: "notes" };
   // Without the notes, the parser would no longer see a mistake in them.
-  if (problem !== null && notes.length > 0) return { ok: false, problems: [problem] };
+  if (problem !== null && notes.length > 0) return { ok: false, problems: [problem], cause: "syntax" };
   const shift = text.length - rest.length;
   const textWithout = (ranges: readonly Range[]) =>
     without(
@@ -134,7 +142,7 @@ function findNotes(prose: string, openings: Set<number>, isMdx: boolean, mistake
     const end = at + tag.length;
     if (name.toLowerCase() !== "div") {
       const isElement = isMdx ? /^[A-Z]/.test(name) : /\s(?:id|ask)=/.test(tag) && /^[A-Z][a-z]/.test(name);
-      if (openNotes > 0 && isElement && !allowed.includes(name))
+      if (openNotes > 0 && isElement && !(slash && mistakes.length > 0) && !allowed.includes(name))
         mistakes.push(misplaced(at, `\`<${name}>\``));
       if (/^(?:Quiz|Predict)$/.test(name) && !tag.endsWith("/>")) openQuestions += slash ? -1 : 1;
     } else if (slash) {

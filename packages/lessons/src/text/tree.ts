@@ -17,9 +17,13 @@ function withoutHtml(this: { data(): object }) {
 }
 
 const markdown = unified().use(withoutHtml).use(remarkParse).use(remarkGfm).use(remarkMath);
-const mdx = unified().use(remarkParse).use(remarkMdx).use(remarkGfm).use(remarkMath);
+const createMdx = () => unified().use(remarkParse).use(remarkMdx).use(remarkGfm).use(remarkMath);
+const mdx = createMdx();
 const lessonMarkdown = markdown().use(formulaSyntax).use(escapedCitations);
-const lessonMdx = mdx().use(formulaSyntax).use(escapedCitations);
+/** @internal A copy of a used processor would have every extension twice. */
+export const createLessonMdx = () => createMdx().use(formulaSyntax).use(escapedCitations);
+/** @internal */
+export const lessonMdx = createLessonMdx();
 
 /** The syntax tree of a lesson's text. */
 export type Tree = ReturnType<typeof markdown.parse>;

@@ -1,0 +1,92 @@
+import { deep } from "@lightcone/config/covered";
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { lessonWithSlips, passages } from "../../test/mistakes/independent.ts";
+import { head, quiz, task } from "../../test/mistakes/texts.ts";
+import { textElements } from "../text/element-names.ts";
+import { type LessonSource, parseLesson } from "../text/parse-lesson.ts";
+
+const files = {
+  "exercises/vote/start.ts": "const vote = 0;",
+  "exercises/vote/solution.ts": "const vote = 1;",
+  "exercises/vote/test.ts": "judge({});",
+};
+
+function read(text: string, source: Partial<LessonSource> = {}) {
+  const reading = parseLesson(text, {
+    file: "lesson.mdx",
+    slug: "clocks",
+    elements: textElements,
+    ...source,
+  });
+  if (reading.ok) return { messages: [] };
+  const messages = reading.problems.map(({ line, column, message }) => `${line}:${column} ${message}`);
+  return { messages, partial: reading.partial };
+}
+
+const cell = (id: string, code: string) => `\`\`\`ts cell id=${id}\n${code}\n\`\`\`\n\n`;
+
+describe("independent slips", () => {
+  const messagesWith = (slips: typeof passages) => read(lessonWithSlips(slips), { files }).messages;
+
+  test("are the only mistakes of their lesson", () => expect(messagesWith([])).toEqual([]));
+
+  test.each(passages)("$name gives one message", (slip) => {
+    expect(messagesWith([slip])).toEqual([expect.stringContaining(slip.says)]);
+  });
+
+  test("give exactly the union of their messages", () => {
+    const alone = new Map(passages.map((slip) => [slip, messagesWith([slip])]));
+    fc.assert(
+      fc.property(fc.subarray(passages), (slips) => {
+        expect(messagesWith(slips)).toEqual(slips.flatMap((slip) => alone.get(slip)));
+      }),
+      { numRuns: deep(20, 300), examples: [[passages]] },
+    );
+  });
+
+  test.each([
+    ["one line", "In <20 ms, {B, C} and {1 2} reach <3.", ["7:4", "7:12", "7:23", "7:35"]],
+    ["one paragraph", "A **bold claim.\nSee [[Raft]].\nSee [[Paxos]].", ["7:3", "8:5", "9:5"]],
+    ["one tag", '<Slider name="d" lable="D" min={1 + 1} max={9} value={5} />', ["7:18", "7:28"]],
+    ["one question", quiz("- [ ] a\n- [ ] <b>b</b>", ' points="2"'), ["7:18", "11:1", "12:7"]],
+    ["private notes and the text", '<div data-slide="notes">\n\nIn <2 ms.\n\n</div>\n\n{B}', ["9:4", "13:1"]],
+    ["open private notes and the text", '{B}\n\n<div data-slide="notes">\n\nSecret.', ["7:1", "9:1"]],
+  ])("keep their places in %s", (_, text, places) => {
+    expect(read(head + text).messages.map((message) => message.split(" ")[0])).toEqual(places);
+  });
+
+  test("are all reported, even hundreds", () => {
+    const passage = "In <20 ms, {1 2} breaks<br>here.\n\n```ts\nopen();\n\n";
+    expect(read(head + passage.repeat(100)).messages).toHaveLength(400);
+  });
+});
+
+describe("the sound parts of a broken lesson", () => {
+  test("have its code at its true lines, and nothing to make a page of", () => {
+    const text = `${head.replace("Clocks", "A: b")}In <20 ms.\n\n${cell("sum", "vote <2;")}${task}`;
+    expect(read(text, { files: { ...files, "exercises/vote/hints.md": "A **hint." } }).partial).toMatchObject(
+      {
+        cells: [{ id: "sum", source: "vote <2;", position: { line: 10 } }],
+        exercises: [{ id: "vote", usedBy: ["sum"] }],
+        tree: null,
+        body: "",
+      },
+    );
+  });
+
+  test.each([
+    ["a wrong attribute", cell("first sed=2", "const vote = 1;"), {}],
+    ["a wrong attribute in a note", cell("first sed=2", "const vote = 1;"), { file: "a.md" }],
+    ["an open fence", "```ts cell id=first\nconst vote = 1;", {}],
+    ["a broken input", "<Toggle name=vote />", {}],
+    ["a misspelled exercise", task.replaceAll("Exercise", "Excercise"), { files }],
+    ["a missing folder", task, {}],
+  ])("lack the cells that depend on %s", (_, broken, source) => {
+    const users =
+      cell("direct", "const twice = vote * 2;") + cell("indirect", "twice;") + cell("free", "Math.PI;");
+    const { messages, partial } = read(`---\ntitle: A\nsummary: B\n---\n${broken}\n\n${users}`, source);
+    expect(messages).toHaveLength(1);
+    expect(partial?.cells.map(({ id }) => id)).toEqual(["free"]);
+  });
+});
