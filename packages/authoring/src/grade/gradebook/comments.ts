@@ -118,6 +118,6 @@ const asHtml = (text: string, cell: string) =>
   text
     .replace(/[&<>\t\\]/g, entityOf)
     .replace(/[^ -~]/gu, (character) => (cell.includes(character) ? character : entityOf(character)))
-    .replace(/(?<=;)(\s*[=+\-@])+/g, (signs) => signs.replace(/\S/g, entityOf));
+    .replace(/(?<=;)([\s"]*[=+\-@])+/g, (signs) => signs.replace(/\S/g, entityOf));
 
 const entityOf = (character: string) => `&#${character.codePointAt(0)};`;

@@ -7,7 +7,7 @@ import { ownersOf } from "../submissions/owners.ts";
 import { decideRows } from "./decide.ts";
 import { readGradebook } from "./gradebook.ts";
 import { formatUpload } from "./upload-file.ts";
-import { listUnmatched } from "./upload-lists.ts";
+import { listDecisions, listUnmatched } from "./upload-lists.ts";
 
 const encodings = [
   (text) => Buffer.from(text),
@@ -32,8 +32,10 @@ function fills(
     const book = readGradebook(encode(lines.join("\n")), column);
     const marks = marksOf(students, book);
     const decisions = decideRows(book, marks, 10);
+    const encodeUpload = book.platform === "Canvas" ? encodings[0] : encode;
+    const lineEnd = book.platform === "Canvas" && encode === encodings[1] ? "\r\n" : "\n";
     expect(formatUpload(book, decisions)?.toString("latin1")).toBe(
-      upload.length > 0 ? encode(`${upload.join("\n")}\n`).toString("latin1") : undefined,
+      upload.length > 0 ? encodeUpload(upload.join(lineEnd) + lineEnd).toString("latin1") : undefined,
     );
     return { outcomes: decisions.map(({ outcome }) => outcome), unmatched: listUnmatched(book, marks, 10) };
   })[0];
@@ -220,6 +222,20 @@ test("Brightspace matches only names that are unique in both files", () => {
   expect(outcomes).toEqual(["new", "unclearOwner", "unclearOwner", "unclearOwner"]);
 });
 
+test("Blackboard gets commas and quotes instead of a spreadsheet's semicolons", () => {
+  const table = ["Last;First;Username;HW |1", "Li;Bo;bli;"];
+  const upload = ['"Last","First","Username","HW |1"', '"Li","Bo","bli","5"'];
+  expect(fills(table, "HW", { "HW_bli_attempt_2026-12-01-09-30-00_r": 5 }, upload).outcomes).toEqual(["new"]);
+});
+
+test("a mark that Brightspace may cap is listed", () => {
+  const book = readGradebook(
+    Buffer.from("Username,HW Points Grade <Numeric MaxPoints:10>,End-of-Line Indicator\n#bo,,#"),
+  );
+  const lists = listDecisions(book, decideRows(book, [{ row: book.students[0], points: 11 }], 10));
+  expect(Object.entries(lists)).toContainEqual([expect.stringContaining("Can Exceed"), ["bo, mark 11"]]);
+});
+
 test("each mark stays beside its student, whatever the other cells contain", () => {
   const text = fc.string({ unit: fc.constantFrom(...'a ,;\t"\n\ré=') });
   const header = ["Student", "ID", "Section", "HW (8)"];
@@ -228,7 +244,9 @@ test("each mark stays beside its student, whatever the other cells contain", () 
       const rows = names.map((name, at) => [`"${name.replaceAll('"', '""')}"`, at + 1, "A", ""]);
       const book = readGradebook(Buffer.from([header, ...rows].map((row) => row.join(delimiter)).join("\n")));
       const marks = book.students.map((row, at) => ({ row, points: at }));
-      expect(parse(formatUpload(book, decideRows(book, marks, 100)), { delimiter })).toEqual([
+      expect(
+        parse(formatUpload(book, decideRows(book, marks, 100)), { delimiter: delimiter === ";" ? ";" : "," }),
+      ).toEqual([
         header,
         ...names.map((name, at) => [
           escapeFormulas(name).replace(/[\r\n]+/g, " "),

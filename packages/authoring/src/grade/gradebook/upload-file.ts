@@ -1,13 +1,22 @@
 /** The file for the platform. An importer takes every cell for a wanted value, so the file has only the rows and columns that it needs. */
 import { escapeFormulas } from "../csv.ts";
+import type { Platform } from "../submissions/platforms.ts";
 import { isUploaded, needsCommentColumn, type Decision } from "./decide.ts";
 import type { Gradebook } from "./gradebook.ts";
 
-/** The file has the encoding, delimiter, quotes and decimal sign of the download. Null if no row changes. */
-export function formatUpload({ source }: Gradebook, decisions: readonly Decision[]): Uint8Array | null {
+/** A spreadsheet may have saved the download with a delimiter that its platform does not read. */
+const refusedDelimiters: Partial<Record<Platform, string>> = { Canvas: "\t", Blackboard: ";" };
+
+/** The file keeps the form of the download, as far as the platform reads it. Null if no row changes. */
+export function formatUpload(
+  { platform, source }: Gradebook,
+  decisions: readonly Decision[],
+): Uint8Array | null {
   const { sheet, layout, headerAt, markAt, decimalSign } = source;
   const changes = decisions.filter(isUploaded);
   if (changes.length === 0) return null;
+  const delimiter = sheet.delimiter === refusedDelimiters[platform] ? "," : sheet.delimiter;
+  const quotesAll = platform === "Blackboard" && delimiter === ",";
   const commentsAt = needsCommentColumn(changes) ? layout.commentsAt : undefined;
   const columns = [...layout.copiedColumns, markAt, layout.gradingTimeAt, commentsAt]
     .filter((column) => column !== undefined)
@@ -27,14 +36,18 @@ export function formatUpload({ source }: Gradebook, decisions: readonly Decision
   function formatLine(row: number, textAt: (column: number) => string): string {
     const cells = columns.map((column) => {
       // Canvas looks for the delimiter in the first lines, without regard to quoted line breaks.
-      const text = textAt(column).replace(/[\r\n]+/g, " ");
-      const needsQuotes = sheet.isQuoted(row, column) || text.includes(sheet.delimiter) || /[";]/.test(text);
+      const line = textAt(column).replace(/[\r\n]+/g, " ");
+      // In PHP, a backslash at the end of a name would escape the closing quote.
+      const text = platform === "Moodle" ? line.replaceAll("\\", "") : line;
+      const needsQuotes =
+        quotesAll || sheet.isQuoted(row, column) || text.includes(delimiter) || /[";]/.test(text);
       return needsQuotes ? `"${text.replaceAll('"', '""')}"` : text;
     });
-    return cells.join(sheet.delimiter) + sheet.lineEnd;
+    return cells.join(delimiter) + sheet.lineEnd;
   }
 
   const header = formatLine(headerAt, (column) => sheet.exactText(headerAt, column));
   const lines = changes.map((change) => formatLine(change.row.row, (column) => cellText(change, column)));
-  return sheet.encode(header + lines.join(""));
+  const table = header + lines.join("");
+  return platform === "Canvas" ? Buffer.from(table) : sheet.encode(table); // Canvas reads only UTF-8
 }

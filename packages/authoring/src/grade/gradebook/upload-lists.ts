@@ -42,6 +42,8 @@ export function listDecisions(book: Gradebook, decisions: readonly Decision[]): 
           .map(({ row, mark }) => `${fullName(row)}: ${mark} instead of ${row.cell}`),
     ],
   };
+  const mayBeCapped = ({ outcome, mark }: Decision) =>
+    book.platform === "Brightspace" && outcome === "new" && mark! > (book.possible || Infinity);
   const rewritten = needsCommentColumn(decisions) ? decisions.filter(isUploaded) : [];
   return {
     ...Object.fromEntries(
@@ -50,6 +52,8 @@ export function listDecisions(book: Gradebook, decisions: readonly Decision[]): 
         list(decisions.filter((decision) => decision.outcome === outcome)),
       ]),
     ),
+    [`Brightspace lowers these marks to ${book.possible}, unless the item has the setting "Can Exceed"`]:
+      listMarks(decisions.filter(mayBeCapped)),
     "A tutor's comment keeps its words, but loses any links and formatting; to avoid that, grade without --comments":
       listNames(rewritten.filter(({ comment }) => comment?.hasTutorText)),
     "Proofread these comments, in which the points were updated among a tutor's edits": listNames(

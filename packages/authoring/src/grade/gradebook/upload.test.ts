@@ -142,8 +142,10 @@ describe("with comments", () => {
 
   test("no backslash hides a quote from PHP", async () => {
     download([{ comment: String.raw`Write \"" here.` }]);
+    write("a.csv", read("a.csv").replace("Student", '"Student\\"'));
     await grade([5], options);
     expect(uploadedRows()[0][4]).toContain('Write &#92;" here.');
+    expect(read("a-graded.csv")).not.toContain("\\");
   });
 });
 

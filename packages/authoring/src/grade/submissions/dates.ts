@@ -20,12 +20,13 @@ function readYearFirst(text: string): string | null {
 
 function readYearLast(text: string): string | null {
   const [, date = "", year, hours, minutes, half] =
-    /^(.*?)(\d{4}),?\s+(?:[àa]s? )?(\d\d?)[:._]?(\d\d)\s*(?:([ap])\.? ?m\.?)?$/.exec(text.toLowerCase()) ??
+    /^(.*?)(\d{4})[,،]?\s+(?:[àa]s? )?(\d\d?)[:._]?(\d\d)\s*(?:([ap])\.? ?m\.?)?$/.exec(text.toLowerCase()) ??
     [];
   const words = date.match(/\p{L}+/gu) ?? [];
   const [day] = /\b\d\d?\b/.exec(date) ?? [];
   if (year === undefined || day === undefined) return null;
-  const month = words.map(monthOf).findLast(Boolean) ?? findMonthByWeekday(words, Number(year), Number(day));
+  const month =
+    words.map(monthOf).findLast(Boolean) ?? findMonthByWeekday(splitWords(date), Number(year), Number(day));
   if (month === undefined) return null;
   const hour = half === undefined ? Number(hours) : (Number(hours) % 12) + (half === "p" ? 12 : 0);
   return `${year}-${padded(month)}-${padded(day)} ${padded(hour)}:${minutes}`;
@@ -44,7 +45,7 @@ function monthOf(word: string): number {
   return monthNames.map((names) => names.findIndex((name) => name.startsWith(word)) + 1).find(Boolean) ?? 0;
 }
 
-const otherLanguages = "bg ca cs da el et fi gl hr id nb pl ro ru sk sl sv tr uk".split(" ");
+const otherLanguages = "ar bg ca cs da el et fi gl hr id ko nb pl ro ru sk sl sv tr uk ur".split(" ");
 let calendars: readonly Calendar[] | undefined;
 
 /** Each month has its name alone, and the form that follows a day. The week begins on Sunday. */
@@ -60,15 +61,14 @@ function findMonthByWeekday(words: readonly string[], year: number, day: number)
   return undefined;
 }
 
+/** The name of a Korean month contains its number. */
+const splitWords = (text: string): string[] => text.toLowerCase().match(/[\p{L}\d]+/gu) ?? [];
+
 function loadCalendar(language: string): Calendar {
   const alone = new Intl.DateTimeFormat(language, { month: "long" });
   const withDay = new Intl.DateTimeFormat(language, { day: "numeric", month: "long" });
   const weekday = new Intl.DateTimeFormat(language, { weekday: "long" });
-  const lastWord = (text: string) =>
-    text
-      .toLowerCase()
-      .match(/\p{L}+/gu)
-      ?.at(-1) ?? "";
+  const lastWord = (text: string) => splitWords(text).at(-1)!;
   return {
     months: Array.from({ length: 12 }, (_, month) =>
       [alone, withDay].map((form) => lastWord(form.format(new Date(2000, month, 15)))),
