@@ -2,7 +2,7 @@
 import { escapeFormulas } from "../csv.ts";
 import type { Platform } from "../submissions/platforms.ts";
 import { isUploaded, needsCommentColumn, type Decision } from "./decide.ts";
-import type { Gradebook } from "./gradebook.ts";
+import type { Enrolled, Gradebook } from "./gradebook.ts";
 
 /** A spreadsheet may have saved the download with a delimiter that its platform does not read. */
 const refusedDelimiters: Partial<Record<Platform, string>> = { Canvas: "\t", Blackboard: ";" };
@@ -24,7 +24,7 @@ export function formatUpload(
 
   function cellText({ row, mark, outcome, comment }: Decision, column: number): string {
     // Moodle keeps its mark if the cell is empty.
-    if (column === markAt) return outcome === "new" ? String(mark).replace(".", decimalSign) : "";
+    if (column === markAt) return outcome === "new" ? formatMark(mark!, row).replace(".", decimalSign) : "";
     // Moodle skips a row if its own record is newer than this time, which it cannot read in a translated form.
     if (column === layout.gradingTimeAt) return row.gradedAt || "-";
     if (column === commentsAt && comment) return comment.html;
@@ -38,7 +38,7 @@ export function formatUpload(
       // Canvas looks for the delimiter in the first lines, without regard to quoted line breaks.
       const line = textAt(column).replace(/[\r\n]+/g, " ");
       // In PHP, a backslash at the end of a name would escape the closing quote.
-      const text = platform === "Moodle" ? line.replaceAll("\\", "") : line;
+      const text = platform === "Moodle" ? line.replaceAll("\\", "/") : line;
       const needsQuotes =
         quotesAll || sheet.isQuoted(row, column) || text.includes(delimiter) || /[";]/.test(text);
       return needsQuotes ? `"${text.replaceAll('"', '""')}"` : text;
@@ -51,3 +51,10 @@ export function formatUpload(
   const table = header + lines.join("");
   return platform === "Canvas" ? Buffer.from(table) : sheet.encode(table); // Canvas reads only UTF-8
 }
+
+/**
+ * If a tutor has saved a comment without a mark, Moodle takes that empty mark for equal to 0, and skips the change. It stores
+ * five decimals, so a millionth arrives as exactly 0.
+ */
+const formatMark = (mark: number, { cell, gradedAt }: Enrolled) =>
+  mark === 0 && cell === "" && gradedAt ? "0.000001" : String(mark);

@@ -69,6 +69,7 @@ test("the summary counts the marks in the file, and names every other student", 
   expect((await grade([62.5, 50, 50, 50, 50, 110, null, 50])).text).toMatchInlineSnapshot(`
     "a-graded.csv has 2 marks for Moodle.
     The marks are in the column "Grade".
+    Your Moodle profile must have had the server's time zone at the download, or Moodle may skip marks or overwrite newer ones.
     Left out, because Moodle does not allow this mark to be changed: Student (4), mark 50
     Left out, because the time of the last grading is unreadable; switch Moodle to English, and download both files again: Student (5), mark 50
     Left out, because Moodle takes no mark above 100: Student (6), mark 110
@@ -99,6 +100,12 @@ test("unknown words for yes and no are not guessed", async () => {
   expect((await grade([5, 5])).text).toMatch(
     /nothing to upload.*unclear which marks are locked.*\(1\).*\(2\)/s,
   );
+});
+
+test("a zero differs from the empty mark that a tutor has saved", async () => {
+  download([{ time: morning }, {}, { mark: "5,00", time: morning }]);
+  await grade([0, 0, 0]);
+  expect(uploadedRows().map(([, , mark]) => mark)).toEqual(["0,000001", "0", "0"]);
 });
 
 test("full points are not rounded above the maximum", async () => {

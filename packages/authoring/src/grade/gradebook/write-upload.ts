@@ -42,6 +42,10 @@ export async function writeUpload(
   if (written !== null && request.column === undefined) say(`The marks are in the column "${book.column}".`);
   if (written !== null && request.writesComments && book.source.layout.commentsAt === undefined)
     say(`It has no comments, because only Moodle's worksheet takes them, in its column "Feedback comments".`);
+  if (effective.some((each) => isUploaded(each) && each.row.gradedAt))
+    say(
+      "Your Moodle profile must have had the server's time zone at the download, or Moodle may skip marks or overwrite newer ones.",
+    );
 
   if (book.platform === "Moodle" && book.source.layout.gradingTimeAt === undefined)
     say(
