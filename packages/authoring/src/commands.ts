@@ -2,6 +2,8 @@
 import type { ResultCache } from "./cache/result-cache.ts";
 import type { Locate } from "./course/locate.ts";
 
+export { concludeCheck, type RunSummary } from "./check/summary.ts";
+
 /** What a command needs besides its arguments. */
 export type CommandContext = {
   /** The folder of the course. */

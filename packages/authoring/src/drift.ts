@@ -35,7 +35,7 @@ export async function driftOf(
     if (!recorded.ok) problems.push(...recorded.problems);
     else if (recorded.value === null) {
       const message = `the output of cell \`${cell.id}\` is not recorded`;
-      problems.push(inCell(lesson, cell, at, { message, hint: `Record it: ${record}.` }));
+      problems.push(inCell(lesson, cell, at, { message, hint: `Record it: ${record}.`, isUnrecorded: true }));
     } else {
       const difference = await differenceFrom(course, lesson, recorded.value, result, recorded.hasAllPrints);
       if (difference === "presentation") notes.push(noteOn(cell, result, record));

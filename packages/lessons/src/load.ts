@@ -9,7 +9,7 @@ import { followMovedExercises } from "./assignments/moved-exercises.ts";
 import { citedKeysIn, withCitedWorks } from "./bibliography/cited-works.ts";
 import type { Bundle } from "./components/bundle.ts";
 import { courseProblems, nameProblems } from "./diagnostics/course-problems.ts";
-import { languageOf, textsOf, type CourseLesson, readCourse } from "./course/course.ts";
+import { languageOf, textsOf, type CourseLesson, salvageCourse } from "./course/course.ts";
 import { completeFolder, openFolder, type CourseFolder, type OwnFolder } from "./course/course-folder.ts";
 import { readText, readTexts } from "./course/course-texts.ts";
 import type { ExerciseFiles } from "./exercises/exercise-files.ts";
@@ -28,7 +28,14 @@ import type { Lab } from "./labs/types.ts";
 import { missingLesson } from "./diagnostics/missing-lesson.ts";
 import { parseLesson, type LessonReading } from "./text/parse-lesson.ts";
 import { placeNeeds } from "./course/order.ts";
-import { isError, type Loaded } from "./diagnostics/problem.ts";
+import {
+  isError,
+  type Loaded,
+  readablePart,
+  readingProblems,
+  type Salvageable,
+  withProblems,
+} from "./diagnostics/problem.ts";
 import { onceForEachText } from "./course/read-once.ts";
 import { readReferences, type References } from "./course/references.ts";
 import { loadSharedParts } from "./shared-parts/load-parts.ts";
@@ -37,6 +44,7 @@ import { readTheme, type Theme } from "./theme/read-theme.ts";
 import { withChanges } from "./diagnostics/positions.ts";
 import { type OwnTranslations, translationFor } from "./translations/catalog.ts";
 import { readTranslations } from "./translations/read-translations.ts";
+import { unknownCourse } from "./course/gaps.ts";
 
 export { assetOf, type Asset } from "./files/assets.ts";
 export { examSeedFile } from "./files/publishable.ts";
@@ -46,16 +54,18 @@ export { standardColors } from "./theme/colors.ts";
 export type { Theme, ThemeFont } from "./theme/read-theme.ts";
 export { hiddenSolutionWarnings } from "./settings/hidden-solutions.ts";
 export { settingWarnings } from "./settings/in-course.ts";
+export { anchorProblems } from "./text/links.ts";
 export { sitePages } from "./text/addresses.ts";
 export { loadCourseList, type CourseList } from "./course/course-list.ts";
 export { courseProblems, nameProblems } from "./diagnostics/course-problems.ts";
 export { decodeText, encodingOf } from "./decode-text.ts";
-export { assignmentProblems, labProblems };
+export { assignmentProblems, labProblems, withChanges };
 export { textCopier } from "./included/with-included.ts";
 export type { PartPicture } from "./theme/part-pictures.ts";
 export { passiveSvg } from "./files/passive-svg.ts";
 export { gap, passagesOf, type Passage } from "./text/passages.ts";
-export type { Loaded } from "./diagnostics/problem.ts";
+export { type Loaded, readablePart, readingProblems } from "./diagnostics/problem.ts";
+export { isGuessed } from "./course/gaps.ts";
 export type { References } from "./course/references.ts";
 export { readRecording, recordingsFolder, recordingVersion } from "./course/recordings.ts";
 export type { TextElement } from "./text/element-names.ts";
@@ -135,7 +145,7 @@ export function openCourse(
   );
 }
 
-const courseIn = onceForEachText(readCourse);
+const courseIn = onceForEachText(salvageCourse);
 
 /** `complete` adds to the table of contents what only the built-in course knows. */
 function openReader(
@@ -150,25 +160,28 @@ function openReader(
   const bundles = new Map<string, Bundle>();
   let ownTranslations: OwnTranslations = {}; // read with the table
 
-  async function loadTable(): Promise<Loaded<Course>> {
+  async function loadWritten(): Promise<Salvageable<Course>> {
     const json = await readText(folder, "course.json");
     if (!json.ok) return json;
     if (json.value === null)
       return refused(table, "there is no such file", "Write it: it is the table of contents.");
-    const reading = courseIn(json.value, table);
-    const course = reading.ok ? await complete(reading.course) : reading;
-    if (!course.ok) return course;
-    const own = await readTranslations(folder, course.value);
-    if (!own.ok) return own;
-    const { messages, warnings } = own.value;
-    ownTranslations = messages;
-    const value = await followMovedExercises(course.value, folder);
-    const translation = translationFor(value.language, ownTranslations);
-    const added = { ...(translation && { translation }), ...(warnings.length > 0 && { warnings }) };
-    return { ok: true, value: Object.keys(added).length > 0 ? withChanges(value, added) : value };
+    return courseIn(json.value, table);
   }
 
-  async function loadLesson(entry: CourseLesson): Promise<Loaded<LessonIR>> {
+  async function loadTable(): Promise<Salvageable<Course>> {
+    const written = await loadWritten();
+    const completed = await complete(readablePart(written) ?? unknownCourse);
+    const course = readablePart(completed) ?? unknownCourse;
+    const own = await readTranslations(folder, course);
+    const { messages, warnings } = own.ok ? own.value : { messages: {}, warnings: [] };
+    ownTranslations = messages;
+    const value = await followMovedExercises(course, folder);
+    const translation = translationFor(value.language, ownTranslations);
+    const added = { ...(translation && { translation }), ...(warnings.length > 0 && { warnings }) };
+    return withProblems(withChanges(value, added), readingProblems(written, completed, own));
+  }
+
+  async function loadLesson(entry: CourseLesson): Promise<Salvageable<LessonIR>> {
     const { slug, path } = entry;
     const file = folder.nameOf(path);
     const base = path.replace(/[^/]+$/, "");
@@ -205,20 +218,23 @@ function openReader(
     const reading = parseOnce({ ...source, text }, () =>
       parseLesson(text, { ...source, elements: textElements, keepsPrivateNotes }),
     );
-    if (!reading.ok) return reading;
-    const { format, components } = reading.lesson;
+    const parsed = reading.ok ? reading.lesson : reading.partial;
+    const problems = reading.ok ? [] : [...reading.problems];
+    if (parsed === undefined) return { ok: false, problems };
+    const { format, components } = parsed;
     if (format === "markdown" && isOutside(await realPathOf(folder, path)))
       return refused(file, "this note is outside the folder of the course", "Copy it into the course.");
-    const linked = await (await linker()).lesson(reading.lesson);
-    if (linked.ok) placeNeeds(linked.value, text);
-    const problems = linked.ok ? [] : [...linked.problems];
+    const linked = await (await linker()).lesson(parsed);
+    const value = readablePart(linked) ?? parsed;
+    placeNeeds(value, text);
+    problems.push(...readingProblems(linked));
     if (components !== undefined) {
       const { loadComponents } = await import("./components/load-components.ts"); // most courses need no bundler
       const bundle = await loadComponents(folder, path, components);
       if (bundle.ok) bundles.set(slug, bundle.value);
       else problems.push(...bundle.problems);
     }
-    return problems.length === 0 ? linked : { ok: false, problems };
+    return withProblems(value, problems);
   }
 
   async function loadLinkedLab(path: string): Promise<Loaded<Lab>> {
@@ -227,10 +243,7 @@ function openReader(
   }
 
   const readTable = once(loadTable);
-  const contents = once(async (): Promise<Course> => {
-    const read = await readTable();
-    return read.ok ? read.value : { title: "", description: "", opening: null, parts: [], paths: [] };
-  });
+  const contents = once(async () => readablePart(await readTable()) ?? unknownCourse);
   const references = once(() => readReferences(folder));
   const drafts = once(async () => readDrafts(folder, await contents()));
   const linker = once(async () => openLinker(folder, await contents(), await drafts()));
@@ -240,7 +253,7 @@ function openReader(
     lesson(entry) {
       const lesson =
         lessons.get(entry.slug) ??
-        loadLesson(entry).then(async (read) => markGradedExercises(read, await readTable()));
+        loadLesson(entry).then(async (read) => markGradedExercises(read, await contents()));
       lessons.set(entry.slug, lesson);
       return lesson;
     },

@@ -4,13 +4,21 @@ import type { CellError, CellResult } from "@lightcone/runtime";
 import { inputId } from "@lightcone/notebook";
 import type { Execution } from "@lightcone/simulation";
 import { placed } from "../games/finding.ts";
-import { inCell, type Place } from "./in-cell.ts";
+import { inCell, inPiece, type Place } from "./in-cell.ts";
 import { drawnRuns, lostCaptions } from "./lost-captions.ts";
 import { adviceOnImport, isOurs } from "../modules/advice.ts";
-import type { Problem } from "../course/problem.ts";
+import { foldByCause, type Problem } from "../course/problem.ts";
 import type { TypeProblem } from "../types/type-check.ts";
 
 const start: Place = { line: 1, column: 1 };
+
+/** The name that a message of the compiler misses. All uses of such a name have one cause. */
+export const unknownName = (message: string): string | undefined =>
+  /^Cannot find name '(.+?)'/.exec(message)?.[1];
+
+/** Errors that arise at the same place have one cause, even if their messages name different nodes or times. */
+export const errorOrigin = ({ cell, line, column, message }: CellError): string =>
+  `${cell} ${line === null ? message : `${line}:${column}`}`;
 
 /** Cells share the names that they define, so authors expect them to share imports too. */
 function importAdvice({ cells }: LessonIR, { message }: TypeProblem): string | null {
@@ -30,8 +38,13 @@ export function cellTypeProblems(lesson: LessonIR, found: readonly TypeProblem[]
       const declare = `Correct the code. If the error is intended, write \`expect-error=${code}\` on the fence.`;
       const advice = adviceFor(problem);
       const hint = problem.hint ?? advice ?? importAdvice(lesson, problem) ?? declare;
-      const cause = advice === null ? message : causeOf(message);
-      return inCell(lesson, cell, problem, { message: `${code}: ${cause}`, hint, details });
+      const reason = advice === null ? message : causeOf(message);
+      return inCell(lesson, cell, problem, {
+        message: `${code}: ${reason}`,
+        hint,
+        details,
+        cause: unknownName(message),
+      });
     });
     if (cell.expectError === null || own.length > undeclared.length) return problems;
     const message = `the fence declares the error ${cell.expectError}, but the cell does not have it`;
@@ -71,7 +84,7 @@ export function inputProblems(lesson: LessonIR, found: readonly TypeProblem[]): 
 }
 
 /**
- * The failures that the fences do not declare, and the declared ones that do not occur. `results` has all cells. The library may have
+ * The failures that the fences do not declare, and the declared ones that do not occur. The library may have
  * reworded the errors of the cells in `recorded`, so the comparison with their recordings decides.
  */
 export function resultProblems(
@@ -79,9 +92,20 @@ export function resultProblems(
   results: readonly CellResult[],
   recorded: readonly string[] = [],
 ): Problem[] {
+  return foldByCause([...problemsByCell(lesson, results, recorded).values()].flat());
+}
+
+/** The same for each cell that has run. */
+export function problemsByCell(
+  lesson: LessonIR,
+  results: readonly CellResult[],
+  recorded: readonly string[] = [],
+): Map<string, Problem[]> {
   const errors = new Map(results.map(({ cell, error }) => [cell, error]));
   const outputs = new Map(results.map((result) => [result.cell, result.outputs]));
-  return lesson.cells.flatMap((cell) => {
+  return new Map(lesson.cells.filter(({ id }) => errors.has(id)).map((cell) => [cell.id, problemsOf(cell)]));
+
+  function problemsOf(cell: LessonCell): Problem[] {
     const error = errors.get(cell.id) ?? null;
     const expected = cell.expectThrows;
     if (error === null) {
@@ -96,9 +120,27 @@ export function resultProblems(
     const isReportedThere =
       errors.get(error.cell)?.message === error.message && isUndeclared(lesson, error.cell);
     if (isReportedThere) return [];
+    const isDeclaredThere = lesson.cells.some(
+      ({ id, expectThrows }) => id === error.cell && expectThrows !== null,
+    );
+    const atOrigin =
+      isDeclaredThere || expected !== null ? null : failureAtOrigin(lesson, error, `cell \`${cell.id}\``);
+    if (atOrigin !== null) return [atOrigin];
     const message = `cell \`${error.cell}\`, which this one needs, fails: ${error.message}`;
     const hint = `Do not use its names here, or write \`expect-throws="..."\` on this fence too.`;
     return [inCell(lesson, cell, start, { message, hint })];
+  }
+}
+
+/** An error in code that `caller` only uses, such as a handler of another cell. A limit is the caller's own problem. */
+export function failureAtOrigin(lesson: LessonIR, error: CellError, caller: string): Problem | null {
+  if (error.kind !== "runtime" && error.kind !== "name") return null;
+  const place = { line: error.line ?? 1, column: error.column ?? 1 };
+  return inPiece(lesson, error.cell, place, {
+    message: error.message,
+    details: [`This happens when ${caller} runs.`],
+    hint: error.hint ?? "Correct this code, or the code that calls it.",
+    cause: errorOrigin(error),
   });
 }
 
@@ -151,7 +193,7 @@ function ownFailure(lesson: LessonIR, cell: LessonCell, error: CellError): Probl
   const unknown = error.detail?.code === "unknown-module" ? error.detail.module : undefined;
   const advice = unknown === undefined || isOurs(unknown) ? error.hint : adviceOnImport(unknown);
   const hint = [advice ?? "Correct the cell.", ...(forAuthors[error.kind] ?? [])].join(" ");
-  return inCell(lesson, cell, place, { message: error.message, hint });
+  return inCell(lesson, cell, place, { message: error.message, hint, cause: errorOrigin(error) });
 }
 
 const declare = 'If the failure is intended, write `expect-throws="..."` on the fence.';

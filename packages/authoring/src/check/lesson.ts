@@ -1,24 +1,30 @@
 import { isError, isIncluded, type CourseLesson, type LessonIR } from "@lightcone/lessons";
-import { nameProblems } from "@lightcone/lessons/load";
+import { readablePart, readingProblems } from "@lightcone/lessons/load";
 import type { CellResult } from "@lightcone/runtime";
 import { isOwnCourse } from "../compare/own-course.ts";
 import { isCheckedByRelease } from "../course/course-files.ts";
 import { driftOf } from "../drift.ts";
 import { drillDrift, writeDrills } from "../drills/drill-recording.ts";
 import { drawingProblems } from "./drawing-problems.ts";
-import { privateNoteProblems } from "./private-notes.ts";
+import { textProblems } from "./text-problems.ts";
 import { choiceDrift, writeChoices } from "./recorded-choices.ts";
-import { runLesson, type CheckContext, type Outputs } from "./run-lesson.ts";
+import {
+  runLesson,
+  type CheckContext,
+  type LessonRun,
+  type OpenContext,
+  type Outputs,
+} from "./run-lesson.ts";
 import { judgedDrift, readJudged, writeJudged } from "../exercises/exercise-recording.ts";
 import type { MutatedExercise } from "../exercises/surviving-mutants.ts";
 import { checkGames } from "../games/check-games.ts";
-import { checkRepairs } from "../games/check-repairs.ts";
+import { answersOf, checkRepairs } from "../games/check-repairs.ts";
 import { openCourseAt } from "../course/load.ts";
-import type { Problem } from "../course/problem.ts";
+import { foldByCause, type Problem } from "../course/problem.ts";
 import { checksumProblems, libraryHashOf, writeChecksum } from "../publish/checksum.ts";
 import { brokenRecordings, thrownAsDeclared, writeRecordings } from "../recording.ts";
-import { deadLinks } from "../references/dead-links.ts";
 import { lessonProblems } from "../references/lesson-problems.ts";
+import { importsAny } from "./blocked-code.ts";
 
 /** The outputs of a lesson's cells, or the problems that were found. */
 export type Outcome =
@@ -41,54 +47,83 @@ const courseOf = ({ course, root }: CheckContext) => course ?? openCourseAt(root
 
 /** Checks the text, the cells, the games and the exercises of a lesson, and compares their results with the recorded ones. */
 export async function checkLesson(context: CheckContext, entry: CourseLesson): Promise<Outcome> {
-  const reader = courseOf(context);
-  const [course, references, loaded] = await Promise.all([
-    reader.course(),
-    reader.references(),
-    reader.lesson(entry),
-  ]);
-  if (!course.ok) return course;
-  if (!references.ok) return references;
-  if (!loaded.ok) return loaded;
-  const problemsOf = async (text: LessonIR) => [
-    ...(text.warnings ?? []),
-    ...nameProblems(text, course.value, references.value),
-    ...(await deadLinks(text, references.value)),
-  ];
-  const inPublic = await problemsOf(loaded.value);
-  const named = [...inPublic, ...(await privateNoteProblems(reader, entry, inPublic, problemsOf))];
+  const course = courseOf(context);
+  const shared = readingProblems(await course.course(), await course.references());
+  const { problems: own, passed, endings } = await reviewLesson({ ...context, course }, entry);
+  const problems = [...shared, ...own];
+  return passed && !problems.some(isError)
+    ? { ...passed, warnings: problems, ...(endings && { endings }) }
+    : { ok: false, problems, ...(endings && { endings }) };
+}
+
+export type Review = {
+  readonly problems: readonly Problem[];
+  /** Present if the whole lesson could be read, and all its code has worked. */
+  readonly passed?: Extract<Outcome, { ok: true }>;
+  readonly endings?: readonly string[];
+};
+
+/** Finds the problems in all readable parts of a lesson. The caller reports those of `course.json` and the references. */
+export async function reviewLesson(context: OpenContext, entry: CourseLesson): Promise<Review> {
+  const { course: reader } = context;
+  const loaded = await reader.lesson(entry);
+  const lesson = readablePart(loaded);
+  const course = readablePart(await reader.course());
+  const references = readablePart(await reader.references());
+  if (!lesson || !course || !references) return { problems: readingProblems(loaded) };
+  const named = await textProblems(context, entry, { lesson, course, references });
   if (isIncluded(entry.path) && isCheckedByRelease(reader.folder, context) && !named.some(isError))
-    return { ok: true, results: [], isSkipped: true, warnings: named };
-  const run = await runLesson({ ...context, course: reader }, loaded.value, {
-    judged: await readJudged(reader, loaded.value),
-    thrown: await thrownAsDeclared(reader, loaded.value),
+    return { problems: named, passed: { ok: true, results: [], isSkipped: true } };
+  const run = await runLesson(context, lesson, {
+    judged: await readJudged(reader, lesson),
+    thrown: await thrownAsDeclared(reader, lesson),
   });
-  if (!run.ok) {
-    const broken = await brokenRecordings(reader, loaded.value);
-    return { ok: false, problems: [...named, ...broken, ...run.problems] };
-  }
-  const { lesson, results, choices = [], judged } = run;
-  const inText = [...named, ...lessonProblems(lesson, results, references.value, course.value)];
-  const drift = await driftOf(reader, lesson, results);
-  const games = await checkGames({ ...context, course: reader }, lesson, results);
-  const endings = context.endings ? { endings: games.endings } : {};
-  const problems = [
-    ...inText.sort((a, b) => a.line - b.line || a.column - b.column),
-    ...(run.warnings ?? []),
-    ...drawingProblems(reader, lesson, results),
+  const { results } = run;
+  // The rules and the recordings are about the whole lesson, so they would miss its unreadable parts.
+  const inRules = loaded.ok ? lessonProblems(lesson, run.ok ? results : null, references, course) : [];
+  const drift = loaded.ok ? await compareRecordings(context, lesson, run) : { problems: [], notes: [] };
+  const games = await checkGames(context, lesson, results);
+  const repairs = playableRepairs(context, lesson, run);
+  const problems = foldByCause([
+    ...(loaded.ok ? [...named, ...inRules].sort((a, b) => a.line - b.line || a.column - b.column) : named),
+    ...(run.ok ? (run.warnings ?? []) : run.problems),
+    ...(loaded.ok && results.length === lesson.cells.length ? drawingProblems(reader, lesson, results) : []),
     ...games.problems,
-    ...(await checkRepairs({ ...context, course: reader }, lesson, results)),
+    ...(await checkRepairs(context, { ...lesson, repairs }, results)),
     ...drift.problems,
-    ...(await choiceDrift(reader, lesson, choices)),
-    ...(await drillDrift(reader, lesson, run.drills)),
-    ...(await judgedDrift(reader, lesson, judged)),
-  ];
+  ]);
+  const isWhole = loaded.ok && run.ok && repairs.length === (lesson.repairs ?? []).length;
   // Other courses must still pass after an upgrade, which outdates all their checksums.
-  if (isOwnCourse(reader) && !lesson.isGuide && !problems.some(isError))
+  if (isWhole && isOwnCourse(reader) && !lesson.isGuide && !problems.some(isError))
     problems.push(...(await checksumProblems(reader, lesson)));
-  return problems.some(isError)
-    ? { ok: false, problems, ...endings }
-    : { ...run, warnings: problems, notes: drift.notes, ...endings };
+  return {
+    problems,
+    ...(isWhole && { passed: { ...run, notes: drift.notes } }),
+    ...(context.endings && { endings: games.endings }),
+  };
+}
+
+/** The repairs whose game has run, and whose answers depend on no mistake. */
+function playableRepairs({ brokenModules }: OpenContext, { repairs = [] }: LessonIR, run: LessonRun) {
+  const isBlocked = (source: string) =>
+    run.ok ? importsAny(source, brokenModules) : run.blocked.affects(source);
+  return repairs.filter(
+    (repair) =>
+      run.results.some(({ cell }) => cell === repair.game) &&
+      !answersOf(repair).some(({ text }) => isBlocked(text)),
+  );
+}
+
+async function compareRecordings({ course }: OpenContext, lesson: LessonIR, run: LessonRun) {
+  const { problems, notes } = await driftOf(course, lesson, run.results);
+  if (!run.ok) return { problems: [...problems, ...(await brokenRecordings(course, lesson))], notes };
+  const knowsMessages = (await course.course()).ok; // a drill speaks the language of its lesson
+  const others = [
+    ...(await choiceDrift(course, lesson, run.choices ?? [])),
+    ...(knowsMessages ? await drillDrift(course, lesson, run.drills) : []),
+    ...(await judgedDrift(course, lesson, run.judged)),
+  ];
+  return { problems: [...problems, ...others], notes };
 }
 
 /** Runs a lesson and, if nothing is wrong, records the outputs of its cells and the verdicts on its exercises. */
@@ -108,7 +143,7 @@ export async function recordWithLibrary(
 ): Promise<Outcome> {
   const course = courseOf(context);
   const loaded = await course.lesson(entry);
-  if (!loaded.ok) return loaded;
+  if (!loaded.ok) return { ok: false, problems: loaded.problems };
   if (isIncluded(entry.path)) return { ok: true, results: [], isSkipped: true };
   const newer = await brokenRecordings(course, loaded.value, { onlyNewer: true });
   if (newer.length > 0) return { ok: false, problems: newer };
@@ -123,7 +158,7 @@ export async function recordWithLibrary(
   };
   const early = preview && { onOutputs: write, signal: preview.signal };
   const run = await runLesson({ ...context, course }, loaded.value, undefined, early);
-  if (!run.ok) return run;
+  if (!run.ok) return { ok: false, problems: run.problems };
   await write(run);
   await writeJudged(course, run.lesson, run.judged);
   // A build never runs a guide, so it needs no checksum.

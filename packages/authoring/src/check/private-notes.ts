@@ -1,6 +1,6 @@
 /** Checks a lecturer's private notes, which the published lesson lacks. */
 import { isIncluded, type CourseLesson, type LessonIR } from "@lightcone/lessons";
-import { openCourse, type CourseReader } from "@lightcone/lessons/load";
+import { openCourse, readablePart, readingProblems, type CourseReader } from "@lightcone/lessons/load";
 import { formatProblem, type Problem } from "../course/problem.ts";
 import { course as builtIn } from "../folders.ts";
 
@@ -17,7 +17,8 @@ export async function privateNoteProblems(
   if (isIncluded(entry.path) || !mayHaveNotes.test((await reader.text(entry.path)) ?? "")) return [];
   const shownAs = reader.nameOf("").replace(/\/$/, "");
   const previewed = await openCourse(reader.folder, undefined, shownAs, builtIn, true).lesson(entry);
-  const problems = previewed.ok ? await problemsOf(previewed.value) : previewed.problems;
+  const lesson = readablePart(previewed);
+  const problems = [...readingProblems(previewed), ...(lesson ? await problemsOf(lesson) : [])];
   const reported = new Set(known.map(formatProblem));
   return problems.filter((problem) => !reported.has(formatProblem(problem)));
 }

@@ -12,6 +12,7 @@ import { execute } from "../execute/execute.ts";
 import { differenceFrom, formatRecording, readOutput, recordingFile, recordingsIn } from "../recording.ts";
 import { inCell } from "./in-cell.ts";
 import { diffLines, showDiff } from "./line-diff.ts";
+import { errorOrigin } from "./cell-problems.ts";
 
 export type ChoiceResult = Combination & { readonly result: CellResult };
 
@@ -49,7 +50,7 @@ export const choiceFailures = (lesson: LessonIR, choices: readonly ChoiceResult[
     const { expectThrows } = cellOf(lesson, choice);
     if (error === null || (expectThrows !== null && error.message.includes(expectThrows))) return [];
     const hint = "Correct the cell, so that it works with every combination of its inputs.";
-    return [problemOf(lesson, choice, `fails: ${error.message}`, hint)];
+    return [{ ...problemOf(lesson, choice, `fails: ${error.message}`, hint), cause: errorOrigin(error) }];
   });
 
 /** The differences between the recorded combinations and the current ones. */
@@ -64,7 +65,10 @@ export async function choiceDrift(
     const recorded = await readOutput(course, lesson, choice.recording);
     if (!recorded.ok) problems.push(...recorded.problems);
     else if (recorded.value === null)
-      problems.push(problemOf(lesson, choice, "is not recorded", `Record it: ${record}.`));
+      problems.push({
+        ...problemOf(lesson, choice, "is not recorded", `Record it: ${record}.`),
+        isUnrecorded: true,
+      });
     else if ((await differenceOf(course, lesson, recorded.value, choice)) === "result") {
       const before = formatRecording(recorded.value as object).split("\n");
       const now = formatRecording(contentOf(choice)).split("\n");

@@ -9,20 +9,22 @@ import { execute, type ExecuteOptions, type Runner } from "../execute/execute.ts
 import {
   asidesOf,
   judgeExercises,
+  exerciseSyntaxProblems,
   exerciseTypeProblems,
   type JudgedExercise,
 } from "../exercises/judge-exercises.ts";
 import { piecesOf } from "../exercises/judge-request.ts";
 import { judgeMutants, type MutatedExercise } from "../exercises/surviving-mutants.ts";
 import { LibraryError } from "../execute/run-in-thread.ts";
-import { inCell } from "./in-cell.ts";
-import { inputProblems, resultProblems, cellTypeProblems } from "./cell-problems.ts";
+import { inPiece } from "./in-cell.ts";
+import { inputProblems, problemsByCell, cellTypeProblems } from "./cell-problems.ts";
 import { choiceFailures, runChoices, type ChoiceResult } from "./recorded-choices.ts";
 import { locateCompiled, type Locate } from "../course/locate.ts";
 import type { ResultCache } from "../cache/result-cache.ts";
 import { modulesOf } from "../modules/course-modules.ts";
-import type { Problem } from "../course/problem.ts";
+import { foldByCause, type Problem } from "../course/problem.ts";
 import type { TypeCheck } from "../types/type-check.ts";
+import { type BlockedCode, sourcesOf, trackBlockedCode } from "./blocked-code.ts";
 
 /** Everything that is needed to check the lessons of a course. */
 export type CheckContext = {
@@ -52,7 +54,13 @@ export type CheckContext = {
 };
 
 /** A context with an open course. */
-export type OpenContext = CheckContext & { readonly course: CourseReader };
+export type OpenContext = CheckContext & {
+  readonly course: CourseReader;
+  /** The modules whose problems have been reported. Code that imports one is skipped. */
+  readonly brokenModules?: readonly string[];
+  /** Whether this run also covers the claims, so that `record` with the same options would record them. */
+  readonly checksClaims?: boolean;
+};
 
 /** For a preview, which shows the outputs of cells before the exercises are judged. */
 type Preview = {
@@ -87,11 +95,18 @@ export type LessonRun =
       readonly warnings?: readonly Problem[];
       readonly mutated?: readonly MutatedExercise[];
     }
-  | { readonly ok: false; readonly problems: readonly Problem[] };
+  | {
+      readonly ok: false;
+      /** Empty if the only cause is a broken module. */
+      readonly problems: readonly Problem[];
+      /** Those of the cells that no mistake affects. */
+      readonly results: readonly CellResult[];
+      readonly blocked: BlockedCode;
+    };
 
 /**
- * Finds out how the cells of a lesson depend on each other, checks their types, and runs each of them once. Each step needs the
- * one before it, so the first step that finds problems reports all of them and is the last.
+ * Finds out how the cells of a lesson depend on each other, checks their types, and runs each of them once. Each step leaves out the
+ * code in which an earlier step has found a mistake, and all code that depends on it. A preview ends at the first such step instead.
  */
 export async function runLesson(
   context: OpenContext,
@@ -104,41 +119,41 @@ export async function runLesson(
   if (sources.length === 0 && lesson.drills === undefined)
     return { ok: true, lesson, results: [], judged: [] }; // no need to load the compiler
   const cells = notebook(sources);
+  const blocked = trackBlockedCode(cells, context.brokenModules);
+  const problems = staticProblems(context, lesson, cells, blocked);
+  const isSoundFile = ({ file }: { readonly file: string }) =>
+    !problems.some((problem) => problem.file === file);
+  const failure = (results: readonly CellResult[] = []): LessonRun => ({
+    ok: false,
+    problems: foldByCause(problems),
+    results,
+    blocked,
+  });
+  if (preview && problems.length > 0) return failure();
 
-  const related = dependencyProblems(lesson, cells);
-  if (related.length > 0) return { ok: false, problems: related };
-
-  const found = context.typeCheck(cells, dirname(course.pathOf(lesson.file)), asidesOf(lesson));
-  const typed = [
-    ...inputProblems(lesson, found),
-    ...cellTypeProblems(lesson, found),
-    ...exerciseTypeProblems(lesson, found),
-    ...drillTypeProblems(context, lesson),
-  ];
-  if (typed.length > 0) return { ok: false, problems: typed };
-
-  const requests = cellRequests(lesson, cells);
   try {
     const options = await executeOptions(context);
-    const results = await execute(requests, options);
-    const inCells = resultProblems(lesson, results, recorded?.thrown);
-    if (inCells.length > 0) return { ok: false, problems: inCells };
-    const choices = await runChoices(lesson, requests, options);
-    const inChoices = choiceFailures(lesson, choices);
-    if (inChoices.length > 0) return { ok: false, problems: inChoices };
-    const { results: drills, problems: inDrills } = await firstVariants(lesson, options);
+    const { results, choices, problems: inCells } = await runCells(lesson, cells, blocked, options, recorded);
+    problems.push(...inCells);
+    if (preview && problems.length > 0) return failure();
+    const sound = blocked.soundPart(lesson);
+    const drilled = { ...lesson, drills: sound.drills?.filter(isSoundFile) ?? [] };
+    const { results: drills, problems: inDrills } = await firstVariants(drilled, options);
+    problems.push(...inDrills);
+    const quick = context.quick === true && !context.again;
     // Only `check` surveys, so that an author can look at an unfinished drill.
     if (recorded !== undefined)
-      for (const drill of lesson.drills?.filter(({ id }) => drills.has(`drills/${id}`)) ?? [])
-        inDrills.push(...(await surveyProblems(drill, options, context.quick === true && !context.again)));
-    if (inDrills.length === 0) await preview?.onOutputs({ results, choices, drills });
+      for (const drill of drilled.drills.filter(({ id }) => drills.has(`drills/${id}`)))
+        problems.push(...(await surveyProblems(drill, options, quick)));
+    if (problems.length === 0) await preview?.onOutputs({ results, choices, drills });
     const judging = { ...options, signal: preview?.signal };
-    const { judged, problems } = await judgeExercises(course, lesson, judging, {
+    const { judged, problems: inAnswers } = await judgeExercises(course, lesson, judging, {
+      only: sound.exercises.filter((exercise) => sourcesOf(exercise).every(isSoundFile)),
       recorded: recorded?.judged ?? [],
-      quick: context.quick && !context.again,
+      quick,
     });
-    if (inDrills.length > 0 || problems.some(isError))
-      return { ok: false, problems: [...inDrills, ...problems] };
+    problems.push(...inAnswers);
+    if (problems.some(isError) || countParts(sound) < countParts(lesson)) return failure(results);
     const mutated = context.mutants && (await judgeMutants(course, lesson, judged, options));
     return {
       ok: true,
@@ -151,10 +166,59 @@ export async function runLesson(
       ...(mutated && { mutated }),
     };
   } catch (error) {
-    if (error instanceof LibraryError)
-      return { ok: false, problems: [libraryProblem(error, course.nameOf(libraryFile))] };
-    throw error;
+    if (!(error instanceof LibraryError)) throw error;
+    problems.push(libraryProblem(error, course.nameOf(libraryFile)));
+    return failure();
   }
+}
+
+const countParts = ({ cells, exercises, drills = [] }: LessonIR) =>
+  cells.length + exercises.length + drills.length;
+
+/** The mistakes in syntax, names and types. Their code becomes blocked. */
+function staticProblems(
+  context: OpenContext,
+  lesson: LessonIR,
+  cells: Notebook,
+  blocked: BlockedCode,
+): Problem[] {
+  const inSyntax = [...dependencyProblems(lesson, cells), ...exerciseSyntaxProblems(lesson)];
+  blocked.add(cells.problems.map(({ cell }) => cell));
+  const sound = blocked.soundPart(lesson);
+  const found = context.typeCheck(cells, dirname(context.course.pathOf(lesson.file)), asidesOf(lesson));
+  const intended = new Map(lesson.cells.map(({ id, expectError }) => [id, expectError]));
+  blocked.add(found.filter(({ cell, code }) => code !== intended.get(cell)).map(({ cell }) => cell));
+  return [
+    ...inSyntax,
+    ...inputProblems(lesson, found),
+    ...cellTypeProblems(sound, found),
+    ...exerciseTypeProblems(sound, found).filter(
+      ({ file }) => !inSyntax.some((problem) => problem.file === file),
+    ),
+    ...drillTypeProblems(context, sound),
+  ];
+}
+
+/** Runs the cells that are not blocked. Those that fail become blocked, and so does the code in which their errors arose. */
+async function runCells(
+  lesson: LessonIR,
+  cells: Notebook,
+  blocked: BlockedCode,
+  options: ExecuteOptions,
+  recorded?: Recorded,
+) {
+  const requests = cellRequests(lesson, cells);
+  const soundRequests = () => requests.filter(({ chain }) => !blocked.has(chain.at(-1)!.id));
+  const results = await execute(soundRequests(), options);
+  const inCells = problemsByCell(lesson, results, recorded?.thrown);
+  const failed = results.filter(({ cell }) => inCells.get(cell)?.length);
+  blocked.add(failed.flatMap(({ cell, error }) => [cell, error?.cell ?? cell]));
+  const choices = await runChoices(lesson, soundRequests(), options);
+  return {
+    results: results.filter(({ cell }) => !blocked.has(cell)),
+    choices,
+    problems: [...[...inCells.values()].flat(), ...choiceFailures(lesson, choices)],
+  };
 }
 
 export async function executeOptions(
@@ -188,22 +252,12 @@ export const libraryProblem = ({ message }: LibraryError, file: string): Problem
 });
 
 export function dependencyProblems(lesson: LessonIR, { problems }: Notebook): Problem[] {
-  return problems.map((problem) => {
-    const cell = lesson.cells.find(({ id }) => id === problem.cell);
-    const hint = problem.hint ?? "Correct the cell.";
-    if (cell === undefined) {
-      const { solution } = lesson.exercises.find(({ id }) => id === problem.cell)!;
-      return {
-        file: solution.file,
-        line: problem.line,
-        column: problem.column,
-        message: problem.message,
-        hint,
-      };
-    }
-    return inCell(lesson, cell, problem, {
-      message: problem.message,
-      hint,
-    });
+  return problems.map(({ kind, cell, message, hint, ...place }) => {
+    const words = {
+      message,
+      hint: hint ?? "Correct the cell.",
+      cause: kind === "syntax" ? undefined : message,
+    };
+    return inPiece(lesson, cell, place, words)!;
   });
 }

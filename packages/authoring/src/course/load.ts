@@ -23,7 +23,9 @@ export function openCourseAt(path: string, { cache, cwd }: Options = {}): Course
     if (cached !== undefined) return cached;
     const parsed = parse();
     // Only pages need the tree, which is larger than the rest of the lesson.
-    const reading = parsed.ok ? { ...parsed, lesson: { ...parsed.lesson, tree: null } } : parsed;
+    const reading = parsed.ok
+      ? { ...parsed, lesson: { ...parsed.lesson, tree: null } }
+      : { ...parsed, ...(parsed.partial && { partial: { ...parsed.partial, tree: null } }) };
     cache?.set(texts, reading);
     return reading;
   };

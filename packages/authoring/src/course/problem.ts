@@ -1,7 +1,29 @@
+import { groupBy } from "@lightcone/base";
 import type { LessonProblem } from "@lightcone/lessons";
 
 /** A problem of the course, for its author. `details` are more lines about it, such as a difference. */
-export type Problem = LessonProblem & { readonly details?: readonly string[] };
+export type Problem = LessonProblem & {
+  readonly details?: readonly string[];
+  /** @internal Problems at different places have the same text here if one correction ends all of them. */
+  readonly cause?: string | undefined;
+  /** @internal Nothing is wrong, except that `record` has not run yet. */
+  readonly isUnrecorded?: boolean;
+};
+
+const formatPlace = ({ file, line, column }: Problem) => `${file}:${line}:${column}`;
+
+export const placeAndMessage = (problem: Problem): string => `${formatPlace(problem)} ${problem.message}`;
+
+/** Keeps the first problem of each cause. It lists the places of the others. */
+export function foldByCause(problems: readonly Problem[]): Problem[] {
+  const groups = groupBy(problems, (problem) => problem.cause ?? placeAndMessage(problem));
+  return [...groups.values()].map((group) => {
+    const first = group[0]!;
+    const [, ...others] = new Set(group.map(formatPlace));
+    if (others.length === 0) return first;
+    return { ...first, details: [...(first.details ?? []), `Also at ${others.join(", ")}.`] };
+  });
+}
 
 /** A problem as the command prints it: position and message on the first line, then the details and the hint. */
 export function formatProblem({

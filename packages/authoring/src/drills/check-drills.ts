@@ -8,6 +8,7 @@ import type { CellError, CellResult } from "@lightcone/runtime";
 import type { OpenContext } from "../check/run-lesson.ts";
 import type { Problem } from "../course/problem.ts";
 import { execute, type ExecuteOptions } from "../execute/execute.ts";
+import { unknownName } from "../check/cell-problems.ts";
 
 /** The lesson's cells are not in the project, because a drill also runs without them. */
 export function drillTypeProblems(
@@ -17,12 +18,14 @@ export function drillTypeProblems(
   if (drills.length === 0) return [];
   const cells = drills.map(drillCell);
   const inSyntax = cells.flatMap((cell) => notebook([cell]).problems);
-  const found = inSyntax.length > 0 ? inSyntax : typeCheck(notebook([]), dirname(course.pathOf(file)), cells);
+  const parsed = cells.filter(({ id }) => !inSyntax.some(({ cell }) => cell === id));
+  const found = [...inSyntax, ...typeCheck(notebook([]), dirname(course.pathOf(file)), parsed)];
   return found.map(({ cell, line, column, message, hint }) => ({
     file: drills.find(({ id }) => id === cell)!.file,
     line,
     column,
     message,
+    cause: unknownName(message) && `${cell} ${unknownName(message)}`,
     hint: message.startsWith("Cannot find name")
       ? "Define or import it in this file: a drill cannot use the names of cells."
       : (hint ?? "Correct the drill."),

@@ -50,7 +50,10 @@ export async function drillDrift(
     const recorded = await readOutput(course, lesson, id);
     if (!recorded.ok) problems.push(...recorded.problems);
     else if (recorded.value === null)
-      problems.push(problemOf(id, "the lesson has a new drill, which is not recorded"));
+      problems.push({
+        ...problemOf(id, "the lesson has a new drill, which is not recorded"),
+        isUnrecorded: true,
+      });
     else if (contentOf(recorded.value as CellResult) !== contentOf(result))
       problems.push(problemOf(id, "the first variant of this drill has changed since it was recorded"));
   }

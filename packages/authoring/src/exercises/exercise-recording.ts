@@ -97,7 +97,14 @@ export async function judgedDrift(
       before === null
         ? []
         : showDiff(diffLines(formatRecording(before).split("\n"), formatRecording(now).split("\n")), 20);
-    problems.push({ file: lesson.file, ...position, message, details, hint: `Record them: ${record}.` });
+    problems.push({
+      file: lesson.file,
+      ...position,
+      message,
+      details,
+      hint: `Record them: ${record}.`,
+      isUnrecorded: recorded === null,
+    });
   }
   for (const id of await leftOver(course, lesson)) {
     const message = `these are verdicts on an exercise \`${id}\`, which the lesson does not have`;

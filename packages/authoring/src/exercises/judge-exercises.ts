@@ -12,6 +12,7 @@ import { judgeRequest, judgingNotebook } from "./judge-request.ts";
 import { judgmentIn } from "./judgment.ts";
 import { missingNameWarnings } from "./missing-names.ts";
 import { untestedProblem } from "./untested-problem.ts";
+import { errorOrigin, failureAtOrigin, unknownName } from "../check/cell-problems.ts";
 
 /** The verdicts on the author's answers to an exercise. */
 export type JudgedExercise = {
@@ -41,7 +42,24 @@ export const asidesOf = ({ exercises }: LessonIR): readonly Aside[] =>
       .map((variant) => ({ id: variantId(exercise, variant), source: variant.text })),
   ]);
 
-/** Finds type errors in answers and tests, and names of theirs that clash with those of cells. */
+/** Finds syntax errors in answers and tests, and names of theirs that clash with those of cells. */
+export function exerciseSyntaxProblems(lesson: LessonIR): Problem[] {
+  return lesson.exercises.flatMap((exercise) =>
+    variantsOf(exercise).flatMap((variant) => {
+      const test = variant.role === "solution" ? exercise.test.file : null;
+      return judgingNotebook(lesson, exercise, variant.text).problems.flatMap((problem) => {
+        const { kind, cell, line, column, message, hint } = problem;
+        const file = cell === exercise.id ? variant.file : cell === testId(exercise.id) ? test : null;
+        const cause = kind === "syntax" ? undefined : message;
+        return file === null
+          ? []
+          : [{ file, line, column, message, hint: hint ?? "Correct the code.", cause }];
+      });
+    }),
+  );
+}
+
+/** Finds type errors in answers and tests. */
 export function exerciseTypeProblems(lesson: LessonIR, found: readonly TypeProblem[]): Problem[] {
   const typed = (file: string, id: string): Problem[] =>
     found
@@ -54,23 +72,14 @@ export function exerciseTypeProblems(lesson: LessonIR, found: readonly TypeProbl
           message: `${code}: ${message}`,
           hint: hint ?? "Correct the code.",
           details,
+          cause: unknownName(message),
         };
       });
-  return lesson.exercises.flatMap((exercise) =>
-    variantsOf(exercise).flatMap((variant) => {
-      const test = variant.role === "solution" ? exercise.test.file : null;
-      const related = judgingNotebook(lesson, exercise, variant.text).problems.flatMap((problem) => {
-        const { cell, line, column, message, hint } = problem;
-        const file = cell === exercise.id ? variant.file : cell === testId(exercise.id) ? test : null;
-        return file === null ? [] : [{ file, line, column, message, hint: hint ?? "Correct the code." }];
-      });
-      if (related.length > 0) return related;
-      const inTest = test === null ? [] : typed(test, testId(exercise.id));
-      const inFinal =
-        test !== null && exercise.finalTest ? typed(exercise.finalTest.file, finalTestId(exercise)) : [];
-      return [...typed(variant.file, variantId(exercise, variant)), ...inTest, ...inFinal];
-    }),
-  );
+  return lesson.exercises.flatMap((exercise) => [
+    ...variantsOf(exercise).flatMap((variant) => typed(variant.file, variantId(exercise, variant))),
+    ...typed(exercise.test.file, testId(exercise.id)),
+    ...(exercise.finalTest ? typed(exercise.finalTest.file, finalTestId(exercise)) : []),
+  ]);
 }
 
 type Scope = {
@@ -114,10 +123,7 @@ export async function judgeExercises(
     const final = await withExcuses(await runFinalTest(lesson, exercise, own, options));
     const decided = own.map((one) => final.find(({ variant }) => variant === one.variant) ?? one);
     const failing = before?.failing && { ...(quick && before.failing), ...failingChecks(own) };
-    const found = decided.map((one) =>
-      problemOf(one.exercise, one.variant, one.result, failing ? null : wrong),
-    );
-    problems.push(...found.filter((problem) => problem !== null));
+    problems.push(...verdictProblems(lesson, decided, failing ? null : wrong));
     const solved = judgmentIn(solutionIn(own)!.result);
     const untested = untestedChecks(solved);
     judged.push({
@@ -151,6 +157,30 @@ export async function judgeExercises(
     );
     return all.map((one, place) => ({ ...one, result: again[place]! }));
   }
+}
+
+/** If the solution fails, the answers that fail in the same way say nothing new: the cause is in the test, or in code that they share. */
+function verdictProblems(
+  lesson: LessonIR,
+  tried: readonly Tried[],
+  wrong: JudgedExercise["wrong"] | null,
+): Problem[] {
+  const solution = solutionIn(tried)!;
+  const isSolved = judgmentIn(solution.result)?.passes === true;
+  const failureOf = ({ result }: Tried) => result.error?.message ?? judgmentIn(result)?.signature;
+  return tried
+    .filter((one) => isSolved || one === solution || failureOf(one) !== failureOf(solution))
+    .flatMap(({ exercise, variant, result }) => {
+      const { error } = result;
+      const problem = problemOf(exercise, variant, result, isSolved ? wrong : null);
+      if (problem === null || error === null || error.cell === exercise.id) return problem ?? [];
+      return (
+        failureAtOrigin(lesson, error, `the test of ${variant.file}`) ?? {
+          ...problem,
+          cause: errorOrigin(error),
+        }
+      );
+    });
 }
 
 const solutionIn = (tried: readonly Tried[]) => tried.find(({ variant }) => variant.role === "solution");

@@ -37,7 +37,7 @@ export async function checkRepairs(
 }
 
 /** As for an exercise, a quick check judges the solution and the first wrong answer. */
-const answersOf = ({ solution, right, wrong }: LessonRepair, isQuick = false): Answer[] => [
+export const answersOf = ({ solution, right, wrong }: LessonRepair, isQuick = false): Answer[] => [
   ...[solution ?? [], isQuick ? [] : right].flat().map((source) => ({ ...source, isRight: true })),
   ...(isQuick ? wrong.slice(0, 1) : wrong).map((source) => ({ ...source, isRight: false })),
 ];
@@ -131,8 +131,10 @@ async function answerProblem(
     cells: lesson.cells.map((one) => (one.id === id ? { ...one, source: answer.text } : one)),
   };
   const cells = notebook(piecesOf(repaired));
-  if (cells.problems.length > 0)
-    return unjudged(cells.problems.map((one) => `Line ${one.line} of \`${one.cell}\`: ${one.message}`));
+  const known = notebook(piecesOf(lesson)).problems;
+  const added = cells.problems.filter((one) => !known.some(({ cell }) => cell === one.cell));
+  if (added.length > 0)
+    return unjudged(added.map((one) => `Line ${one.line} of \`${one.cell}\`: ${one.message}`));
   if (!cells.chainOf(cell).includes(id)) return unjudged(["The game uses nothing that this file defines."]);
   const request = cellRequests(repaired, cells).find(({ chain }) => chain.at(-1)!.id === cell)!;
   const options = await executeOptions(context);

@@ -1,35 +1,58 @@
-import { isIncluded, type Course } from "@lightcone/lessons";
+import { isIncluded, isError, type Course, type Lab } from "@lightcone/lessons";
 import { isCheckedByRelease } from "../course/course-files.ts";
 import type { GradingContext } from "../grade/command.ts";
-import type { Problem } from "../course/problem.ts";
+import { foldByCause, type Problem } from "../course/problem.ts";
 import { labTypeProblems } from "./lab-types.ts";
 import { recordScenes, sceneProblems } from "./stage-scenes.ts";
 import { runTrials, sampleOf, trialsOf } from "./verify-lab.ts";
+import { importsAny } from "../check/blocked-code.ts";
+
+type Context = GradingContext & {
+  readonly quick: boolean;
+  readonly again?: boolean;
+  readonly brokenModules?: readonly string[];
+};
 
 /** The problems that `check` finds in each lab of a course. With `quick`, it plants all bugs, but runs only a sample. */
 export async function* checkLabs(
   { labs = [] }: Course,
-  context: GradingContext & { readonly quick: boolean; readonly again?: boolean },
-): AsyncGenerator<readonly [path: string, problems: readonly Problem[]]> {
+  context: Context,
+): AsyncGenerator<readonly [path: string, problems: readonly Problem[], isPartial?: boolean]> {
   for (const path of labs) {
     const lab = await context.course.lab(path);
     if (!lab.ok) yield [path, lab.problems];
     else if (isIncluded(path) && isCheckedByRelease(context.course.folder, context))
       yield [`labs/${lab.value.name}  from Lightcone, not run again`, lab.value.warnings ?? []];
-    else {
-      const { trials, problems } = trialsOf(lab.value);
-      yield [
-        path,
-        [
-          ...(lab.value.warnings ?? []),
-          ...problems,
-          ...labTypeProblems(lab.value, context),
-          ...(context.quick ? [] : await sceneProblems(lab.value, context)),
-          ...(await runTrials(lab.value, context.quick ? sampleOf(trials) : trials, context)),
-        ],
-      ];
-    }
+    else if (codeOf(lab.value).some((text) => importsAny(text, context.brokenModules)))
+      yield [path, lab.value.warnings ?? [], true];
+    else yield [path, [...(lab.value.warnings ?? []), ...(await codeProblems(lab.value, context))]];
   }
+}
+
+const codeOf = ({ start, solutions, tests }: Lab) => [
+  start.text,
+  ...solutions.map(({ text }) => text),
+  ...Object.values(tests.files),
+];
+
+/** The versions of the stages and the bugs are made from the reference solution, so they would repeat each mistake in it or in the checks. */
+async function codeProblems(lab: Lab, context: Context): Promise<Problem[]> {
+  const { trials, problems: inBugs } = trialsOf(lab);
+  const inTypes = labTypeProblems(lab, context);
+  const problems = [
+    ...inBugs,
+    ...foldByCause(inTypes.map((problem) => ({ ...problem, cause: problem.message }))),
+  ];
+  const mistyped = inTypes.map(({ file }) => file);
+  const separate = [lab.start, ...lab.solutions.slice(1)].map(({ file }) => file);
+  if (mistyped.some((file) => !separate.includes(file))) return problems;
+  const chosen = (context.quick ? sampleOf(trials) : trials).filter(({ file }) => !mistyped.includes(file));
+  const outcomes: (Problem | null)[] = [];
+  const inTrials = await runTrials(lab, chosen, context, ({ problem }) => outcomes.push(problem));
+  const [inReference] = outcomes;
+  if (inReference && isError(inReference)) return [...problems, inReference];
+  const inScenes = context.quick || mistyped.length > 0 ? [] : await sceneProblems(lab, context);
+  return [...problems, ...inScenes, ...inTrials];
 }
 
 /** Records the scenes of the course's own labs. `check` reports the labs that cannot be read. */

@@ -1,4 +1,5 @@
 /** The scene of a stage is its first check with seed 1, as the code from before the stage fails it. It contains no code. */
+import { existsSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import { dirname } from "node:path";
 import type { Execution } from "@lightcone/diagrams/executions";
@@ -30,6 +31,7 @@ export async function sceneProblems(lab: Lab, context: Context): Promise<Problem
     line: 1,
     column: 1,
     severity: "warning",
+    isUnrecorded: !existsSync(context.course.pathOf(file)),
     message: "the recording of this scene is missing, damaged or outdated",
     hint: "Run `npx --no lightcone record`.",
   }));

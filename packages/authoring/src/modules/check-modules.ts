@@ -13,7 +13,7 @@ import { moduleFilesOf, type ModuleFiles } from "./module-files.ts";
 import { typesOfModules } from "./module-types.ts";
 import { siteModules, type SiteModules } from "./site-modules.ts";
 
-type ModuleOptions = {
+export type ModuleOptions = {
   readonly locate: Locate;
   readonly stallSeconds: number;
   readonly cache?: ResultCache | null | undefined;
@@ -26,10 +26,10 @@ type ModuleOptions = {
 export async function checkModules(
   course: CourseReader,
   options: ModuleOptions,
+  files = moduleFilesOf(course),
 ): Promise<Loaded<SiteModules | null>> {
   const { locate, stallSeconds } = options;
   const cache = options.cache ?? undefined;
-  const files = moduleFilesOf(course);
   if (files === null) return { ok: true, value: null };
   const bundled = await loadModules(course);
   if (!bundled.ok) return bundled;
@@ -81,6 +81,7 @@ async function loadingProblems(
       file: files.nameOf(files.entries.get(cell)!),
       line: 1,
       column: 1,
+      cause,
       message: `this module fails while it loads: ${cause}`,
       hint: "Correct its code outside functions, or remove the package that fails. Modules run without Node, a page, a clock and a network.",
     });

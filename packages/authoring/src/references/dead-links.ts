@@ -15,7 +15,7 @@ const advice = {
 /** Warnings about links to pages that the manual or the glossary lacks. */
 export async function deadLinks(
   { addresses, targets }: LessonIR,
-  { definitions }: References,
+  { definitions, unread }: References,
 ): Promise<Problem[]> {
   const terms = definitions.map(({ id }) => id);
   const problems: Problem[] = [];
@@ -23,6 +23,7 @@ export async function deadLinks(
     const { url } = targets?.[targetKey(address)] ?? address;
     const [, section, name = ""] = /^\/(docs|glossary)(?:\/([^#?]*?))?\/?(?:[#?]|$)/.exec(url ?? "") ?? [];
     if ((section !== "docs" && section !== "glossary") || address.isMdxTag) continue;
+    if (section === "glossary" && unread?.includes("Term")) continue;
     const names = section === "docs" ? await (docsPages ??= readDocsPages()) : terms;
     if (section === "docs" && removedGuides.includes(name)) continue; // its address leads to its successor
     if (name === "" ? names.length > 0 : names.includes(name)) continue;

@@ -7,17 +7,17 @@ import { numberProblems } from "./number-problems.ts";
 
 /**
  * Where a lesson breaks the editorial rules that its course has switched on. They apply to a saved notebook as soon as its author
- * removes `notebook: true`.
+ * removes `notebook: true`. `results` is null if some cells have not run, which may print any number.
  */
 export function lessonProblems(
   lesson: LessonIR,
-  results: readonly CellResult[],
-  { claims }: References,
+  results: readonly CellResult[] | null,
+  { claims, unread }: References,
   { rules = {} }: Course,
 ): Problem[] {
   if (lesson.notebook === true) return [];
   return [
-    ...(rules.numberSources ? numberProblems(lesson, results, claims) : []),
+    ...(rules.numberSources && results && !unread ? numberProblems(lesson, results, claims) : []),
     ...(rules.objectives ? objectiveProblems(lesson) : []),
     ...(rules.takeaways ? takeawayProblems(lesson) : []),
     ...(rules.fairOptions ? optionProblems(lesson) : []),

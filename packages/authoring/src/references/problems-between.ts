@@ -1,9 +1,12 @@
 import { textsOf, type Course, type LessonIR } from "@lightcone/lessons";
 import {
+  anchorProblems,
   assignmentProblems,
   courseProblems,
   labProblems,
   settingWarnings,
+  readablePart,
+  readingProblems,
   type CourseReader,
   type References,
 } from "@lightcone/lessons/load";
@@ -12,30 +15,31 @@ import { guessProblems } from "./fair-options.ts";
 
 /** The problems that belong to no single lesson: those that a build of the site finds, and editorial rules about the whole course. */
 export async function problemsBetween(reader: CourseReader): Promise<readonly Problem[]> {
-  const [course, references] = await Promise.all([reader.course(), reader.references()]);
-  if (!course.ok) return course.problems;
-  if (!references.ok) return references.problems;
+  const [table, cited] = await Promise.all([reader.course(), reader.references()]);
+  const course = readablePart(table);
+  const references = readablePart(cited);
+  if (!course || !references) return readingProblems(table, cited);
   const drafts = await reader.drafts();
-  const entries = textsOf(course.value);
+  const entries = textsOf(course);
   const loaded = await Promise.all(entries.filter(({ slug }) => !drafts.includes(slug)).map(reader.lesson));
   const texts = loaded.flatMap((lesson) => (lesson.ok ? [lesson.value] : []));
-  const isComplete = texts.length === entries.length; // a draft or an unreadable lesson may cite any work
-  const labs = (await Promise.all((course.value.labs ?? []).map(reader.lab))).flatMap((lab) =>
+  const partial = loaded.flatMap((lesson) => (lesson.ok ? [] : (readablePart<LessonIR>(lesson) ?? [])));
+  const isComplete = table.ok && cited.ok && texts.length === entries.length; // a draft or an unreadable lesson may cite any work
+  const labs = (await Promise.all((course.labs ?? []).map(reader.lab))).flatMap((lab) =>
     lab.ok ? [lab.value] : [],
   );
   const theme = await reader.theme();
   return [
     ...(theme.ok ? [] : theme.problems),
-    ...courseProblems(course.value, texts, references.value, reader.nameOf),
-    ...assignmentProblems(course.value, texts, labs, reader.nameOf("course.json")),
+    ...courseProblems(course, texts, references, reader.nameOf),
+    ...anchorProblems(course, texts, partial),
+    ...assignmentProblems(course, texts, labs, reader.nameOf("course.json")),
     ...(await settingWarnings(reader, texts)),
-    ...labProblems(course.value, labs, texts, reader.nameOf("course.json")),
-    ...(isComplete && course.value.rules?.unusedReferences
-      ? uncitedWorks(course.value, texts, references.value, reader.nameOf)
+    ...labProblems(course, labs, texts, reader.nameOf("course.json")),
+    ...(isComplete && course.rules?.unusedReferences
+      ? uncitedWorks(course, texts, references, reader.nameOf)
       : []),
-    ...(isComplete && course.value.rules?.fairOptions
-      ? guessProblems(texts, reader.nameOf("course.json"))
-      : []),
+    ...(isComplete && course.rules?.fairOptions ? guessProblems(texts, reader.nameOf("course.json")) : []),
   ];
 }
 

@@ -87,7 +87,10 @@ export async function checkClaims(
   const message = "the results of the claims have changed (- recorded, + now)";
   const details = showDiff(diffLines(before.split("\n"), now.split("\n")), 20);
   const hint = `Find out why. If the new results are right, record them: ${record}.`;
-  return [{ file: nameOf(results), line: 1, column: 1, message, details, hint }];
+  const earlier = known.filter(({ id }) => reading.claims.some((claim) => claim.id === id));
+  const isUnrecorded =
+    earlier.length < known.length && isDeepStrictEqual(figuresOf(reading.claims), figuresOf(earlier));
+  return [{ file: nameOf(results), line: 1, column: 1, message, details, hint, isUnrecorded }];
 }
 
 /** The results of claims without their sentences. */

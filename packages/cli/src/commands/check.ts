@@ -1,4 +1,9 @@
-import { checkOrRecord, type LessonCommand } from "@lightcone/authoring/commands";
+import {
+  checkOrRecord,
+  concludeCheck,
+  type LessonCommand,
+  type RunSummary,
+} from "@lightcone/authoring/commands";
 import { command, onCourse } from "../command.ts";
 import { flag } from "../parse-options.ts";
 import { record } from "./record.ts";
@@ -28,10 +33,29 @@ export const check = command({
       throw new Error("--endings plays games, so it does not apply to claims.");
     return { ...chosen, name: "check", quick, mutants, endings };
   },
-  run(request, call) {
-    const needs = { slugs: request.slugs, worksOnEach: true, worksAnywhere: request.only === "claims" };
-    return onCourse(call, { ...needs, refreshesEditor: true }, (context, slugs) =>
-      checkOrRecord({ ...request, slugs }, context),
-    );
+  async run(request, call) {
+    const needs = {
+      slugs: request.slugs,
+      worksOnEach: true,
+      worksAnywhere: request.only === "claims",
+      refreshesEditor: true,
+      acceptsMistakes: true,
+    };
+    const summaries: RunSummary[] = [];
+    const status = await onCourse(call, needs, async (context, slugs) => {
+      const summary = await checkOrRecord({ ...request, slugs }, context);
+      summaries.push(summary);
+      return summary.status;
+    });
+    const unrecorded = summaries.flatMap((summary) => summary.unrecorded);
+    return concludeCheck({ status, unrecorded }, scopeOptions(request, call.chosen), call.print);
   },
 });
+
+/** The options that chose what to check. With others, `record` might accept changed results that nobody has seen. */
+const scopeOptions = ({ slugs, only, models }: LessonCommand, course: string | null) => [
+  ...(course === null ? [] : [`--course ${course}`]),
+  ...slugs.map((slug) => `--lesson ${slug}`),
+  ...models.map((model) => `--claim ${model}`),
+  ...(only === null || models.length > 0 ? [] : [`--${only}`]),
+];

@@ -24,7 +24,9 @@ export const record = command({
     return { name: "record", slugs, only, models, again, quick: false };
   },
   run: (request, call) =>
-    onCourse(call, { slugs: request.slugs, worksOnEach: true, refreshesEditor: true }, (context, slugs) =>
-      checkOrRecord({ ...request, slugs }, context),
+    onCourse(
+      call,
+      { slugs: request.slugs, worksOnEach: true, refreshesEditor: true },
+      async (context, slugs) => (await checkOrRecord({ ...request, slugs }, context)).status,
     ),
 });

@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import type { CourseList } from "@lightcone/lessons/load";
-import { courseFolder, formatProblem } from "@lightcone/authoring/course";
+import { courseFolder, formatProblem, type Problem } from "@lightcone/authoring/course";
 
 export const listFile = "courses.json";
 
@@ -16,7 +16,16 @@ export function findList(from: string): string | null {
 
 /** The list in a folder, or a text with its mistakes. */
 export async function readList(top: string, cwd: string): Promise<CourseList | string> {
-  const { loadCourseList } = await import("@lightcone/lessons/load");
-  const list = await loadCourseList(top, relative(cwd, top).replaceAll(sep, "/"));
-  return list.ok ? list.value : `${list.problems.map(formatProblem).join("\n\n")}\n`;
+  const { list, problems } = await salvageList(top, cwd);
+  return list && problems.length === 0 ? list : formatProblems(problems);
 }
+
+/** The readable part of the list, and the mistakes in it and in the `course.json` of each course. */
+export async function salvageList(top: string, cwd: string) {
+  const { loadCourseList, readablePart, readingProblems } = await import("@lightcone/lessons/load");
+  const read = await loadCourseList(top, relative(cwd, top).replaceAll(sep, "/"));
+  return { list: readablePart(read), problems: readingProblems(read) };
+}
+
+export const formatProblems = (problems: readonly Problem[]) =>
+  `${problems.map(formatProblem).join("\n\n")}\n`;

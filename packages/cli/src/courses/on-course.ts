@@ -1,11 +1,11 @@
 /** Finds the course that a command works on: the one around the current folder, or some of a site with several. */
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { findCourse } from "@lightcone/authoring/course";
 import type { CourseList } from "@lightcone/lessons/load";
 import type { Call } from "../command.ts";
 import { type CourseContext, inCourse } from "../context.ts";
 import type { Clues } from "./choose-courses.ts";
-import { findList, readList } from "./course-list.ts";
+import { findList, formatProblems, salvageList } from "./course-list.ts";
 
 export type CourseNeeds = Clues & {
   /** The folder to work in, if the command does not look for a course. */
@@ -14,6 +14,8 @@ export type CourseNeeds = Clues & {
   readonly worksAnywhere?: boolean;
   /** In a site with several courses, the command works in the site's folder, and reads none of them. */
   readonly worksAtTop?: boolean;
+  /** The command also works on a course with mistakes in its `course.json`, and reports them itself. */
+  readonly acceptsMistakes?: boolean;
   /** Afterwards, the files for the author's editor are brought up to date. */
   readonly refreshesEditor?: boolean;
   /** The action for a whole site with several courses, unless `--course` names one. */
@@ -58,9 +60,9 @@ const refreshingAfter =
 async function runOnSeveral(top: string, call: Call, needs: CourseNeeds, action: Action): Promise<number> {
   const { cwd, print, chosen } = call;
   const contextOf = (course: string) => inCourse(course, call);
-  const list = await readList(top, cwd);
-  if (typeof list === "string") {
-    print(list);
+  const { list, problems } = await salvageList(top, cwd);
+  if (list === undefined || (problems.length > 0 && !needs.acceptsMistakes)) {
+    print(formatProblems(problems));
     return 1;
   }
   if (chosen === null && needs.onSite) return needs.onSite({ top, list }, contextOf);
@@ -68,9 +70,12 @@ async function runOnSeveral(top: string, call: Call, needs: CourseNeeds, action:
   const { chooseCourses, lessonsIn } = await import("./choose-courses.ts");
   const courses = await chooseCourses(needs, list.courses, call);
   if (typeof courses === "string") {
-    print(`✗ ${courses}\n`);
-    return 2;
+    print(problems.length > 0 ? formatProblems(problems) : `✗ ${courses}\n`);
+    return problems.length > 0 ? 1 : 2;
   }
+  const tables = courses.map(({ name }) => join(top, name, "course.json"));
+  const elsewhere = problems.filter(({ file }) => !tables.includes(resolve(cwd, file)));
+  if (elsewhere.length > 0) print(formatProblems(elsewhere));
   const { slugs = [] } = needs;
   let worst = 0;
   for (const { name, course } of courses) {
@@ -78,5 +83,5 @@ async function runOnSeveral(top: string, call: Call, needs: CourseNeeds, action:
     const own = chosen === null ? lessonsIn(course, slugs) : slugs;
     worst = Math.max(worst, await action(contextOf(join(top, name)), own));
   }
-  return worst;
+  return problems.length > 0 ? 1 : worst;
 }

@@ -5,6 +5,7 @@ import type { Lab } from "../labs/types.ts";
 import { didYouMean } from "../diagnostics/nearest.ts";
 import { positionOf } from "../diagnostics/positions.ts";
 import { ownerOf } from "./tasks.ts";
+import { isIntact, knowsAllLessons } from "../course/gaps.ts";
 
 /** Unknown and repeated names in assignments. `lessons` and `labs` may lack unreadable ones, whose parts are then not checked. */
 export const assignmentProblems = (
@@ -54,7 +55,10 @@ function problemsOf(
       hint: "Write the slug of a lesson, a slash, and the `id` of its drill.",
     },
   ] as const;
-  const unknown = kinds.flatMap(({ key, known, unread, what, hint }) =>
+  const listed = kinds.filter(({ key }) =>
+    key === "labs" ? isIntact(course, "labs") : knowsAllLessons(course),
+  );
+  const unknown = listed.flatMap(({ key, known, unread, what, hint }) =>
     Object.keys(assignment[key] ?? {})
       .filter((name) => !known.includes(name) && !unread.includes(ownerOf(name)))
       .map((name) =>

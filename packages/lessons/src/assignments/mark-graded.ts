@@ -2,9 +2,16 @@
 import { gradedProblems } from "../exercises/graded.ts";
 import type { Course, LessonIR } from "../text/ir.ts";
 import type { Lab } from "../labs/types.ts";
-import { positionOf, remember } from "../diagnostics/positions.ts";
-import type { Loaded } from "../diagnostics/problem.ts";
+import { withChanges } from "../diagnostics/positions.ts";
+import {
+  type Loaded,
+  readablePart,
+  readingProblems,
+  type Salvageable,
+  withProblems,
+} from "../diagnostics/problem.ts";
 import { ownerOf } from "./tasks.ts";
+import { isIntact, knowsAllLessons } from "../course/gaps.ts";
 
 const secretNames = ({ assignments = [] }: Course, key: "exercises" | "labs") =>
   assignments.flatMap((assignment) => (assignment.showSolutions ? [] : Object.keys(assignment[key])));
@@ -14,18 +21,20 @@ export const isGradedIn = (course: Course, slug: string, exercise: string): bool
   secretNames(course, "exercises").includes(`${slug}/${exercise}`);
 
 /** The lesson with its assigned exercises marked, or the reasons why it would not work without their solutions. */
-export function markGradedExercises(loaded: Loaded<LessonIR>, course: Loaded<Course>): Loaded<LessonIR> {
-  if (!loaded.ok) return loaded;
-  const { slug, file, cells, exercises: written } = loaded.value;
+export function markGradedExercises(loaded: Salvageable<LessonIR>, course: Course): Salvageable<LessonIR> {
+  const lesson = readablePart(loaded);
+  if (lesson === undefined) return loaded;
+  const { slug, file, cells, exercises: written } = lesson;
   const exercises = written.map((each) =>
-    course.ok && isGradedIn(course.value, slug, each.id) ? { ...each, isGraded: true } : each,
+    isGradedIn(course, slug, each.id) ? { ...each, isGraded: true } : each,
   );
-  const problems = gradedProblems(file, cells, exercises);
-  if (problems.length > 0) return { ok: false, problems };
-  if (exercises.every((each) => written.includes(each))) return loaded;
-  const value = { ...loaded.value, exercises };
-  remember(value, (path) => positionOf(loaded.value, ...path));
-  return { ...loaded, value };
+  const isKnown =
+    knowsAllLessons(course) && isIntact(course, "assignments.exercises", "assignments.showSolutions");
+  const problems = isKnown ? gradedProblems(file, cells, exercises) : [];
+  const marked = exercises.every((each) => written.includes(each))
+    ? lesson
+    : withChanges(lesson, { exercises });
+  return withProblems(marked, [...readingProblems(loaded), ...problems]);
 }
 
 /** The reference of a stage contains all earlier stages, so one assigned stage makes the whole lab graded. */

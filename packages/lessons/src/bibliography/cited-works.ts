@@ -3,7 +3,7 @@ import { withYears, type Work } from "../course/bibliography.ts";
 import type { References } from "../course/references.ts";
 import type { Course, LessonIR, LessonProblem } from "../text/ir.ts";
 import type { Words } from "./publication.ts";
-import type { Loaded } from "../diagnostics/problem.ts";
+import { type Loaded, readablePart } from "../diagnostics/problem.ts";
 import { possibleKeys } from "./citation-syntax.ts";
 
 type Citing = Partial<Pick<LessonIR, "mentions">>;
@@ -70,7 +70,7 @@ export async function citedKeysIn(
   readReferences: () => Promise<Loaded<References>>,
 ): Promise<string[] | undefined> {
   const keys = new Set(texts.flatMap(possibleKeys));
-  const references = keys.size === 0 ? null : await readReferences();
-  if (!references?.ok || workIds(references.value).length === 0) return undefined;
-  return [...keys].filter((id) => findWork(references.value, id));
+  const references = keys.size === 0 ? undefined : readablePart(await readReferences());
+  if (!references || workIds(references).length === 0) return undefined;
+  return [...keys].filter((id) => findWork(references, id));
 }

@@ -1,11 +1,12 @@
 /** Reads `courses.json`, which joins several courses into one site. */
 import { z } from "zod";
 import { openFolder, type CourseFolder } from "./course-folder.ts";
-import { readCourse } from "./course.ts";
+import { salvageCourse } from "./course.ts";
+import { unknownCourse } from "./gaps.ts";
 import { decodeText } from "../decode-text.ts";
 import type { Course, LessonProblem } from "../text/ir.ts";
 import { readJson, schemaAddress } from "../diagnostics/json.ts";
-import type { Loaded } from "../diagnostics/problem.ts";
+import { type Loaded, readablePart, withProblems } from "../diagnostics/problem.ts";
 
 export type CourseList = {
   readonly title: string;
@@ -61,16 +62,22 @@ export async function loadCourseList(path: string, shownAs?: string): Promise<Lo
       });
     else {
       const contents = await textOf(folder, table);
-      const read = contents.ok ? readCourse(contents.value, folder.nameOf(table)) : contents;
+      const read = contents.ok ? salvageCourse(contents.value, folder.nameOf(table)) : contents;
       if (read.ok) {
-        const listed = { name, course: read.course };
-        const clash = clashOf(listed, courses);
+        const listed = { name, course: read.value };
+        const clash = clashOf(
+          listed,
+          courses.filter(({ course }) => course.gaps === undefined),
+        );
         if (clash !== null) report(clash);
         courses.push(listed);
-      } else problems.push(...read.problems);
+      } else {
+        problems.push(...read.problems);
+        courses.push({ name, course: readablePart<Course>(read) ?? unknownCourse });
+      }
     }
   }
-  return problems.length > 0 ? { ok: false, problems } : { ok: true, value: { ...list.value, courses } };
+  return withProblems({ ...list.value, courses }, problems);
 }
 
 type Listed = CourseList["courses"][number];

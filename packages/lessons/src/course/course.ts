@@ -3,11 +3,13 @@ import { courseOptions, languageTag } from "./course-options.ts";
 import { assignmentsSchema } from "../assignments/schema.ts";
 import { from, labEntries, labFolders, withPath } from "../included/entries.ts";
 import { isIncluded } from "../included/reuse.ts";
-import type { Course, LessonProblem } from "../text/ir.ts";
+import type { Course, LessonProblem, Position } from "../text/ir.ts";
 import { readJson, schemaAddress } from "../diagnostics/json.ts";
 import { kebabCase } from "./names.ts";
-import { remember } from "../diagnostics/positions.ts";
-import { inFileOrder } from "../diagnostics/problem.ts";
+import { remember, withChanges } from "../diagnostics/positions.ts";
+import { inFileOrder, type Salvageable } from "../diagnostics/problem.ts";
+import { salvageJson } from "../diagnostics/salvage.ts";
+import { isGuessed, unknownCourse } from "./gaps.ts";
 
 const text = (hint: string) => z.string({ error: hint }).min(1, { error: hint });
 const list = <T extends z.ZodType>(item: T, hint: string) =>
@@ -193,8 +195,42 @@ export type CourseReading =
 
 /** Reads the table of contents from the text of `course.json`. Slugs and paths must be unique. */
 export function readCourse(json: string, file: string): CourseReading {
+  const read = salvageCourse(json, file);
+  return read.ok ? { ok: true, course: read.value } : { ok: false, problems: read.problems };
+}
+
+/** @internal The same, with the readable parts of a file that has mistakes. */
+export function salvageCourse(json: string, file: string): Salvageable<Course> {
   const reading = readJson(json, courseSchema, { file, name: "the course" });
-  if (!reading.ok) return { ok: false, problems: inFileOrder(reading.problems) };
+  const inFile = reading.ok ? [] : reading.problems;
+  const content = reading.ok ? { ...reading, gaps: [] } : salvageJson(json, courseSchema);
+  if (content === null) return { ok: false, problems: inFileOrder(inFile), partial: unknownCourse };
+  const { course, problems, repeated } = buildCourse(content, file);
+  if (inFile.length + problems.length === 0) return { ok: true, value: course };
+  const partial = withoutLessons(withChanges(course, { gaps: content.gaps }), repeated);
+  return {
+    ok: false,
+    problems: inFileOrder(isGuessed(partial) ? inFile : [...inFile, ...problems]),
+    partial,
+  };
+}
+
+/** @internal The rest of a course in which these entries are wrong. */
+export function withoutLessons(course: Course, entries: readonly CourseLesson[]): Course {
+  if (entries.length === 0) return course;
+  const stays = (entry: CourseLesson) => !entries.includes(entry);
+  return withChanges(course, {
+    opening: course.opening && stays(course.opening) ? course.opening : null,
+    parts: course.parts.map((part) => ({ ...part, lessons: part.lessons.filter(stays) })),
+    gaps: [...(course.gaps ?? []), ["parts", "lessons"]],
+  });
+}
+
+/** `repeated` are the entries with the slug or the path of an earlier one. */
+function buildCourse(
+  reading: { readonly value: z.output<typeof courseSchema>; locate(path: readonly PropertyKey[]): Position },
+  file: string,
+) {
   const { $schema: _, opening, parts, labs, ...rest } = reading.value;
   const course: Course = {
     ...rest,
@@ -205,6 +241,7 @@ export function readCourse(json: string, file: string): CourseReading {
   remember(course, reading.locate);
   const seen = new Map<string, number>();
   const problems: LessonProblem[] = [];
+  const repeated: CourseLesson[] = [];
   const note = (lesson: CourseLesson, place: readonly (string | number)[]) => {
     const { slug, path, formerSlugs = [] } = lesson;
     remember(lesson, (inside) => reading.locate([...place, ...inside]));
@@ -223,6 +260,7 @@ export function readCourse(json: string, file: string): CourseReading {
         const message = `the ${key} ${JSON.stringify(name)} is already used on line ${first}`;
         const hint = `Change or remove one of them: each lesson needs its own ${key}.`;
         problems.push({ file, ...at, message, hint });
+        repeated.push(lesson);
       }
     }
   };
@@ -241,7 +279,7 @@ export function readCourse(json: string, file: string): CourseReading {
   course.textbooks?.forEach((each, t) =>
     remember(each, (inside) => reading.locate(["textbooks", t, ...inside])),
   );
-  return problems.length > 0 ? { ok: false, problems } : { ok: true, course };
+  return { course, problems, repeated };
 }
 
 export type CourseLesson = Course["parts"][number]["lessons"][number];

@@ -8,22 +8,28 @@ import { needProblems, pathProblems } from "../course/order.ts";
 import { positionOf } from "./positions.ts";
 import type { References } from "../course/references.ts";
 import { defaultPlanProblems, homeProblems, syllabusProblems, textbookProblems } from "../course/teaching.ts";
+import { isIntact, knowsAllLessons } from "../course/gaps.ts";
 
 const lessonSlugs = ({ parts }: Course) => parts.flatMap(({ lessons }) => lessons.map(({ slug }) => slug));
 const ids = (entries: readonly { readonly id: string }[]) => entries.map(({ id }) => id);
 
 /** The works, terms, claims and lessons that a lesson refers to although they do not exist, and needed lessons that come later. */
 export function nameProblems(lesson: LessonIR, course: Course, references: References): LessonProblem[] {
-  const { definitions, claims } = references;
+  const { definitions, claims, unread = [] } = references;
+  const mentions = lesson.mentions.filter(({ element }) => !unread.includes(element));
+  const hasAllSlugs = knowsAllLessons(course);
   const slugs = lessonSlugs(course);
   return [
-    ...unknownMentions(lesson, { Cite: workIds(references), Term: ids(definitions), Claim: ids(claims) }),
+    ...unknownMentions(
+      { ...lesson, mentions },
+      { Cite: workIds(references), Term: ids(definitions), Claim: ids(claims) },
+    ),
     ...lesson.mentions.flatMap(({ element, id, position }) => {
       const broken = element === "Cite" ? brokenWork(references, id) : null;
       return broken === null ? [] : { file: lesson.file, ...position, ...broken };
     }),
-    ...(slugs.includes(lesson.slug) ? needProblems([lesson], slugs) : []),
-    ...(lesson.format === "markdown" ? [] : linkProblems([lesson], slugs)), // those of a note are among its warnings
+    ...(hasAllSlugs && slugs.includes(lesson.slug) ? needProblems([lesson], slugs) : []),
+    ...(!hasAllSlugs || lesson.format === "markdown" ? [] : linkProblems([lesson], slugs)), // those of a note are among its warnings
   ];
 }
 
@@ -47,10 +53,12 @@ export function courseProblems(
   const unknown = (id: string, file: string, place: Position, message: string): LessonProblem[] => {
     const broken = brokenWork(references, id);
     if (broken !== null) return [{ file: nameOf(file), ...place, ...broken }];
-    if (known.includes(id)) return [];
+    if (known.includes(id) || references.unread?.includes("Cite")) return [];
     const hint = `${didYouMean(id, known)}Correct the id, or add the work to ${nameOf("bibliography.json")}.`;
     return [{ file: nameOf(file), ...place, message, hint }];
   };
+  const table = nameOf("course.json");
+  const knows = (...settings: readonly string[]) => knowsAllLessons(course) && isIntact(course, ...settings);
   return [
     ...(course.warnings ?? []),
     ...collectionWarnings(references, course, texts),
@@ -60,11 +68,11 @@ export function courseProblems(
       texts,
       texts.filter(({ reuse }) => reuse !== "included"),
     ),
-    ...pathProblems(course, lessons, nameOf("course.json")),
-    ...defaultPlanProblems(course, nameOf("course.json")),
-    ...homeProblems(course, nameOf("course.json")),
-    ...syllabusProblems(course, texts, nameOf("course.json")),
-    ...textbookProblems(course, nameOf("course.json")),
+    ...(knows("paths.title", "paths.lessons") ? pathProblems(course, lessons, table) : []),
+    ...(knows("paths.title", "syllabus") ? defaultPlanProblems(course, table) : []),
+    ...(knows("home") ? homeProblems(course, table) : []),
+    ...(knows("syllabus.weeks.lessons", "assignments.id") ? syllabusProblems(course, texts, table) : []),
+    ...(knows("textbooks") ? textbookProblems(course, table) : []),
     ...(course.syllabus?.weeks ?? []).flatMap((week) =>
       week.paper === undefined
         ? []

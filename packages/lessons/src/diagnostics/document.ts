@@ -19,14 +19,7 @@ export function readDocument<T>(
   schema: z.ZodType<T>,
   { file, line, name }: { file: string; line: number; name: string },
 ): Reading<T> {
-  const lines = new LineCounter();
-  const document = parseDocument(text, { lineCounter: lines, prettyErrors: false });
-  const at = (offset: number): Position => {
-    const { line: own, col } = lines.linePos(offset);
-    return { line: own + line - 1, column: col };
-  };
-  const locate = (path: Path) => at(offsetOf(document, path));
-
+  const { document, at, locate } = openDocument(text, line);
   const repeated = document.errors.filter(({ code }) => code === "DUPLICATE_KEY");
   const [broken] = document.errors.filter(({ code }) => code !== "DUPLICATE_KEY");
   if (broken !== undefined) {
@@ -48,6 +41,17 @@ export function readDocument<T>(
     .filter(({ path, isMissing }) => isMissing !== true || !isMisspelled(path, complaints))
     .map(({ path, message, hint }) => ({ file, ...locate(path), message, hint }));
   return { ok: false, problems };
+}
+
+/** @internal The syntax tree of a text that begins on this line of its file, with the positions of its offsets and keys. */
+export function openDocument(text: string, line = 1) {
+  const lines = new LineCounter();
+  const document = parseDocument(text, { lineCounter: lines, prettyErrors: false });
+  const at = (offset: number): Position => {
+    const { line: own, col } = lines.linePos(offset);
+    return { line: own + line - 1, column: col };
+  };
+  return { document, at, locate: (path: Path) => at(offsetOf(document, path)) };
 }
 
 /** Whether an unknown key beside a missing one was probably meant to be it. */
@@ -142,13 +146,15 @@ function nameOf(path: Path): string {
     .replace(/^\./, "");
 }
 
-function keysAt(schema: z.ZodType, path: Path): string[] {
+/** @internal The keys that a schema allows in the object at a path. */
+export function keysAt(schema: z.ZodType, path: Path): string[] {
   let here: unknown = schema instanceof z.ZodPipe && schema.out instanceof z.ZodRecord ? schema.out : schema;
   for (const step of path) {
     if (here instanceof z.ZodObject) here = here.shape[String(step)];
     else if (here instanceof z.ZodArray) here = here.element;
     else if (here instanceof z.ZodRecord) here = here.valueType;
-    if (here instanceof z.ZodOptional) here = here.unwrap();
+    while (here instanceof z.ZodOptional || here instanceof z.ZodDefault || here instanceof z.ZodNullable)
+      here = here.unwrap();
     if (here instanceof z.ZodPipe && here.out instanceof z.ZodObject) here = here.out;
     if (here instanceof z.ZodUnion) here = here.options.find((option) => option instanceof z.ZodObject);
   }

@@ -1,7 +1,13 @@
 /** Explains the first mistake in a text that should be JSON. The messages of `JSON.parse` often have no position. */
 import { visit, type JSONVisitor } from "jsonc-parser";
 
-export type JsonMistake = { readonly offset: number; readonly message: string; readonly hint: string };
+export type JsonMistake = {
+  readonly offset: number;
+  readonly message: string;
+  readonly hint: string;
+  /** The text without this mistake, if the correction is certain. All lines keep their numbers. */
+  readonly mended?: string;
+};
 
 type Token = { readonly offset: number; readonly text: string };
 
@@ -16,6 +22,15 @@ type Failure = {
 };
 
 const mistake = (offset: number, message: string, hint: string): JsonMistake => ({ offset, message, hint });
+
+/** Spaces take the place of the removed characters. */
+const blank = (text: string, offset: number, length: number) =>
+  text.slice(0, offset) +
+  text.slice(offset, offset + length).replace(/./g, " ") +
+  text.slice(offset + length);
+
+const insertComma = (text: string, offset: number) =>
+  text.slice(0, offset) + text.slice(offset).replace(/^ ?/, ",");
 
 /** Finds the mistake; null if there is none, or if the text is nested too deeply to find it. */
 export function jsonMistake(text: string): JsonMistake | null {
@@ -89,7 +104,12 @@ function foreignSign(text: string, offset: number): JsonMistake | null {
       `the character ${codeAt(text, offset)} only looks like a space`,
       "Write normal spaces between values.",
     );
-  if (/^(?:\/[/*]|#)/.test(rest)) return mistake(offset, "JSON has no comments", "Remove the comment.");
+  const [comment] = /^(?:\/\*[^]*?\*\/|(?:\/[/*]|#).*)/.exec(rest) ?? [];
+  if (comment !== undefined)
+    return {
+      ...mistake(offset, "JSON has no comments", "Remove the comment."),
+      mended: blank(text, offset, comment.length),
+    };
   if (/^(?:<{7}|={7}|>{7}|\|{7})/.test(rest))
     return mistake(
       offset,
@@ -119,7 +139,10 @@ function misplacedToken(text: string, { found, previous, key, open, expected }: 
       `Write \`${close}\` after its last value.`,
     );
   if (found.text === close)
-    return mistake(previous.offset, "there is a comma after the last value", "Remove it.");
+    return {
+      ...mistake(previous.offset, "there is a comma after the last value", "Remove it."),
+      mended: blank(text, previous.offset, 1),
+    };
   if (found.text === "}" || found.text === "]") {
     const line = text.slice(0, open.offset).split("\n").length;
     return mistake(
@@ -136,7 +159,10 @@ function misplacedToken(text: string, { found, previous, key, open, expected }: 
       "Write `]` before the key, or `{` and `}` around it and its value.",
     );
   if (expected === "comma")
-    return mistake(endOf(previous), "a comma is missing", "Write a comma between two values.");
+    return {
+      ...mistake(endOf(previous), "a comma is missing", "Write a comma between two values."),
+      mended: insertComma(text, endOf(previous)),
+    };
   return null;
 }
 

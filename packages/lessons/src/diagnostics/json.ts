@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { readDocument, type Reading } from "./document.ts";
 import type { LessonProblem } from "../text/ir.ts";
-import { jsonMistake } from "./json-mistake.ts";
+import { type JsonMistake, jsonMistake } from "./json-mistake.ts";
 
 /** The key `$schema` of a file that authors write. Only their editors read it. */
 export const schemaAddress = z
@@ -19,8 +19,12 @@ export function readJson<T>(
   schema: z.ZodType<T>,
   { file, name }: { file: string; name: string },
 ): Reading<T> {
-  const broken = syntaxProblem(json, file);
-  if (broken) return { ok: false, problems: [broken] };
+  const { text, problems } = mendJson(json, file);
+  if (text === null) return { ok: false, problems };
+  if (problems.length > 0) {
+    const rest = readJson(text, schema, { file, name });
+    return { ok: false, problems: rest.ok ? problems : [...problems, ...rest.problems] };
+  }
   let slow: Reading<T> | undefined;
   const readSlowly = () => (slow ??= readDocument(json, schema, { file, line: 1, name }));
   const value: unknown = JSON.parse(json);
@@ -42,17 +46,40 @@ const isWhole = (value: unknown, json: string) =>
 
 /** The syntax error in a text that should be JSON; null if there is none. */
 export function syntaxProblem(json: string, file: string): LessonProblem | null {
+  const mistake = firstMistake(json);
+  return mistake && placeMistake(mistake, json, file);
+}
+
+/** Each correction parses the text again. */
+const maxCorrections = 100;
+
+/**
+ * Corrects commas and removes comments. If that does not make it JSON, `text` is null and only the first mistake is reported,
+ * because the others may follow from it.
+ */
+export function mendJson(json: string, file: string): { text: string | null; problems: LessonProblem[] } {
+  const problems: LessonProblem[] = [];
+  let text: string | undefined = json;
+  while (text !== undefined && problems.length <= maxCorrections) {
+    const mistake = firstMistake(text);
+    if (mistake === null) return { text, problems };
+    problems.push(placeMistake(mistake, text, file));
+    text = mistake.mended;
+  }
+  return { text: null, problems: problems.slice(0, 1) };
+}
+
+function firstMistake(json: string): JsonMistake | null {
   try {
     JSON.parse(json);
     return null;
   } catch (error) {
-    const { offset, message, hint } = jsonMistake(json) ?? {
-      offset: 0,
-      message: (error as Error).message,
-      hint: "",
-    };
-    const before = json.slice(0, offset).split("\n");
-    const at = { line: before.length, column: before.at(-1)!.length + 1 };
-    return { file, ...at, message: `this is not JSON: ${message}`, hint };
+    return jsonMistake(json) ?? { offset: 0, message: (error as Error).message, hint: "" };
   }
+}
+
+function placeMistake({ offset, message, hint }: JsonMistake, json: string, file: string): LessonProblem {
+  const before = json.slice(0, offset).split("\n");
+  const at = { line: before.length, column: before.at(-1)!.length + 1 };
+  return { file, ...at, message: `this is not JSON: ${message}`, hint };
 }

@@ -5,6 +5,21 @@ export type Loaded<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly problems: readonly LessonProblem[] };
 
+/** A failed reading may carry the parts that were readable. They serve only to find more mistakes: nothing may publish or grade them. */
+export type Salvageable<T> =
+  | { readonly ok: true; readonly value: T }
+  | { readonly ok: false; readonly problems: readonly LessonProblem[]; readonly partial?: T | undefined };
+
+/** The value, or as much of it as could be read. */
+export const readablePart = <T>(read: Salvageable<T>): T | undefined => (read.ok ? read.value : read.partial);
+
+export const readingProblems = (...readings: readonly Loaded<unknown>[]): LessonProblem[] =>
+  readings.flatMap((read) => (read.ok ? [] : read.problems));
+
+/** A value that is only partial if there are problems. */
+export const withProblems = <T>(value: T, problems: readonly LessonProblem[]): Salvageable<T> =>
+  problems.length === 0 ? { ok: true, value } : { ok: false, problems, partial: value };
+
 /** Problems in the order of their places in the file. */
 export function inFileOrder(problems: readonly LessonProblem[]): LessonProblem[] {
   return [...problems].sort((a, b) => a.line - b.line || a.column - b.column);

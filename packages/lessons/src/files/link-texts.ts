@@ -11,14 +11,15 @@ import type { Course, LessonIR, LessonLink, LessonProblem } from "../text/ir.ts"
 import { labName, labNames } from "../labs/names.ts";
 import type { Lab } from "../labs/types.ts";
 import { lessonLinkOf, linkProblems } from "../text/links.ts";
-import { asWarning, inFileOrder, isError, type Loaded } from "../diagnostics/problem.ts";
+import { asWarning, inFileOrder, isError, type Salvageable } from "../diagnostics/problem.ts";
 import { anchorsOf } from "../course/successors.ts";
 import { dead, resolveAddress, type Resolution, type AddressContext } from "./resolve-address.ts";
 import { targetKey, type PublishedFile, type Target, type WrittenAddress } from "./types.ts";
 import { readAddresses } from "./written-addresses.ts";
+import { isIntact, knowsAllLessons } from "../course/gaps.ts";
 
 type Linker = {
-  lesson(lesson: LessonIR): Promise<Loaded<LessonIR>>;
+  lesson(lesson: LessonIR): Promise<Salvageable<LessonIR>>;
   lab(lab: Lab): Promise<Lab>;
 };
 
@@ -35,6 +36,8 @@ export function openLinker(folder: CourseFolder, course: Course, drafts: readonl
     pages.set(posix.normalize(path).normalize(), slug === course.opening?.slug ? "/" : `/lessons/${slug}/`);
   for (const path of course.labs ?? []) pages.set(posix.join(path, "lab.md"), `/labs/${labName(path)}/`);
 
+  const knowsAllPages = knowsAllLessons(course) && isIntact(course, "labs", "assignments.id");
+
   async function link(
     addresses: readonly WrittenAddress[],
     place: Pick<AddressContext, "page" | "home">,
@@ -50,6 +53,7 @@ export function openLinker(folder: CourseFolder, course: Course, drafts: readonl
       const report = (words: Resolution["mistake"], isWarning = !isStrict) =>
         words &&
         problems.push({ file, ...position, ...words, ...(isWarning && { severity: "warning" as const }) });
+      if (address.kind === "link" && !knowsAllPages) continue;
       let found = await resolveAddress(address, around);
       const to = found.published ? null : lessonLinkOf(found.url ?? "", position);
       const absent = found.published ? null : absentPage(found.url ?? "", course, drafts);
@@ -97,8 +101,10 @@ export function openLinker(folder: CourseFolder, course: Course, drafts: readonl
         ...problems,
         ...(isNote ? missingAnchors(lesson) : []),
       ]);
-      if (warnings.some(isError)) return { ok: false, problems: warnings };
-      return { ok: true, value: { ...lesson, ...linked, warnings, links: [...lesson.links, ...links] } };
+      const value = { ...lesson, ...linked, warnings, links: [...lesson.links, ...links] };
+      return warnings.some(isError)
+        ? { ok: false, problems: warnings, partial: { ...value, warnings: [] } }
+        : { ok: true, value };
     },
     async lab(lab) {
       const texts = [

@@ -4,13 +4,21 @@ import { openFolder, type CourseFolder } from "../course/course-folder.ts";
 import { readText } from "../course/course-texts.ts";
 import type { Course } from "../text/ir.ts";
 import type { CourseReader } from "../load.ts";
-import type { Loaded } from "../diagnostics/problem.ts";
+import {
+  type Loaded,
+  readablePart,
+  readingProblems,
+  type Salvageable,
+  withProblems,
+} from "../diagnostics/problem.ts";
 import { readReferences, type References } from "../course/references.ts";
 import { adaptLinks, linksForCopy } from "./adapt-links.ts";
 import { builtInFolder, isIncluded, reuseOf } from "./reuse.ts";
 import { adaptMentions, mergeReferences, type BothReferences } from "./merge-references.ts";
 import { reusedLab, reusedLesson } from "./prerequisites.ts";
 import { select, type Selection } from "./selection.ts";
+import { isIntact, knowsAllLessons } from "../course/gaps.ts";
+import { withChanges } from "../diagnostics/positions.ts";
 
 const reusedTexts = (course: Course) => textsOf(course).filter(({ from }) => from !== undefined);
 
@@ -35,10 +43,10 @@ export function withIncluded(
   async function complete(written: Course): Promise<Loaded<Course>> {
     if (reusedTexts(written).length === 0 && !written.reusedLabs) return { ok: true, value: written };
     const offered = await original.course();
-    const chosen = offered.ok ? select(written, offered.value, table) : offered;
-    if (!chosen.ok) return chosen;
-    selected = chosen.value;
-    return { ok: true, value: selected.course };
+    if (!offered.ok) return { ok: false, problems: offered.problems };
+    const chosen = select(written, offered.value, table);
+    selected = readablePart(chosen)!;
+    return withProblems(selected.course, readingProblems(chosen));
   }
 
   async function selection(): Promise<Selection | null> {
@@ -53,7 +61,8 @@ export function withIncluded(
     if (chosen === null || !isReused(chosen.course, path)) return mounted.read(path);
     const [text, both] = await Promise.all([readText(mounted, path), bothReferences()]);
     if (!text.ok || text.value === null) return mounted.read(path);
-    const named = isIncluded(path) && both.ok ? adaptMentions(text.value, both.value) : text.value;
+    const references = readablePart(both);
+    const named = isIncluded(path) && references ? adaptMentions(text.value, references) : text.value;
     return new TextEncoder().encode(adaptLinks(named, chosen, reuseOf(path)));
   }
 
@@ -61,20 +70,25 @@ export function withIncluded(
     const chosen = await selection();
     if (chosen === null) return reader.references();
     const both = await bothReferences();
-    if (!both.ok) return both;
+    const references = readablePart(both);
+    if (references === undefined) return { ok: false, problems: readingProblems(both) };
     // The course's own texts count too: they may rely on a term or a work that a reused lesson mentioned before an upgrade.
     const read = await Promise.all(textsOf(chosen.course).map(({ path }) => readText(adapted, path)));
     const texts = read.flatMap((text) => (text.ok ? (text.value ?? []) : []));
     const papers = chosen.course.syllabus?.weeks.flatMap(({ paper }) => paper ?? []) ?? [];
-    return { ok: true, value: mergeReferences(both.value, texts, papers) };
+    return withProblems(mergeReferences(references, texts, papers), readingProblems(both));
   }
 
   return {
     ...reader,
     async lesson(entry) {
       const [lesson, chosen] = await Promise.all([reader.lesson(entry), selection()]);
-      if (!lesson.ok || chosen === null || entry.from === undefined) return lesson;
-      return { ok: true, value: reusedLesson(lesson.value, entry, chosen, table) };
+      const text = readablePart(lesson);
+      if (text === undefined || chosen === null || entry.from === undefined) return lesson;
+      const reused = reusedLesson(text, entry, chosen, table);
+      const knowsNeeds = knowsAllLessons(chosen.course) && isIntact(chosen.course, "assumes");
+      const value = knowsNeeds ? reused : withChanges(reused, { warnings: text.warnings ?? [] });
+      return withProblems(value, readingProblems(lesson));
     },
     async lab(path) {
       const [lab, chosen] = await Promise.all([reader.lab(path), selection()]);
@@ -85,9 +99,12 @@ export function withIncluded(
   };
 }
 
-function pair(own: Loaded<References>, builtIn: Loaded<References>): Loaded<BothReferences> {
-  if (!own.ok) return own;
-  return builtIn.ok ? { ok: true, value: { own: own.value, builtIn: builtIn.value } } : builtIn;
+function pair(own: Loaded<References>, builtIn: Loaded<References>): Salvageable<BothReferences> {
+  const readable = readablePart(own);
+  const problems = readingProblems(own, builtIn);
+  return readable && builtIn.ok
+    ? withProblems({ own: readable, builtIn: builtIn.value }, problems)
+    : { ok: false, problems };
 }
 
 /** A function that prepares a built-in text for copying, so that its links and mentions keep their meaning in a course. */

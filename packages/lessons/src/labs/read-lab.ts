@@ -8,7 +8,7 @@ import { withoutComments } from "../markdown/private-text.ts";
 import { isKebabCase } from "../course/names.ts";
 import { didYouMean } from "../diagnostics/nearest.ts";
 import { withoutPrivateNotes } from "../text/private-notes.ts";
-import { asWarning, type Loaded } from "../diagnostics/problem.ts";
+import { asWarning, type Loaded, readingProblems } from "../diagnostics/problem.ts";
 import { labName } from "./names.ts";
 import { readOverview } from "./overview.ts";
 import { scenePath, withScenes } from "./read-scenes.ts";
@@ -48,14 +48,14 @@ export function readLab(name: string, folder: string, files: Files): Loaded<Lab>
   const problems = layoutProblems(files, stages).map((each) => ({ ...each, file: folder + each.file }));
   if (problems.length > 0) return { ok: false, problems };
   const settings = readOverview(shown("lab.md"));
-  if (!settings.ok) return settings;
   const versions = referenceVersions(sourceOf("solution.ts"), stages.length);
-  if (!versions.ok) return versions;
   const code = readCode(files, stages);
   if ("message" in code) {
     const { cell, hint, ...rest } = code;
-    return { ok: false, problems: [{ ...rest, file: folder + cell, hint: hint ?? "Correct the code." }] };
+    const inCode = { ...rest, file: folder + cell, hint: hint ?? "Correct the code." };
+    return { ok: false, problems: [...readingProblems(settings, versions), inCode] };
   }
+  if (!settings.ok || !versions.ok) return { ok: false, problems: readingProblems(settings, versions) };
   const { graded, scenes, imports, budget, ...about } = settings.value;
   const others = Object.keys(files).filter((path) => isAnswer(path) && path.startsWith("right-"));
   const lab: Lab = {

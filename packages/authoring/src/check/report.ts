@@ -1,0 +1,73 @@
+/** Prints the verdicts of `check` and `record`. */
+import { counted, groupBy, plural } from "@lightcone/base";
+import { isError } from "@lightcone/lessons";
+import { formatProblem, placeAndMessage, type Problem } from "../course/problem.ts";
+import type { RunSummary } from "./summary.ts";
+
+type Extras = {
+  /** What a subject without errors has run, such as "4 cells". */
+  readonly facts?: string;
+  /** The lines below such a subject. */
+  readonly remarks?: string;
+  /** Some of its checks wait for the correction of a mistake. */
+  readonly isPartial?: boolean;
+};
+
+/** A problem that several lessons share is printed once. Missing recordings are only collected. */
+export function openReport(print: (text: string) => void) {
+  const printed = new Set<string>();
+  const unrecorded: RunSummary["unrecorded"][number][] = [];
+  let hasErrors = false;
+
+  function takeNew(problems: readonly Problem[]): Problem[] {
+    const added = problems.filter((problem) => !printed.has(placeAndMessage(problem)));
+    for (const problem of added) printed.add(placeAndMessage(problem));
+    hasErrors ||= problems.some(isError);
+    return added;
+  }
+
+  return {
+    /** Prints problems without a heading. */
+    problems: (problems: readonly Problem[]) => print(formatProblems(takeNew(problems))),
+    verdict(
+      subject: string,
+      found: readonly Problem[],
+      { facts = "", remarks = "", isPartial = false }: Extras = {},
+    ) {
+      const missing = found.filter(({ isUnrecorded }) => isUnrecorded);
+      if (missing.length > 0) unrecorded.push({ subject, isError: missing.some(isError) });
+      const others = found.filter(({ isUnrecorded }) => !isUnrecorded);
+      const problems = takeNew(others);
+      hasErrors ||= isPartial;
+      const summary = [facts, tally(problems)].filter(Boolean).join(", ");
+      if (problems.some(isError)) print(`✗ ${subject}  ${tally(problems)}\n`);
+      else if (isPartial || others.some(isError)) print(`- ${subject}  needs a file with a problem above\n`);
+      else print(`✓ ${subject}${summary && `  ${summary}`}\n${remarks}`);
+      print(formatProblems(problems));
+    },
+    summary: (): RunSummary => ({ status: hasErrors ? 1 : 0, unrecorded }),
+  };
+}
+
+/** For example "1 problem, 2 warnings". */
+function tally(problems: readonly Problem[]): string {
+  const errors = problems.filter(isError).length;
+  return Object.entries({ problem: errors, warning: problems.length - errors })
+    .flatMap(([noun, count]) => (count === 0 ? [] : counted(count, noun)))
+    .join(", ");
+}
+
+/** A warning that a file repeats is printed once, so that it does not bury the others. */
+function formatProblems(problems: readonly Problem[]): string {
+  const groups = groupBy(problems, (problem) =>
+    isError(problem) ? problem : `${problem.file}\n${problem.message}`,
+  );
+  return [...groups.values()]
+    .map(([first, ...others]) => {
+      const lines = others.map(({ line }) => line);
+      const more =
+        lines.length === 0 ? "" : `\n  Also on ${plural(lines.length, "line")} ${lines.join(", ")}.`;
+      return `\n${formatProblem(first!)}${more}\n`;
+    })
+    .join("");
+}
