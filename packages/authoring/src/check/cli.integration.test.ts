@@ -100,16 +100,14 @@ describe("check", () => {
 
   test("reports names with two definitions, cells that need each other, and cells that cannot be parsed", () => {
     expect(linesOf.get("broken-names")).toEqual([
-      "✗ broken-names  4 problems",
+      "✗ broken-names  3 problems",
       "",
       'content/lessons/broken-names/lesson.mdx:10:11  The cells "first" and "second" need one another, so none of them can run first.',
+      "  Also at content/lessons/broken-names/lesson.mdx:15:11.",
       "  Move `c`, or what it needs, into a cell of its own, or join these cells.",
       "",
       'content/lessons/broken-names/lesson.mdx:14:7  `a` is already defined in cell "first".',
       "  Rename it here, for example to `a2`, or to `_a` to keep it inside this cell.",
-      "",
-      'content/lessons/broken-names/lesson.mdx:15:11  The cells "first" and "second" need one another, so none of them can run first.',
-      "  Move `b`, or what it needs, into a cell of its own, or join these cells.",
       "",
       "content/lessons/broken-names/lesson.mdx:19:1  A cell has no exports.",
       "  Remove `export`: other cells can already use every name that this cell declares at its top level.",
@@ -188,18 +186,15 @@ describe("check", () => {
     ]);
   });
 
-  test("reports outputs that have changed, are missing, are broken or belong to no cell", () => {
+  test("reports outputs that have changed, are broken or belong to no cell, but no missing ones beside them", () => {
     expect(linesOf.get("broken-recordings")).toEqual([
-      "✗ broken-recordings  4 problems",
+      "✗ broken-recordings  3 problems",
       "",
       "content/lessons/broken-recordings/lesson.mdx:13:1  the output of cell `drifted` has changed (- recorded, + now)",
       '        { "kind": "console", "level": "log", "text": "one" },',
       '  -     { "kind": "console", "level": "log", "text": "two" }',
       '  +     { "kind": "console", "level": "log", "text": "now two" }',
       "  Find out why. If the new output is right, record it: `npx --no lightcone record --lesson broken-recordings`.",
-      "",
-      "content/lessons/broken-recordings/lesson.mdx:18:1  the output of cell `unrecorded` is not recorded",
-      "  Record it: `npx --no lightcone record --lesson broken-recordings`.",
       "",
       "content/lessons/broken-recordings/recorded/merged.json:3:1  this is not JSON: Git could not merge two versions of these lines",
       "  Record it again: `npx --no lightcone record --lesson broken-recordings`.",
@@ -225,6 +220,10 @@ describe("check", () => {
         "",
         "content/course.json:7:80  unknown key `parts[0].lessons[0].file`",
         "  Did you mean `path`? Possible names are slug, path, formerSlugs, from, without and language.",
+        "✗ only  1 problem",
+        "",
+        "content/lesson.mdx:1:1  there is no such file",
+        "  Write the lesson, or correct its path in content/course.json.",
       ],
     });
   });

@@ -117,6 +117,12 @@ test.each<[string, Edits, RegExp]>([
     /:26:3 .*no play.*\n.*finished: it tried every play of up to 2 moves\./,
   ],
   [
+    "an unreachable goal that has a solution",
+    { "=== 2": "=== 7" },
+    /does not win\n.*\n.*No other winning play/,
+  ],
+  ["a goal that throws after a move", { "=== 2": "> 0 && copies.a.b" }, /fails in the play \["Tell"\]/],
+  [
     "a win without a move",
     { "=== 2": "=== 0", 'play: ["Tell"]': "play: []", "B!.heard > 0": "A" },
     /won without a move/,

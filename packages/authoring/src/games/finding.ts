@@ -4,7 +4,7 @@ import { inCell } from "../check/in-cell.ts";
 import type { Problem } from "../course/problem.ts";
 
 /** A problem of a scene. `at` leads to its place in the source: an option, and optionally a quoted name after it. */
-export type Finding = Pick<Problem, "message" | "hint" | "details"> & {
+export type Finding = Pick<Problem, "message" | "hint" | "details" | "cause"> & {
   readonly at: readonly [option: string, name?: string];
 };
 

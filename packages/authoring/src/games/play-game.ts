@@ -34,20 +34,34 @@ export async function playGame(
     if (typeof answer === "string") return { findings: [unplayable(changed, answer)], trials };
     trials.push(...answer.map((review, run) => ({ ...review, run, changed })));
   }
+  const failures = failureFindings(trials);
+  // The solution, the duty and the search would all stop at the same exception.
+  if (failures.some(({ at: [option] }) => endsPlay.includes(option)))
+    return { findings: [...earlyWin(game), ...failures], trials };
   const winner = trials.find(({ win }) => win !== null);
   const needsSearch = searches && winner === undefined && game.goal !== undefined;
   const found = needsSearch ? await searchWin(game, changes, isComplete, options) : {};
   const win = winner ? playText(winner.changed, winner.win!) : found.win;
   const solving = trials.filter(({ changed }) => changed === changes[0]);
+  const [unsolved] = solutionFindings(game, solving, win);
   const findings = [
     ...earlyWin(game),
-    ...solutionFindings(game, solving, win),
-    ...(found.finding ? [found.finding] : []),
+    ...joinFindings(unsolved, found.finding),
     ...dutyFindings(trials),
-    ...failureFindings(trials),
+    ...failures,
     ...(searches ? [...buttonFindings(game, trials), ...faultFindings(game, trials)] : []),
   ];
   return { findings, trials };
+}
+
+/** The places of exceptions in the protocol and in the goal. */
+const endsPlay = ["drawn", "goal", "when", "atEnd"];
+
+/** If no play reaches the goal, the solution fails for the same reason. */
+function joinFindings(unsolved: Finding | undefined, searched: Finding | undefined): Finding[] {
+  if (!unsolved || searched?.at[0] !== "goal") return [unsolved ?? [], searched ?? []].flat();
+  const details = [unsolved.details ?? [], "No other winning play was found.", searched.details ?? []].flat();
+  return [{ ...unsolved, details }];
 }
 
 const isUnchanged = (changed: Setting) => Object.keys(changed).length === 0;
@@ -171,6 +185,7 @@ function failureFindings(trials: readonly Trial[]): Finding[] {
       at: [option ?? "drawn"],
       message: `${option === null ? "the protocol throws" : `\`${option}\` fails`} in the play ${play}`,
       details: [message],
+      cause: option === null ? message : undefined,
       hint: "Handle this case, or forbid the play with the scene's `moves` and the goal's `faults`.",
     }));
 }

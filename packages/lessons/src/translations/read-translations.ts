@@ -19,6 +19,7 @@ import {
   unusedWork,
   usedLanguages,
 } from "./todo.ts";
+import { knowsLanguages } from "../course/gaps.ts";
 
 type Translations = { readonly messages: OwnTranslations; readonly warnings: readonly LessonProblem[] };
 
@@ -103,6 +104,7 @@ function isForLightcone(value: unknown, retired: Retired): boolean {
 }
 
 function unusedLanguages({ tags }: MessageFile, course: Course, file: string): LessonProblem[] {
+  if (!knowsLanguages(course)) return [];
   const used = ["en", ...usedLanguages(course)];
   return [...tags]
     .filter(([tag]) => !used.some((language) => appliesTo(tag, language)))
