@@ -9,7 +9,7 @@ import {
   type ReceiptAnswer,
 } from "@lightcone/notebook/exercises";
 import type { Enrolled, Gradebook } from "./gradebook/gradebook.ts";
-import { matchRows } from "./gradebook/match.ts";
+import { matchRows, restoreName } from "./gradebook/match.ts";
 import {
   bestFirst,
   judgeAnswers,
@@ -21,9 +21,18 @@ import {
   type Subject,
 } from "./judge-answers.ts";
 import { assignedSubjects, withSeeds, subjectFinder } from "./subjects.ts";
-import { answersIn, isReceipt, notReceipt, withOwnUses, type HandedIn } from "./submissions/handed-in.ts";
+import {
+  answersIn,
+  assignmentOf,
+  emptyReceipt,
+  isReceipt,
+  notReceipt,
+  withOwnUses,
+  type HandedIn,
+} from "./submissions/handed-in.ts";
 import { isLateFor } from "./submissions/lateness.ts";
 import type { Owner } from "./submissions/owners.ts";
+import type { UnjudgedCause } from "./wording.ts";
 
 type Source = {
   readonly file: string;
@@ -42,6 +51,8 @@ export type Unjudged = Omit<HandedIn, "owner"> & {
   readonly given?: ReceiptAnswer;
   readonly result: "not judged" | "ignored";
   readonly reason: string;
+  /** For the student's comment, because `reason` is English and may quote the file. */
+  readonly cause?: UnjudgedCause;
 };
 
 export type Student = {
@@ -75,14 +86,17 @@ type Options = {
   readonly withEvidence: boolean;
 };
 
-export async function judgeClass(files: readonly HandedIn[], options: Options): Promise<GradedClass> {
+export async function judgeClass(handedIn: readonly HandedIn[], options: Options): Promise<GradedClass> {
   const { reader, run, assignment, book, seeds } = options;
   const matching =
     book &&
     matchRows(
       book,
-      files.flatMap(({ owner }) => (typeof owner === "string" ? [] : owner)),
+      handedIn.flatMap(({ owner }) => (typeof owner === "string" ? [] : owner)),
     );
+  const files = handedIn.map((each) =>
+    matching && typeof each.owner !== "string" ? { ...each, owner: restoreName(each.owner, matching) } : each,
+  );
   const assigned = assignment === null ? [] : await assignedSubjects(reader, assignment);
   const known = new Map(assigned.map((subject) => [nameOf(subject), subject]));
   const find = subjectFinder(reader);
@@ -92,10 +106,12 @@ export async function judgeClass(files: readonly HandedIn[], options: Options): 
     if (!isReceipt(receipt) || typeof owner === "string") continue;
     const rows = matching?.matches.get(owner.key)?.rows ?? [];
     const statuses = rows.flatMap(({ status }) => status ?? []);
+    const named = assignmentOf(receipt);
+    const cause = named === null || named === assignment?.id ? "otherTask" : "otherAssignment";
     for (const given of answersIn(receipt)) {
       const subject = await find(given);
       const refuse = (reason: string) =>
-        unjudged.push({ file, receipt, owner, given, result: "not judged", reason });
+        unjudged.push({ file, receipt, owner, given, result: "not judged", reason, cause });
       if (typeof subject === "string") refuse(subject);
       else if (assignment !== null && !known.has(nameOf(subject)))
         refuse(`the answer to ${nameOf(subject)} is not part of the assignment "${assignment.id}".`);
@@ -146,14 +162,17 @@ function otherFiles(files: readonly HandedIn[]): Unjudged[] {
       result: "not judged",
     } as const;
     if (isReceipt(receipt)) return typeof owner === "string" ? [{ ...row, reason: owner }] : [];
-    if (receipt !== null) return [{ ...row, reason: receipt }];
+    if (receipt !== null)
+      return [
+        { ...row, reason: receipt, cause: receipt === emptyReceipt ? "emptyReceipt" : "unreadableReceipt" },
+      ];
     // Code may be one more answer. Any other file matters only if its student has handed in no receipt.
     const isStudents =
       row.owner !== null && (row.owner.label !== null || `/${file}`.includes(`/${row.owner.place}/`));
     const matters = isCode(file)
       ? !withAllAnswers.has(submissionOf(each))
       : isStudents && !withReceipt.has(submissionOf(each));
-    if (matters) return [{ ...row, reason: notReceipt }];
+    if (matters) return [{ ...row, reason: notReceipt, cause: "notReceipt" }];
     return [
       {
         ...row,

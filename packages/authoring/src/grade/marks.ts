@@ -55,7 +55,7 @@ export function marksOf(students: readonly Student[], book: Gradebook | null): M
         group: student,
         shares: student,
       }));
-      return [{ ...own(student), name: group, isGroup: true }, ...members];
+      return [{ ...own(student), isGroup: true }, ...members];
     }
     const [row] = rows;
     if (row === undefined) return { ...own(student), whyUnmatched };

@@ -168,7 +168,7 @@ test("students read the course's language, and a second run replaces its comment
     /<html lang="es">.*5 de 5 puntos.*Variante 1\. Tu respuesta.*<footer>&lt;u/s,
   );
   const comments = column("spanish/a-graded.csv", "Feedback comments");
-  expect(comments[0]).toMatch(/^<p>Comentarios .*5 de 5 puntos.*\(100, ref/);
+  expect(comments[0]).toMatch(/^<p>Comentarios .*5 de 5 puntos.*\(calificaci&#243;n 100, ref/);
   write(
     "spanish/b.csv",
     afterUpload("spanish/a")
@@ -196,6 +196,52 @@ test("a locked mark is listed with its feedback page, and only a kept edit chang
   });
   write("locked/a-graded.csv", "by hand");
   expect(await grade()).toEqual({ status: 2, text: expect.stringContaining("so do not upload it") });
+});
+
+test("groups and students are named as in the worksheet, and corrections take a folder's name too", async () => {
+  handIn("spelling/in/Di 1015 Aamp;B_7_assignsubmission_file", "Student Alpha");
+  handIn("spelling/in/Learner OBeta_2_assignsubmission_file", "Student Alpha");
+  const rows = [`Student Alpha,${submitted},Di 10:15 A&B`, `Learner O'Beta,${submitted},`];
+  write("spelling/a.csv", worksheet("Status,Group", rows));
+  write("spelling/corrections.csv", "assignment,student,points\none,Di 1015 Aamp;B,4");
+  const { text } = await lightcone(
+    "grade spelling/in --gradebook spelling/a.csv --marks spelling/marks.csv --out spelling/rows.csv",
+  );
+  expect(text).toMatch(/Signs of copying:\n.*Di 10:15 A&B \(7\); Learner O'Beta \(2\)/);
+  expect(column("spelling/rows.csv", "student")).toEqual(["Di 10:15 A&B", "Learner O'Beta"]);
+  expect(column("spelling/marks.csv", "note")[0]).toBe('In the group "Di 10:15 A&B". Corrected from 5.');
+});
+
+test("a comment says why an answer is missing, without quoting the student's file", async () => {
+  const course = read("course.json");
+  onTestFinished(() => write("course.json", course));
+  const lesson = read("sums/lesson.mdx");
+  onTestFinished(() => write("sums/lesson.mdx", lesson));
+  onTestFinished(() => rmSync(join(folder, "sums/drills/again.ts")));
+  write("course.json", course.replace('"drills":{', '$&"sums/again":{"points":5,"variants":2},'));
+  write("sums/lesson.mdx", `${lesson}\n<Drill id="again" title="Again" />\n`);
+  write("sums/drills/again.ts", drillSource);
+
+  const receipt = (assignment, answers = [{ lesson: "sums", exercise: "TYPED", answer: "" }]) =>
+    JSON.stringify({ format: "lightcone-receipt", version: 3, packages: {}, assignment, answers });
+  const cases = [
+    ["receipt.json", receipt("TYPED"), /judged.*the receipt of another assignment/],
+    ["receipt.json", receipt("one"), /judged.*matches no task/],
+    ["receipt.json", receipt("one", []), /judged.*a receipt without answers/],
+    ["receipt.json", "TYPED", /judged.*could not be read as a receipt/],
+    ["TYPED.pdf", "TYPED", /judged.*is not a receipt/],
+    ["second-receipt.json", "TYPED", /5 of 10.*no answer.*could not be read as a receipt/],
+  ];
+  for (const [index, [name, content]] of cases.entries())
+    write(`why/in/Student Alpha_${index + 1}_assignsubmission_file_${name}`, content);
+  handIn("why/in/Student Alpha_6_assignsubmission_file", "Student Alpha");
+  const rows = cases.map(() => `Student Alpha,${submitted}`);
+  write("why/a.csv", worksheet("Status", rows));
+  await lightcone("grade why/in --gradebook why/a.csv --comments");
+  expect(column("why/a-graded.csv", "Feedback comments")).toEqual(
+    cases.map(([, , reason]) => expect.stringMatching(reason)),
+  );
+  expect(read("why/a-graded.csv")).not.toContain("TYPED");
 });
 
 test("in Canvas, a middle name and a group are not signs of copying", async () => {

@@ -11,3 +11,14 @@ export const openingIn = (t: Wording): string => t("opening");
 
 /** Every text that the message `opening` has had in our languages. Gradebooks contain them, so add to the list but remove none. */
 export const ourOpenings = ["Automatic feedback:", "Automatische Rückmeldung:", "Comentarios automáticos:"];
+
+/** The messages that tell a student why a file or an answer was not judged. */
+export const unjudgedCauses = [
+  "otherAssignment",
+  "otherTask",
+  "emptyReceipt",
+  "unreadableReceipt",
+  "notReceipt",
+] as const;
+
+export type UnjudgedCause = (typeof unjudgedCauses)[number];

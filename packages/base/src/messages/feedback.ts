@@ -14,6 +14,13 @@ export const feedbackMessages = {
     task: "{title}: {points} of {possible}.",
     unansweredTask: "{title}: {points} of {possible} (no answer).",
     totalChanged: "Your instructor has set the total; the checks gave {earned}.",
+    otherAssignment: "You handed in the receipt of another assignment.",
+    otherTask: "You handed in an answer that matches no task of this assignment.",
+    emptyReceipt: "You handed in a receipt without answers.",
+    unreadableReceipt: "You handed in a file that could not be read as a receipt.",
+    notReceipt:
+      "You handed in a file that is not a receipt. You can download your receipt on the assignment's page.",
+    markLabel: "mark",
     title: "Feedback on {title}",
     footer: "Lightcone wrote this page. It has no scripts and loads nothing.",
     fromInstructor: "From your instructor",

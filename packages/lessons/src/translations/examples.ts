@@ -261,6 +261,7 @@ export const examples: Notes = {
   "Hand it in by January 15, 2027 at 23:59.": ["assignment.deadline"],
   "Automatic feedback: 4 of 10 points.": ["feedback.opening", "feedback.total"],
   "Majorities: 4 of 6.": ["feedback.task"],
+  "(mark 75, ref. 3fa9c1)": ["feedback.markLabel"],
   "“Who is still waiting?”: 0 of 6 (no answer).": ["feedback.unansweredTask", "feedback.quoted"],
   "Majorities (4 of 6 points)": ["feedback.section"],
   "Variant 2. Your answer: none": ["feedback.try", "feedback.none"],

@@ -105,8 +105,8 @@ function finderOf(marks: readonly Mark[]): (name: string) => number[] {
     [id, row?.id ?? "", ...(student ? filesOf(student) : [])].map((key) => key.normalize().toLowerCase()),
   );
   const byName = indexBy((mark) =>
-    [mark, mark.row, mark.student?.owner].flatMap((each) =>
-      each ? [each.name, fullName(each)].map(keyOf) : [],
+    [mark, mark.row, mark.student?.owner, mark.student?.owner.label].flatMap((each) =>
+      each?.name ? [each.name, fullName(each)].map(keyOf) : [],
     ),
   );
   return (name) =>

@@ -2,18 +2,20 @@
  * The feedback in a cell of Moodle's worksheet, which tutors write into as well. Moodle imports the cell as HTML, but exports it
  * without tags. So words delimit our part, and a checksum of its text shows whether somebody has edited it.
  */
-import { isEnglish } from "@lightcone/base";
+import { numberIn } from "@lightcone/base";
 import { createHash } from "node:crypto";
 import { decodeEntities } from "../../exam/content.ts";
-import { inEnglish, openingIn, ourOpenings, type Wording } from "../wording.ts";
+import { inEnglish, openingIn, ourOpenings, unjudgedCauses, type Wording } from "../wording.ts";
 
-const lastLine = /\((?:(?:mark )?(?<mark>[\d.]+), )?ref\. [\da-f]{6}\)/g;
+/** The last line up to "ref.". The mark may have any label or none, and either decimal sign. */
+const anyClosing = String.raw`\((?:(?:[^()]*\s)?(?<mark>\d+(?:[.,]\d+)?), )?`;
+const lastLine = new RegExp(String.raw`${anyClosing}ref\. [\da-f]{6}\)`, "g");
 
 /** An earlier run may have had another release or language. */
 function ownPart(opening: string): RegExp {
   const start = [opening, ...ourOpenings].map(literally).join("|");
   return new RegExp(
-    String.raw`(?<text>(?:${start})(?<body>(?:(?!${start})[^])*?)\((?:(?:mark )?[\d.]+, )?)ref\. (?<checksum>[\da-f]{6})\)`,
+    String.raw`(?<text>(?:${start})(?<body>(?:(?!${start})[^])*?)(?<closing>${anyClosing}))ref\. (?<checksum>[\da-f]{6})\)`,
     "g",
   );
 }
@@ -22,8 +24,16 @@ const literally = (text: string) => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
 
 /** The mark that an earlier run has written beside this comment. */
 export function earlierMark(cell: string): number | null {
-  const mark = [...cell.matchAll(lastLine)].at(-1)?.groups!["mark"];
-  return mark === undefined ? null : Number(mark);
+  return parseMark([...cell.matchAll(lastLine)].at(-1)?.groups!["mark"]);
+}
+
+const parseMark = (text: string | undefined) => (text === undefined ? null : Number(text.replace(",", ".")));
+
+function formatClosing(mark: number | null, t: Wording): string {
+  if (mark === null) return "(";
+  // Later runs find the line by its parentheses.
+  const label = t("markLabel").replace(/[()]/g, "");
+  return `(${label} ${numberIn(t.mark("markLabel").lang, mark, false)}, `;
 }
 
 /** The cell with these lines instead of those of an earlier run. `isMerged` says that they have changed among a tutor's edits. */
@@ -34,15 +44,17 @@ export function withFeedback(
   t = inEnglish,
 ): { readonly html: string; readonly isMerged: boolean } {
   const opening = openingIn(t);
-  // Later runs read the last line, so no message may change it.
-  const label = isEnglish(t.mark().lang) ? "mark " : "";
-  const closing = mark === null ? "(" : `(${label}${mark}, `;
-  const checksum = checksumOf(opening + lines.join("") + closing);
+  const passage = opening + lines.join("");
+  const parts = findOwnParts(cell, t);
+  // A new label alone is no reason to upload a comment, which would lose a tutor's formatting.
+  const current = parts.find(
+    (part) => parseMark(part["mark"]) === mark && checksumOf(passage + part["closing"]) === part["checksum"],
+  );
+  const closing = current?.["closing"] ?? formatClosing(mark, t);
+  const checksum = checksumOf(passage + closing);
 
   const text = plainText(cell);
-  const edited = [...text.matchAll(ownPart(opening))]
-    .map(({ groups }) => groups!)
-    .filter((part) => checksumOf(part["text"]!) !== part["checksum"]);
+  const edited = parts.filter((part) => checksumOf(part["text"]!) !== part["checksum"]);
   const isMerged = edited.some((part) => part["checksum"] !== checksum);
   const inside = edited.flatMap((part) => paragraphsOf(part["body"]!));
   const outside = paragraphsOf(text.replace(ownPart(opening), "\n"));
@@ -87,7 +99,11 @@ function merge(lines: readonly string[], paragraphs: readonly string[], t: Wordi
   ]);
   // Our total comes first. A later sentence of the same form is a tutor's.
   if (rest[0] !== undefined && rest[0] === paragraphs[0]) rest[0] = withoutOpening(rest[0], totals);
-  const notices = [t("totalChanged", { earned: 0 }), t("noneJudged")];
+  const notices = [
+    t("totalChanged", { earned: 0 }),
+    t("noneJudged"),
+    ...unjudgedCauses.map((cause) => t(cause)),
+  ];
   return [...updated, ...rest.flatMap((paragraph) => withoutOpening(paragraph, notices) || [])];
 }
 

@@ -59,6 +59,13 @@ export function matchRows(book: Gradebook, owners: readonly Owner[]): Matching {
   return { matches, absent: new Set(book.students.filter((student) => !claimed.has(student))) };
 }
 
+/** Gives a group or student the name in the gradebook, if the name of their files has lost some of its characters. */
+export function restoreName(owner: Owner, { matches }: Matching): Owner {
+  const { rows, group } = matches.get(owner.key)!;
+  const name = group ?? rows[0]?.name;
+  return name && asFolder(name) === asFolder(owner.name) ? { ...owner, name } : owner;
+}
+
 /** Moodle escapes a group's name as HTML, and then removes the characters that a file's name cannot have. */
 const asFolder = (group: string) =>
   group

@@ -79,8 +79,10 @@ export function contentOf(found: ClassFile): Omit<HandedIn, "owner"> & { readonl
     };
   const receipt = receiptIn(bytes);
   const isEmpty = isReceipt(receipt) && answersIn(receipt).length === 0;
-  return { ...other, receipt: isEmpty ? "this receipt has no answers." : receipt };
+  return { ...other, receipt: isEmpty ? emptyReceipt : receipt };
 }
+
+export const emptyReceipt = "this receipt has no answers.";
 
 export const notReceipt =
   "this file is not a receipt. The page of the assignment or exercise has a button that downloads one.";
