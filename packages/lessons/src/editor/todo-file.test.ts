@@ -56,7 +56,7 @@ test("in a renamed file, only messages without the marker count, even if they eq
 test("a translation that has kept a marker is not used, and gets a warning", async () => {
   const points = { one: "un point", other: "TODO: {count} points" };
   const { messages, warnings } = await load({
-    [translationsFile]: french({ "drill.check": "TODO: Vérifier", "exam.points": points }),
+    [translationsFile]: french({ "drill.check": "TODO : Vérifier", "exam.points": points }),
   });
   expect(messages).toEqual({ fr: {} });
   expect(warnings[0].message).toContain("keeps 2 changed messages out of use");

@@ -27,7 +27,7 @@ type TodoPlan = {
 
 type Section = { readonly tag: string; readonly keys: readonly string[] };
 
-const instruction = `Replace each text that begins with ${todoMarker} with your translation. If the English is right as it is, remove only the marker. Keep the keys and the {placeholders}, and put [brackets] around the matching words. Lines with @ are notes on the next message, and need no translation.`;
+const instruction = `Replace each text that begins with ${todoMarker} with your translation. If the English is right as it is, remove only the marker and its space. Keep the keys and the {placeholders}, and put [brackets] around the matching words. Lines with @ are notes on the next message, and need no translation.`;
 
 export async function planTodoFile(folder: Files, course: Course): Promise<Loaded<TodoPlan>> {
   const read = await readTranslationsFile(folder, course);

@@ -19,8 +19,9 @@ export const todoMarker = "TODO:";
 
 export type Files = Pick<CourseFolder, "nameOf" | "read">;
 
+/** A program that translates the file may give the marker the punctuation of its language. */
 export const isMarked = ({ message }: Entry): boolean =>
-  formsOf(message).some((form) => form.startsWith(todoMarker));
+  formsOf(message).some((form) => /^\s*TODO\s*[:：]/.test(form));
 
 function isUntouched({ key, message }: Entry): boolean {
   const written = formsOf(englishMessages.get(key)!).map((form) => `${todoMarker} ${form}`);
@@ -55,7 +56,7 @@ export function incompleteLanguages(
 
 export const describeMissing = ({ language, missing }: IncompleteLanguage): string =>
   missing.length === englishMessages.size
-    ? `\`${language}\` has no translated messages, so all of Lightcone's buttons and captions stay English`
+    ? `\`${language}\` has no translated messages in ${translationsFile}, so Lightcone's buttons and captions stay English`
     : `\`${language}\` lacks ${groupDigits(missing.length)} of ${counted(englishMessages.size, "message")}, so some texts stay English`;
 
 /** Warns of messages that were probably translated, but have kept their marker. */
