@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { feedbackPages } from "../feedback-pages.ts";
 import { readGradebook } from "../gradebook/gradebook.ts";
-import { fillGradebook } from "../gradebook/fill.ts";
+import { listUnmatched } from "../gradebook/upload-lists.ts";
 import { marksOf } from "../marks.ts";
 import { ownersOf } from "../submissions/owners.ts";
 import { applyCorrections } from "./apply.ts";
@@ -57,7 +57,7 @@ describe("corrections", () => {
     );
     const { marks, skipped } = applyCorrections(marksOf(students, book), corrections, book !== null);
     const points = Object.fromEntries(marks.map(({ name, id, points }) => [id || name, points]));
-    return { points, skipped, unmatched: book && fillGradebook(book, marks, 10).unmatched };
+    return { points, skipped, unmatched: book && listUnmatched(book, marks, 10) };
   }
   const canvas = 'Student,ID,Section,HW (8)\n"Ek, Bo",1,A,\n"Li, Wei",2,A,\n"Li, Wei",3,A,\n';
   const files = { "ekbo_1_90_r.json": 6, "liwei_2_91_r.json": 4 };
