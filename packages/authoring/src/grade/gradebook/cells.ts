@@ -11,22 +11,23 @@ export type HeaderFinder = (rows: readonly (readonly string[])[]) => number;
 const delimiters = [",", ";", "\t"];
 /** These rows include the header, any titles above it, and some students. */
 const sampleRows = 50;
+const sampleCells = 50_000;
 /** A short cell takes far more memory than it has bytes, so a limit on the file's size is not enough. */
 const maxCells = 10_000_000;
 
 /** The text of a cell in one line, without spaces around it. */
-export const plainText = ({ text }: Cell): string => text.normalize("NFC").replace(/\s+/g, " ").trim();
+export function plainText({ text }: Cell): string {
+  // Normalizing takes quadratic time for a pile of accents. No language needs more than 30 (Unicode Standard Annex 15).
+  const composed = /\p{M}{31}/u.test(text) ? text : text.normalize("NFC");
+  return composed.replace(/\s+/g, " ").trim();
+}
 
 /**
  * If several delimiters reveal a header, the one that comes first in the file counts, because the others are inside cells. A table
  * without a known header gets its first delimiter, so that the caller can say what the header lacks.
  */
 export function findDelimiter(source: Buffer, findHeader: HeaderFinder): string {
-  const samples = delimiters.map((delimiter) => ({
-    delimiter,
-    // With a wrong delimiter, a quote may never close.
-    rows: splitCells(source, { delimiter, to: sampleRows, skip_records_with_error: true }),
-  }));
+  const samples = delimiters.map((delimiter) => ({ delimiter, rows: firstRows(source, delimiter) }));
   const earliest = (findRow: (rows: Cell[][]) => Cell[] | undefined) =>
     samples
       .flatMap(({ delimiter, rows }) => {
@@ -41,8 +42,20 @@ export function findDelimiter(source: Buffer, findHeader: HeaderFinder): string 
   );
 }
 
+/** With a wrong delimiter, a quote may never close, or one text may become countless cells. The rows before that still count. */
+function firstRows(source: Buffer, delimiter: string): Cell[][] {
+  const rows: Cell[][] = [];
+  const keep = (row: unknown) => void rows.push(row as Cell[]);
+  try {
+    splitCells(source, { delimiter, to: sampleRows, on_record: keep }, sampleCells);
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error;
+  }
+  return rows;
+}
+
 /** @throws {Refusal} if the text is not CSV, or has too many cells. */
-export function splitCells(source: Buffer, options: Options): Cell[][] {
+export function splitCells(source: Buffer, options: Options, limit = maxCells): Cell[][] {
   let count = 0;
   try {
     const rows: unknown = parse(source, {
@@ -51,8 +64,8 @@ export function splitCells(source: Buffer, options: Options): Cell[][] {
       relax_quotes: true,
       relax_column_count: true,
       cast(text, { bytes, quoting }): Cell {
-        if (++count > maxCells)
-          throw new Refusal(`it has more than ${maxCells / 1e6} million cells. Export fewer columns.`);
+        if (++count > limit)
+          throw new Refusal(`it has more than ${limit / 1e6} million cells. Export fewer columns.`);
         return { text, end: bytes, isQuoted: quoting };
       },
     });

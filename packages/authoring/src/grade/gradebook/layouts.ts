@@ -129,7 +129,7 @@ function findMaximum(students: readonly Row[]): number {
   const candidates = [...first.keys()].filter(
     (at) =>
       at > 1 &&
-      (/^\D{0,5}$/.test(first[at + 1] ?? "") || isWorkflowState(first, at + 1)) &&
+      (!first[at + 1] || yesOrNo.test(first[at + 1]!) || isWorkflowState(first, at + 1)) &&
       students.every((row) => row[at] === first[at]) &&
       students.some((row) => /^[-\d.,]*$/.test(row[at - 1]!)) &&
       isNumber(first[at]!),
@@ -141,7 +141,7 @@ function findMaximum(students: readonly Row[]): number {
   return certain ?? candidates[0] ?? -1;
 }
 
-const yesOrNo = /^\D{1,5}$/;
+const yesOrNo = /^\D{1,6}$/;
 
 const isWorkflowState = (row: Row, at: number) =>
   /^[^\d@]+$/.test(row[at] ?? "") && yesOrNo.test(row[at + 1] ?? "");

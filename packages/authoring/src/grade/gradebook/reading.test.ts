@@ -163,6 +163,10 @@ test("a name is text in the upload, and a username stays as it is", () => {
   expect(String(upload).replaceAll('"', "")).toContain("\n'=SUM(1),-zoe,5\n");
 });
 
+test("a cell may have a flood of delimiters or accents", () => {
+  expectReading("Moodle", [";".repeat(60_000), "\u0301\u0316".repeat(100_000)], {});
+});
+
 test("a broken character in one cell does not overrule the byte order mark", () => {
   const bytes = Buffer.concat([Buffer.from("\uFEFF"), save(tables.Moodle(["cut"])), Buffer.of(0xc3)]);
   expect(readGradebook(bytes).students[0].name).toBe("Zoë");
