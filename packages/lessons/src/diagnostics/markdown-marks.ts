@@ -1,4 +1,5 @@
 /** Signs of Markdown that does not mean what its author meant. */
+import type { LessonProblem } from "../text/ir.ts";
 
 export type Words = { readonly message: string; readonly hint: string };
 type Mark = Words & { readonly pattern: RegExp };
@@ -22,9 +23,22 @@ const outsideFormula: Words = {
   hint: "Put it between dollar signs, as in `$\\eqref{name}$`.",
 };
 
-/** Whether braces on the same line belong to a tag or to code, and only look like code of MDX because of this mistake. */
-export const bringsBraces = ({ message }: Words): boolean =>
-  [tagEnd, backtick, dollar, outsideFormula].some((words) => words.message === message);
+/** Whether braces in the same sentence belong to a tag or to code, and only look like code of MDX because of this mistake. */
+const bringsBraces = ({ message }: Words): boolean =>
+  [tagEnd, backtick, dollar, price, outsideFormula].some((words) => words.message === message);
+
+/** Leaves out the problems of braces and tags that only one of the `others` has exposed, such as a missing backtick. */
+export function withoutExposedCode(
+  problems: readonly LessonProblem[],
+  others: readonly LessonProblem[],
+  text: string,
+): LessonProblem[] {
+  const lines = text.split("\n");
+  const sentenceAt = ({ line, column }: LessonProblem) =>
+    `${line}:${lines[line - 1]?.slice(0, column).split(/[.?!] \p{Lu}/u).length}`;
+  const exposed = new Set(others.filter(bringsBraces).map(sentenceAt));
+  return problems.filter((problem) => !exposed.has(sentenceAt(problem)));
+}
 
 export const openFormula: Words = {
   message: "this formula is never closed",

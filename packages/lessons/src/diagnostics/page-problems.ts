@@ -1,7 +1,7 @@
 /** The mistakes in a lesson's text that would break its page or change what it shows. */
 import { elementProblems } from "./element-problems.ts";
 import type { LessonProblem } from "../text/ir.ts";
-import { bringsBraces } from "./markdown-marks.ts";
+import { withoutExposedCode } from "./markdown-marks.ts";
 import { markdownProblems } from "./markdown-problems.ts";
 import { unknownNames } from "./text-names.ts";
 import type { Tree } from "../text/tree.ts";
@@ -12,9 +12,8 @@ export function pageProblems(
 ): readonly LessonProblem[] {
   // The writer of a notebook has already seen what Markdown makes of the text.
   const inMarkdown = isNotebook ? [] : markdownProblems(tree, text, file);
-  const lines = inMarkdown.filter(bringsBraces).map(({ line }) => line);
   return [
-    ...unknownNames(tree, elements, file).filter(({ line }) => !lines.includes(line)),
+    ...withoutExposedCode(unknownNames(tree, elements, file), inMarkdown, text),
     ...elementProblems(tree, file),
     ...inMarkdown,
   ];

@@ -63,14 +63,7 @@ export function readHead(
       `the front matter has more than ${groupDigits(longestFrontMatter)} characters`,
       "Shorten it.",
     );
-  let split: ReturnType<typeof splitFrontMatter>;
-  try {
-    split = splitFrontMatter(text, file);
-  } catch {
-    // The YAML parser throws if a value refers to a missing one, or to very many.
-    return failed("the front matter cannot be read", "Write each value as text in double quotes.");
-  }
-  const { frontMatter, problems, rest } = split;
+  const { frontMatter, problems, rest } = splitFrontMatter(text, file);
   if (frontMatter === null) return { head: null, problems, rest };
   const { title, summary, objectives } = frontMatter;
   const head = {

@@ -1,7 +1,7 @@
 /** Distinguishes the mistakes of a broken text from the problems that only follow from them. */
 import { visit } from "unist-util-visit";
 import { toKebabCase } from "../course/names.ts";
-import { bringsBraces } from "../diagnostics/markdown-marks.ts";
+import { withoutExposedCode } from "../diagnostics/markdown-marks.ts";
 import { startOf } from "../diagnostics/problem.ts";
 import { allElements } from "../text/element-names.ts";
 import type { LessonIR, LessonProblem, Position } from "../text/ir.ts";
@@ -22,18 +22,17 @@ export function withSlips(
   const damaged = new Uint8Array(text.length);
   for (const { start, end } of slips) damaged.fill(1, start, end);
   const kept = others.filter((problem) => problem.file !== file || damaged[toOffset(problem)] !== 1);
-  const openMarks = kept.filter((problem) => problem.file === file && bringsBraces(problem));
   const inSyntax = slips
     .flatMap(({ reports }) => reports)
-    .map(({ offset, message, hint }) => ({ file, ...toPosition(offset), message, hint }))
-    .filter(({ line, column }) => !openMarks.some((mark) => mark.line === line && mark.column < column));
-  return [...inSyntax, ...kept];
+    .map(({ offset, message, hint }) => ({ file, ...toPosition(offset), message, hint }));
+  const own = kept.filter((problem) => problem.file === file);
+  return [...withoutExposedCode(inSyntax, own, text), ...kept];
 }
 
 /** Whether a slip is in the definition or the tag of one of the author's own components, which would then fail if it were tried. */
 export const damagesComponents = ({ text, slips }: BrokenText): boolean =>
   slips.some(({ start, loses }) => {
-    const name = /^<([A-Z]\w*)/.exec(text.slice(start))?.[1];
+    const name = /^<\/?([A-Z]\w*)/.exec(text.slice(start))?.[1];
     return loses === "module" || (name !== undefined && !allElements.includes(name));
   });
 
@@ -45,9 +44,9 @@ export function findLostNames(
   const lost = (kind: Slip["loses"]) =>
     slips.filter(({ loses }) => loses === kind).map(({ start, end }) => text.slice(start, end));
   const fences = text.match(/^[ >]*[`~'´]{2,}.*\b(?:cell|id)\b.*/gm) ?? [];
-  const tags = text.match(/\bname\s*=.*|<(?!Cite|Term|Claim)[A-Z][^<>]*/g) ?? [];
+  const tags = text.match(/\b(?:name|Exercise id)\s*=.*|<(?!Cite|Term|Claim)[A-Z][^<>]*/g) ?? [];
   const names = [...fences, ...tags, ...lost("attributes")]
-    .flatMap((source) => [...source.matchAll(/(?:\b(?:id|name)\s*[=:]\s*\W?|\{#)([\w-]+)/g)])
+    .flatMap((source) => [...source.matchAll(/(?:\b(?:id|name)\s*[=:]?\s*\W?|\{#)([\w-]+)/g)])
     .flatMap(([, name]) => [name!, toKebabCase(name!)]);
   const known = new Set([...cells.map(({ id }) => id), ...inputs.map(({ name }) => name)]);
   const ids = new Set(names.filter((name) => !known.has(name)));

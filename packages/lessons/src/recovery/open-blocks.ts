@@ -64,7 +64,12 @@ export function findOpenBlocks(text: string): Slip[] {
   /** A bare fence directly below code is the end of a block that lacks its beginning. */
   function guessStart(last: number): number {
     let start = last;
-    while (start > 0 && !prose.test(lines[start - 1]!) && !anyClosing.test(lines[start - 1]!)) start--;
+    while (
+      lineStart(start) > (slips.at(-1)?.end ?? 0) + 1 &&
+      !prose.test(lines[start - 1]!) &&
+      !anyClosing.test(lines[start - 1]!)
+    )
+      start--;
     return start;
   }
 
@@ -94,7 +99,8 @@ export function findOpenBlocks(text: string): Slip[] {
     const beginsAnother =
       gap < last && isBlank(last - 1) && !isBlank(last + 1) && lines[last]?.startsWith("$$");
     if (lines[last]?.includes("$$") && !beginsAnother) return last + 1;
-    return omit(first, gap, reportAt(first, openFormula));
+    const isEnd = !isBlank(first - 1) && isBlank(first + 1);
+    return omit(isEnd ? guessStart(first) : first, gap, reportAt(first, openFormula));
   }
 
   function readBlock(first: number): number {

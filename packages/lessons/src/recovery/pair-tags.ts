@@ -19,7 +19,11 @@ const isElement = (node: TreeNode): node is MdxElement => "attributes" in node;
 const needsNoEnd = (name: string) => isVoid(name) || selfClosing.includes(name);
 
 /** Changes the tree. The tags in `erased` were unreadable and are reported, so their counterparts are not. */
-export function pairTags(tree: Tree, text: string, erased: readonly Pick<Tag, "name" | "offset">[]): Slip[] {
+export function pairTags(
+  tree: Tree,
+  text: string,
+  erased: readonly { head: string; offset: number }[],
+): Slip[] {
   const single = new Set<TreeNode>();
   const isEnd = (node: TreeNode) => text.startsWith("</", rangeOf(node).start);
   visit(tree, (node) => {
@@ -38,17 +42,14 @@ export function pairTags(tree: Tree, text: string, erased: readonly Pick<Tag, "n
   });
   const open = new Set(tags.filter(({ node }) => !isEnd(node)));
   const ends = new Set(tags.filter(({ node }) => isEnd(node)));
-  for (const { name, offset } of erased) {
+  for (const { head, offset } of erased) {
     const counterpart =
-      [...open].findLast((tag) => tag.name === name && tag.offset < offset) ??
-      [...ends].find((tag) => tag.name === name && tag.offset > offset);
+      [...open].findLast((tag) => head.startsWith(`</${tag.name}`) && tag.offset < offset) ??
+      [...ends].find((tag) => head.startsWith(`<${tag.name}`) && tag.offset > offset);
     if (counterpart && !open.delete(counterpart)) ends.delete(counterpart);
   }
   const reports = explainTags(open, ends, text);
-  for (const tag of tags.toReversed()) {
-    if (isEnd(tag.node)) tag.node.name = null;
-    else if (!needsNoEnd(tag.name)) adoptContent(tag);
-  }
+  for (const tag of tags.toReversed()) if (!isEnd(tag.node) && !needsNoEnd(tag.name)) adoptContent(tag);
   return tags.map((tag) => ({
     start: tag.offset,
     end: tag.offset + 1,

@@ -26,7 +26,7 @@ export function recover(written: string, isValidMdx: boolean): Recovered | null 
     if (parsed === null) return null;
     const { tree, failures } = parsed;
     if (failures.size === 0) {
-      slips.push(...pairTags(tree, text, erasedTags(written, slips)));
+      slips.push(...pairTags(tree, text, findErasedTags(written, slips)));
       return slips.some(({ reports }) => reports.length > 0) ? { tree, text, slips } : null;
     }
     const found: Slip[] = [];
@@ -38,8 +38,8 @@ export function recover(written: string, isValidMdx: boolean): Recovered | null 
   return null;
 }
 
-const erasedTags = (written: string, slips: readonly Slip[]) =>
-  slips.flatMap(({ start, end, text }) => {
-    const name = /^<\/?([\w.-]+)/.exec(written.slice(start, end))?.[1];
-    return name === undefined || text.startsWith("<") ? [] : { name, offset: start };
+const findErasedTags = (written: string, slips: readonly Slip[]) =>
+  slips.flatMap(({ start, text }) => {
+    const head = /^<\/?[\w-]+/.exec(written.slice(start))?.[0];
+    return head === undefined || text.startsWith("<") ? [] : { head, offset: start };
   });

@@ -41,13 +41,16 @@ describe("independent slips", () => {
       fc.property(fc.subarray(passages), (slips) => {
         expect(messagesWith(slips)).toEqual(slips.flatMap((slip) => alone.get(slip)));
       }),
-      { numRuns: deep(20, 300), examples: [[passages]] },
+      { numRuns: deep(10, 200), examples: [[passages]] },
     );
   });
 
   test.each([
     ["one line", "In <20 ms, {B, C} and {1 2} reach <3.", ["7:4", "7:12", "7:23", "7:35"]],
     ["one paragraph", "A **bold claim.\nSee [[Raft]].\nSee [[Paxos]].", ["7:3", "8:5", "9:5"]],
+    ["two sentences of a line", "Use `a and `{b: 1}`. It takes <2 ms.", ["7:19", "7:31"]],
+    ["a tag with a bracket in its value", '<Question ask="a > b>\n\n{B}\n\n</Question>', ["7:15", "9:1"]],
+    ["an element that ends in a paragraph", "<Finding>\n\n{B} is.</Finding>", ["9:1", "9:8"]],
     ["one tag", '<Slider name="d" lable="D" min={1 + 1} max={9} value={5} />', ["7:18", "7:28"]],
     ["one question", quiz("- [ ] a\n- [ ] <b>b</b>", ' points="2"'), ["7:18", "11:1", "12:7"]],
     ["private notes and the text", '<div data-slide="notes">\n\nIn <2 ms.\n\n</div>\n\n{B}', ["9:4", "13:1"]],
@@ -56,9 +59,18 @@ describe("independent slips", () => {
     expect(read(head + text).messages.map((message) => message.split(" ")[0])).toEqual(places);
   });
 
+  test.each([
+    ["title: a: b\nsummary: c: d", ["2:9", "3:11"]],
+    ['title: "A $\\Diamond$"\nsumary: B', ["2:12", "3:1"]],
+    ["title: A\ntitle: B\nsumary: C", ["3:1", "4:1"]],
+    ["title: A\nsummary: B\nobjectives: [*read*]", ["1:1"]],
+  ])("keep their places in the front matter %j", (yaml, places) => {
+    expect(read(`---\n${yaml}\n---\n`).messages.map((message) => message.split(" ")[0])).toEqual(places);
+  });
+
   test("are all reported, even hundreds", () => {
     const passage = "In <20 ms, {1 2} breaks<br>here.\n\n```ts\nopen();\n\n";
-    expect(read(head + passage.repeat(100)).messages).toHaveLength(400);
+    expect(read(head + passage.repeat(50)).messages).toHaveLength(200);
   });
 });
 

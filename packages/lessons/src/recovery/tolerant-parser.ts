@@ -3,6 +3,7 @@ import type { Processor } from "unified";
 import type { Failure } from "../diagnostics/syntax-problem.ts";
 import type { Construct } from "../text/tex-delimiters.ts";
 import { createLessonMdx, type Tree } from "../text/tree.ts";
+import { isOpenBrace } from "./unreadable.ts";
 
 type State = ReturnType<Construct["tokenize"]>;
 
@@ -19,7 +20,7 @@ export function parseTolerantly(text: string): { tree: Tree; failures: Failures 
         for (const byCharacter of [flow ?? {}, inline ?? {}])
           for (const [character, constructs = []] of Object.entries(byCharacter))
             if ("<{ie".includes(String.fromCharCode(Number(character))))
-              byCharacter[character] = [constructs].flat().map((one) => catchFailures(one, failures));
+              byCharacter[character] = [constructs].flat().map((one) => catchFailures(one, text, failures));
     });
   try {
     return { tree: parser.parse(text), failures };
@@ -28,12 +29,16 @@ export function parseTolerantly(text: string): { tree: Tree; failures: Failures 
   }
 }
 
-function catchFailures(construct: Construct, failures: Failures): Construct {
+function catchFailures(construct: Construct, text: string, failures: Failures): Construct {
   if (construct.name !== undefined && !construct.name.startsWith("mdx")) return construct;
   return {
     ...construct,
     tokenize(effects, ok, nok) {
       let start = this.now().offset;
+      if (isOpenBrace(text.slice(start))) {
+        failures.set(start, "");
+        return nok;
+      }
       let isOver = false;
       const enter: typeof effects.enter = (type, fields) => {
         // One construct reads all tags and braces of a line.

@@ -12,7 +12,7 @@ const braces = (depth: number): string =>
 const balanced = new RegExp(`^${braces(5)}`);
 const quotedValue = /=["“„](?:[^"“”\n]|\n(?!\n))*["“”](?=[\s/>])/.source;
 const looseTag = new RegExp(
-  `^(</?([A-Za-z][\\w.-]*))(?:${quotedValue}|${braces(5)}|[^<>\\n]|\\n(?!\\s*[\\n<]|$))*>?`,
+  `^(</?([A-Za-z][\\w-]*(?:\\.\\w+)*))(?:${quotedValue}|${braces(5)}|[^<>\\n]|\\n(?!\\s*[\\n<]|$))*>?`,
 );
 
 /** `reason` is that of the parser, which may have failed far behind `start`. */
@@ -29,6 +29,9 @@ export function readUnreadable(text: string, start: number, reason: string): Sli
   return { start, end: start + patch.text.length, reports, ...patch };
 }
 
+/** Whether a text begins with a brace that nothing closes. The parser would try every later brace of the lesson as its end. */
+export const isOpenBrace = (rest: string): boolean => /^\{[^}/"'`]*?\n\n/.test(rest) && !balanced.test(rest);
+
 function findFailure(text: string): Failure | null {
   try {
     lessonMdx.parse(text);
@@ -41,7 +44,7 @@ function findFailure(text: string): Failure | null {
 function patchFor(rest: string, before: string): Patch {
   if (rest.startsWith("{")) return patchBraces(rest, before);
   if (rest.startsWith("<"))
-    return patchConflict(rest) ?? patchComment(rest) ?? patchTag(rest) ?? patchBracket(rest);
+    return patchConflict(rest) ?? patchComment(rest) ?? patchTag(rest, before) ?? patchBracket(rest);
   const written = rest.split(/\n\n+(?=[^\s})\]])/, 1)[0]!;
   return { written, text: blank(written), loses: "module" };
 }
@@ -73,7 +76,7 @@ function patchComment(rest: string): Patch | null {
 }
 
 /** The tag keeps its name, so that its counterpart and its content stay valid. */
-function patchTag(rest: string): Patch | null {
+function patchTag(rest: string, before: string): Patch | null {
   const [whole = "", head = "", name = ""] = looseTag.exec(rest) ?? [];
   const hasAttribute = /^\s+[\w-]+=/.test(whole.slice(head.length));
   const isTag =
@@ -82,7 +85,10 @@ function patchTag(rest: string): Patch | null {
     (name !== "" && whole.endsWith(" />")) ||
     (hasAttribute && (isHtmlElement(name) || /^[A-Z]/.test(name) || whole.endsWith(">")));
   if (!isTag) return null;
-  const written = whole.endsWith(">") ? whole : /^.*(?:\n\s*[\w-]+=.*)*/.exec(whole)![0];
+  // A tag on a line of its own may have a `>` in a value whose quotes are wrong.
+  const line = before.trim() === "" ? /^<[^<\n]*>(?= *(?:\n|$))/.exec(rest)?.[0] : undefined;
+  const unended = head.startsWith("</") ? head : /^.*(?:\n\s*[\w-]+=.*)*/.exec(whole)![0];
+  const written = line ?? (whole.endsWith(">") ? whole : unended);
   const ending = /\/>?$/.test(written) || selfClosing.includes(name) || isVoid(name) ? "/>" : ">";
   const inner = written.slice(head.length, -ending.length);
   const hasRoom =

@@ -94,7 +94,17 @@ export function splitFrontMatter(text: string, file: string): Split {
 function splitAt(lines: readonly string[], first: number, end: number, file: string): Split {
   const body = lines.slice(end + 1).join("\n");
   const rest = lines.map((line, index) => (index > end ? line : "")).join("\n");
-  return { ...readKeys(lines.slice(first, end), first, file), rest, body };
+  try {
+    return { ...readKeys(lines.slice(first, end), first, file), rest, body };
+  } catch (error) {
+    // The YAML parser throws if a value refers to a missing one, as in `[*a*]`, or to very many.
+    if (!(error instanceof ReferenceError)) throw error;
+    const words = {
+      message: "the front matter cannot be read",
+      hint: "Write each value as text in double quotes.",
+    };
+    return { frontMatter: null, problems: [{ file, line: 1, column: 1, ...words }], rest, body };
+  }
 }
 
 /** A key whose YAML is wrong is reported and left out, so that the schema still checks the others. */
@@ -128,7 +138,7 @@ function readKeys(lines: readonly string[], linesBefore: number, file: string): 
     line = next;
   }
   if (omitted !== "" && !/^\w/m.test(sound)) return { frontMatter: null, problems };
-  const omittedKeys = omitted.match(/(?<=^[ \t]*)\w+(?=\s*[:=])/gm) ?? [];
+  const omittedKeys = omitted.match(/(?<=^[ \t]*)\w+/gm) ?? [];
   const excused = misspelled(omittedKeys, ["title", "summary"]).map((key) => [key, z.unknown().optional()]);
   const reading = readDocument(sound, wholeSchema.extend(Object.fromEntries(excused)), source);
   if (!reading.ok) problems.push(...reading.problems);
