@@ -54,6 +54,7 @@ export function soundParts(
     ...(hasUnknownCode ? pieces.flatMap(({ code }) => code.flatMap(usedNames)).filter(isNoGlobal) : []),
   ];
   const sound = independentIds(pieces, new Set(lost.filter((name) => !defined.has(name))));
+  const { components } = lesson;
   const isSound = ({ id }: { readonly id: string }) => sound.has(id);
   return {
     ...lesson,
@@ -62,6 +63,12 @@ export function soundParts(
       .filter(isSound)
       .map((one) => ({ ...one, usedBy: one.usedBy.filter((id) => sound.has(id)) })),
     inputs,
+    ...(components && {
+      components: {
+        ...components,
+        uses: components.uses.filter(({ position }) => !brokenLines.has(position.line)),
+      },
+    }),
     questions: lesson.questions.filter(({ cell }) => cell === null || sound.has(cell)),
     ...(lesson.drills && { drills: lesson.drills.filter(({ id }) => claim(id)) }),
     ...(lesson.repairs && { repairs: lesson.repairs.filter(({ game }) => sound.has(game)) }),

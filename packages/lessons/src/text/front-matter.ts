@@ -107,6 +107,9 @@ function splitAt(lines: readonly string[], first: number, end: number, file: str
   }
 }
 
+/** Reading key by key takes quadratic time, and the front matter of a notebook may come from a stranger. */
+const maxLines = 100;
+
 /** A key whose YAML is wrong is reported and left out, so that the schema still checks the others. */
 function readKeys(lines: readonly string[], linesBefore: number, file: string): Omit<Split, "rest" | "body"> {
   const written = lines.join("\n");
@@ -120,23 +123,12 @@ function readKeys(lines: readonly string[], linesBefore: number, file: string): 
   if (problems.length === 0) {
     const reading = readDocument<FrontMatter>(written, wholeSchema, source);
     if (reading.ok) return { frontMatter: reading.value, problems };
+    if (lines.length > maxLines) return { frontMatter: null, problems: reading.problems };
   }
-  if (/^<{7}/m.test(written) && problems.length > 0) return { frontMatter: null, problems };
+  if ((lines.length > maxLines || /^<{7}/m.test(written)) && problems.length > 0)
+    return { frontMatter: null, problems };
 
-  let line = source.line;
-  let sound = "";
-  let omitted = "";
-  for (const entry of written.split(/(?<=\n)(?=[\w-]+\s*[:=])/)) {
-    const own = { ...source, line };
-    const next = line + entry.replace(/\n$/, "").split("\n").length;
-    const isReported = problems.some((problem) => problem.line >= own.line && problem.line < next);
-    const isBroken = isReported || parseDocument(entry).errors.length > 0;
-    const reading = isBroken && !isReported ? readDocument(entry, z.unknown(), own) : null;
-    if (reading?.ok === false) problems.push(...reading.problems);
-    if (isBroken) omitted += entry;
-    sound += isBroken ? entry.replace(/./g, "") : entry;
-    line = next;
-  }
+  const { sound, omitted } = omitBrokenEntries(written, source, problems);
   if (omitted !== "" && !/^\w/m.test(sound)) return { frontMatter: null, problems };
   const omittedKeys = omitted.match(/(?<=^[ \t]*)\w+/gm) ?? [];
   const excused = misspelled(omittedKeys, ["title", "summary"]).map((key) => [key, z.unknown().optional()]);
@@ -147,6 +139,26 @@ function readKeys(lines: readonly string[], linesBefore: number, file: string): 
     problems,
     soundKeys: soundFields(notebookSchema, Object(parseDocument(sound).toJS())),
   };
+}
+
+/** `sound` has empty lines in place of the broken and repeated keys. Adds their problems, unless they already have one. */
+function omitBrokenEntries(
+  yaml: string,
+  source: Parameters<typeof readDocument>[2],
+  problems: LessonProblem[],
+) {
+  let sound = "";
+  let omitted = "";
+  for (const entry of yaml.split(/(?<=\n)(?=[\w-]+\s*[:=])/)) {
+    const first = source.line + sound.split("\n").length - 1;
+    const end = first + entry.replace(/\n$/, "").split("\n").length;
+    const isReported = problems.some(({ line }) => line >= first && line < end);
+    const reading = isReported ? null : readDocument(sound + entry, z.unknown(), source);
+    if (reading?.ok === false) problems.push(...reading.problems);
+    if (!reading?.ok) omitted += entry;
+    sound += reading?.ok ? entry : entry.replace(/./g, "");
+  }
+  return { sound, omitted };
 }
 
 const absent: Placed = { line: 1, column: 1, message: "the lesson has no front matter", hint: form };
