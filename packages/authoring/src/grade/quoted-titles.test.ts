@@ -5,7 +5,7 @@ import { inEnglish } from "./wording.ts";
 
 test("a comment quotes only the titles that end in punctuation", () => {
   const tasks = ["Who waits?", "Clocks"].map((title) => ({ title, points: 6 }));
-  const mark = { points: 0, student: { points: 0, best: new Map() } };
+  const mark = { points: 0, student: { points: 0, unjudged: [], best: new Map() } };
   expect(commentLines(mark, { subjects: [{ tasks }], possible: 12 }, inEnglish).slice(1)).toEqual([
     "“Who waits?”: 0 of 6 (no answer).",
     "Clocks: 0 of 6 (no answer).",
