@@ -40,3 +40,9 @@ test("the words around the overview have the language of the course", async () =
     /Lies zuerst: .*aria-label="Tabelle".*Gehört zu „<a [^>]*>Übungsblatt 1<\/a>“\./s,
   );
 });
+
+test("markup in a message stays text", async () => {
+  const translation = translationFor("fr", { fr: { site: { readFirst: "# *Lis* [x](/y) : {links}" } } });
+  const { overviewHtml } = await labData(lab.value, { title: "", parts: [], translation });
+  expect(overviewHtml).toContain("<p># *Lis* [x](/y) : <a ");
+});

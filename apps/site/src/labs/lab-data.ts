@@ -8,8 +8,13 @@ import { creditMarkdown } from "../credit.ts";
 import { packageVersions } from "../package-versions.ts";
 import { assignmentPath, lessonPath } from "../pages.ts";
 
-const link = (title: string, path: string) =>
-  `[${title.replace(/[^\p{L}\p{N}\s]/gu, (sign) => `&#${sign.codePointAt(0)};`)}](${path})`;
+const escapeText = (text: string) => text.replace(/[^\p{L}\p{N} ]/gu, (sign) => `&#${sign.codePointAt(0)};`);
+
+const link = (title: string, path: string) => `[${escapeText(title)}](${path})`;
+
+/** The words of a message stay text; only its values are Markdown. */
+const toMarkdown = (parts: readonly (string | { readonly markdown: string })[]) =>
+  parts.map((part) => (typeof part === "string" ? escapeText(part) : part.markdown)).join("");
 
 /** Everything that the site publishes of a lab: never its bugs and other solutions, and the reference only if it is not graded. */
 export async function labData(
@@ -18,6 +23,7 @@ export async function labData(
 ): Promise<LabData> {
   const translation = lab.reuse ? undefined : course.translation;
   const t = translator(siteMessages, translation);
+  const exerciseText = translator(exerciseMessages, translation);
   const html = (text: string, { file } = lab.overview) =>
     labHtml(text, { ...lab, file, address }, translation);
   const links = course.parts
@@ -27,9 +33,10 @@ export async function labData(
     Object.keys(labs).map(ownerOf).includes(lab.name),
   );
   const partOf = assigned.map(({ id, title }) =>
-    translator(exerciseMessages, translation)("partOf", { title: link(title, assignmentPath(id)) }),
+    toMarkdown(exerciseText.parts("partOf", { title: { markdown: link(title, assignmentPath(id)) } })),
   );
-  const reading = t("readFirst", { links: [...links, link(t("howLabsWork"), "/docs/labs/")].join(" · ") });
+  links.push(link(t("howLabsWork"), "/docs/labs/"));
+  const reading = toMarkdown(t.parts("readFirst", { links: { markdown: links.join(" · ") } }));
   const stages = lab.stages.map(async ({ id, number, title, checks, task, hints, reference, scene }) => ({
     id,
     number,
