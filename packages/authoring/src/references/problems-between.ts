@@ -34,7 +34,7 @@ export async function problemsBetween(reader: CourseReader): Promise<readonly Pr
     ...courseProblems(course, texts, references, reader.nameOf),
     ...anchorProblems(course, texts, partial),
     ...assignmentProblems(course, texts, labs, reader.nameOf("course.json")),
-    ...(await settingWarnings(reader, texts)),
+    ...(await settingWarnings(reader, [...texts, ...partial])),
     ...labProblems(course, labs, texts, reader.nameOf("course.json")),
     ...(isComplete && course.rules?.unusedReferences
       ? uncitedWorks(course, texts, references, reader.nameOf)
