@@ -52,7 +52,10 @@ describe("check", () => {
 
   test("reports an input that is used with the wrong type, or whose name is built in", () => {
     expect(linesOf.get("broken-inputs")).toEqual([
-      "✗ broken-inputs  2 problems",
+      "✗ broken-inputs  2 problems, 1 warning",
+      "",
+      "content/lessons/broken-inputs/lesson.mdx:10:1  warning: `isFinite` has no effect, because nothing reads this input",
+      "  Use its name in a cell, or remove the input.",
       "",
       "content/lessons/broken-inputs/lesson.mdx:10:1  TS2440: `isFinite` is a built-in name, so other cells cannot use this one",
       "  Give the input another name.",

@@ -14,7 +14,7 @@ function read(...lines: readonly string[]) {
   return reading.lesson;
 }
 
-const cell = (title: string) => [`~~~ts cell id=a title="${title}"`, "1;", "~~~"];
+const cell = (title: string, code = "1;") => [`~~~ts cell id=a title="${title}"`, code, "~~~"];
 const typeset = expect.stringContaining('class="katex"');
 
 test("a question shows its formulas and code, and the search gets plain text", async () => {
@@ -33,7 +33,7 @@ test("titles and labels get plain text and HTML, with the macros of the lesson",
     "",
     '<Slider name="d" label="Bound $\\bound$" unit="$\\mu$s" min={0} max={9} value={1} />',
     "",
-    ...cell("After $2\\bound$"),
+    ...cell("After $2\\bound$", "d;"),
   );
   expect(lesson.inputs).toMatchObject([{ label: "Bound Δ", labelHtml: typeset, unit: "μs" }]);
   expect(lesson.cells).toMatchObject([{ title: "After 2Δ", titleHtml: typeset }]);
@@ -66,7 +66,7 @@ test("a formula that cannot be shown stays text, and is reported with its line",
     "",
     '<Choice name="c" label="C" options={["$n$", "m"]} value="m" />',
     "",
-    ...cell("Of $x^$"),
+    ...cell("Of $x^$", "c;"),
   );
   expect(lesson.cells[0]!.title).toBe("Of $x^$");
   expect(lesson.warnings!.map(({ line, message }) => `${line} ${message}`)).toEqual([
