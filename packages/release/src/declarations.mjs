@@ -63,7 +63,7 @@ export function buildDeclarations() {
 
 /** Writes the same declarations into another folder, without comments and sources. @param {string} folder */
 export function writeBareDeclarations(folder) {
-  for (const { source, text } of compileDeclarations({ removeComments: true, singleThreaded: true }))
+  for (const { source, text } of compileDeclarations({ removeComments: true }))
     writeFileSync(placeOf(folder, declarationsOf(source)), text);
 }
 
@@ -109,7 +109,9 @@ function compile({ sources, modules, draft, options }) {
     emitDeclarationOnly: true,
     declaration: true,
     noCheck: true, // the target `typecheck` has checked them
+        singleThreaded: true, // a parallel run can omit a file without an error
     stripInternal: true,
+
     allowJs: true,
     rootDir: root,
     outDir: draft,
