@@ -232,7 +232,10 @@ function openReader(
       const { loadComponents } = await import("./components/load-components.ts"); // most courses need no bundler
       const bundle = await loadComponents(folder, path, components);
       if (bundle.ok) bundles.set(slug, bundle.value);
-      else problems.push(...bundle.problems);
+      else
+        problems.push(
+          ...bundle.problems.filter((added) => !problems.some((known) => isErrorAt(known, added))),
+        );
     }
     return withProblems(value, problems);
   }
@@ -279,6 +282,10 @@ function openReader(
     bytes: folder.read,
   };
 }
+
+/** A misplaced component may also fail to render there, which is the same mistake. */
+const isErrorAt = (problem: LessonProblem, { file, line, column }: LessonProblem) =>
+  isError(problem) && problem.file === file && problem.line === line && problem.column === column;
 
 function once<T>(compute: () => T): () => T {
   let result: T | undefined;

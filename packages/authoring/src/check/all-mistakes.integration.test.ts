@@ -257,3 +257,16 @@ test("a lesson that needs a broken module or library neither repeats its problem
   write({ "modules/parts/size.ts": sized, "modules/star.ts": sized, "library.ts": sized });
   expect(await run("check")).toMatchObject({ ...waiting, messages: [expect.stringContaining("library.ts")] });
 });
+
+test("a new claim is a missing recording, and a misspelled one is a mistake", async () => {
+  const claiming = (id: string) => ({ "a/lesson.mdx": lesson(`It is <Claim id="${id}">fair</Claim>.`) });
+  const { run, write } = open({
+    "course.json": table(["a"]),
+    "claims.ts": readFileSync(join(import.meta.dirname, "../../test/fixtures/claimed/content/claims.ts")),
+    ...claiming("coin.haeds"),
+  });
+  expect((await run("check")).messages).toEqual([expect.stringContaining("there is no claim")]);
+  write(claiming("coin.heads"));
+  const printed = expect.stringContaining("Recordings are missing for a and claims.");
+  expect(await run("check")).toEqual({ status: 1, printed, messages: [] });
+});

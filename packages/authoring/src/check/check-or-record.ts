@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { counted } from "@lightcone/base";
+import { counted, groupBy } from "@lightcone/base";
 import { type CourseLesson, textsOf } from "@lightcone/lessons";
 import { isGuessed, readablePart, readingProblems } from "@lightcone/lessons/load";
 import type { CommandContext, LessonCommand } from "../commands.ts";
@@ -28,7 +28,8 @@ export async function checkOrRecord(
   const report = openReport(print);
   const table = await reader.course();
   const shared = readingProblems(table, ...(isCheck && only !== "claims" ? [await reader.references()] : []));
-  report.problems(shared);
+  for (const [file, problems] of groupBy(shared, (problem) => problem.file))
+    report.verdict(file, problems, { isPartial: true });
   const course = isCheck || table.ok ? readablePart(table) : undefined;
   if (course === undefined) return report.summary();
   const isWhole = slugs.length === 0;

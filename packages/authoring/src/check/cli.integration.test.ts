@@ -220,6 +220,7 @@ describe("check", () => {
     expect(await courseIn(join(fixtures, "broken-contents"), ["check"])).toEqual({
       status: 1,
       printed: [
+        "✗ content/course.json  1 problem",
         "",
         "content/course.json:7:80  unknown key `parts[0].lessons[0].file`",
         "  Did you mean `path`? Possible names are slug, path, formerSlugs, from, without and language.",

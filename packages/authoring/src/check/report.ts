@@ -27,8 +27,6 @@ export function openReport(print: (text: string) => void) {
   }
 
   return {
-    /** Prints problems without a heading. */
-    problems: (problems: readonly Problem[]) => print(formatProblems(takeNew(problems))),
     verdict(
       subject: string,
       found: readonly Problem[],
@@ -43,7 +41,7 @@ export function openReport(print: (text: string) => void) {
       if (problems.some(isError)) print(`✗ ${subject}  ${tally(problems)}\n`);
       else if (isPartial || others.some(isError)) print(`- ${subject}  needs a file with a problem above\n`);
       else print(`✓ ${subject}${summary && `  ${summary}`}\n${remarks}`);
-      print(formatProblems(problems));
+      if (problems.length > 0) print(formatProblems(problems));
     },
     summary: (): RunSummary => ({ status: hasErrors ? 1 : 0, unrecorded }),
   };

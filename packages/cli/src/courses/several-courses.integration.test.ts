@@ -71,7 +71,11 @@ test.each([
   await change(file, from, to);
   const printed = await lightcone("check");
   expect([printed[0], printed]).toEqual(["1", expect.stringContaining(message)]);
-  expect(await lightcone("build")).toBe(printed);
+  const withoutVerdicts = printed
+    .slice(2)
+    .replace(/^(?:[✓✗] .*|\w+:)$/gm, "")
+    .trim();
+  expect(await lightcone("build")).toBe(`1 ${withoutVerdicts}`);
 });
 
 test("only one course may keep the saved work of a site without ids", async () => {

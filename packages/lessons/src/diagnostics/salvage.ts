@@ -12,7 +12,7 @@ type Path = readonly PropertyKey[];
 
 type Salvaged<T> = { readonly value: T; readonly gaps: Gaps; locate(path: Path): Position };
 
-/** Changes the content until the schema accepts it; null if nothing remains. */
+/** @internal Changes the content until the schema accepts it; null if nothing remains. */
 export function salvageJson<T>(json: string, schema: z.ZodType<T>): Salvaged<T> | null {
   const { text } = mendJson(json, "");
   const exact = text === null ? null : openDocument(text);
