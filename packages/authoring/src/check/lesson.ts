@@ -85,7 +85,8 @@ export async function reviewLesson(context: OpenContext, entry: CourseLesson): P
   const games = await checkGames(context, lesson, results);
   const repairs = playableRepairs(context, lesson, run);
   const problems = foldByCause([
-    ...(loaded.ok ? [...named, ...inRules].sort((a, b) => a.line - b.line || a.column - b.column) : named),
+    ...named,
+    ...inRules,
     ...(run.ok ? (run.warnings ?? []) : run.problems),
     ...(loaded.ok && results.length === lesson.cells.length ? drawingProblems(reader, lesson, results) : []),
     ...games.problems,
@@ -97,10 +98,18 @@ export async function reviewLesson(context: OpenContext, entry: CourseLesson): P
   if (isWhole && isOwnCourse(reader) && !lesson.isGuide && !problems.some(isError))
     problems.push(...(await checksumProblems(reader, lesson)));
   return {
-    problems,
+    problems: inReadingOrder(problems, lesson.file),
     ...(isWhole && { passed: { ...run, notes: drift.notes } }),
     ...(context.endings && { endings: games.endings }),
   };
+}
+
+/** The problems of each file in the order of its lines, beginning with the lesson's own file. */
+function inReadingOrder(problems: readonly Problem[], first: string): Problem[] {
+  const files = [...new Set([first, ...problems.map(({ file }) => file)])];
+  return problems.toSorted(
+    (a, b) => files.indexOf(a.file) - files.indexOf(b.file) || a.line - b.line || a.column - b.column,
+  );
 }
 
 /** The repairs whose game has run, and whose answers depend on no mistake. */

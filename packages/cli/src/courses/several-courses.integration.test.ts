@@ -75,7 +75,7 @@ test.each([
     .slice(2)
     .replace(/^(?:[✓✗] .*|\w+:)$/gm, "")
     .trim();
-  expect(await lightcone("build")).toBe(`1 ${withoutVerdicts}`);
+  expect(await lightcone("build")).toBe(`1 ${withoutVerdicts}\n`);
 });
 
 test("only one course may keep the saved work of a site without ids", async () => {

@@ -1,3 +1,4 @@
+import { groupBy } from "@lightcone/base";
 import { isMap, isScalar, isSeq, LineCounter, parseDocument, type Document, type Node } from "yaml";
 import * as z from "zod";
 import type { LessonProblem, Position } from "../text/ir.ts";
@@ -37,8 +38,13 @@ export function readDocument<T>(
   const parsed = schema.safeParse(document.toJS());
   if (parsed.success) return { ok: true, value: parsed.data, locate };
   const complaints = parsed.error.issues.flatMap((issue) => describe(issue, document, schema, name));
-  const problems = complaints
-    .filter(({ path, isMissing }) => isMissing !== true || !isMisspelled(path, complaints))
+  const byParent = groupBy(complaints, ({ path }) => parentName(path));
+  // A value may break several rules, but it needs only one correction.
+  const problems = [...groupBy(complaints, ({ message }) => message).values()]
+    .map(([first]) => first!)
+    .filter(
+      ({ path, isMissing }) => isMissing !== true || !isMisspelled(path, byParent.get(parentName(path))!),
+    )
     .map(({ path, message, hint }) => ({ file, ...locate(path), message, hint }));
   return { ok: false, problems };
 }
@@ -54,11 +60,11 @@ export function openDocument(text: string, line = 1) {
   return { document, at, locate: (path: Path) => at(offsetOf(document, path)) };
 }
 
+const parentName = (path: Path) => nameOf(path.slice(0, -1));
+
 /** Whether an unknown key beside a missing one was probably meant to be it. */
-function isMisspelled(path: Path, complaints: readonly Complaint[]): boolean {
-  const parent = path.slice(0, -1).join(".");
+function isMisspelled(path: Path, beside: readonly Complaint[]): boolean {
   const name = String(path.at(-1));
-  const beside = complaints.filter((one) => one.path.slice(0, -1).join(".") === parent);
   const unknown = beside.filter(({ isUnknown }) => isUnknown).map((one) => String(one.path.at(-1)));
   const missing = beside.filter(({ isMissing }) => isMissing).map((one) => String(one.path.at(-1)));
   return misspelled(unknown, missing).includes(name);

@@ -25,17 +25,21 @@ export function salvageJson<T>(json: string, schema: z.ZodType<T>): Salvaged<T> 
     if (parsed.success) return { value: parsed.data, gaps, locate };
     const { issues } = parsed.error;
     const unknown = issues.filter((issue) => issue.code === "unrecognized_keys");
-    for (const { path, keys } of unknown) correctKeys(document, path, keys, keysAt(schema, path));
+    for (const { path, keys } of unknown)
+      for (const key of correctKeys(document, path, keys, keysAt(schema, path)))
+        gaps.push(keysIn([...path, key]));
     if (unknown.length > 0) continue; // a corrected key is no longer missing
     // All values are found before the first is removed, because that shifts the indexes of its list.
     for (const { path, apply } of issues.map((issue) => planChange(document, issue))) {
       if (path.length === 0) return null;
-      gaps.push(path.filter((step) => typeof step === "string"));
+      gaps.push(keysIn(path));
       apply();
     }
   }
   return null;
 }
+
+const keysIn = (path: Path) => path.filter((step) => typeof step === "string");
 
 const maxRounds = 30;
 
@@ -49,17 +53,22 @@ function guessContent(json: string): string {
   }
 }
 
-/** Renames each unknown key to the absent one that was probably meant, or removes it. */
+/** Renames each unknown key to the absent one that was probably meant, or removes it. Returns the keys whose content may be lost. */
 function correctKeys(document: Document, path: Path, unknown: readonly string[], known: readonly string[]) {
   const map = document.getIn(path);
-  if (!isMap(map)) return;
+  if (!isMap(map)) return [];
+  let hasLostContent = false;
   for (const key of map.items.map((pair) => pair.key).filter(isScalar)) {
     const written = String(key.value);
     if (!unknown.includes(written)) continue;
     const meant = nearest(written, known);
-    if (meant === null || map.has(meant)) map.delete(written);
-    else key.value = meant;
+    if (meant !== null && !map.has(meant)) key.value = meant;
+    else {
+      hasLostContent ||= isCollection(map.get(written));
+      map.delete(written);
+    }
   }
+  return hasLostContent ? known.filter((key) => !map.has(key)) : [];
 }
 
 const standIn = "unnamed-";
