@@ -6,7 +6,7 @@ import { toKebabCase } from "../course/names.ts";
 import type { Gaps, Position } from "../text/ir.ts";
 import { keysAt, openDocument } from "./document.ts";
 import { mendJson } from "./json.ts";
-import { nearest } from "./nearest.ts";
+import { nearest, typosBetween } from "./nearest.ts";
 
 type Path = readonly PropertyKey[];
 
@@ -62,11 +62,11 @@ function correctKeys(document: Document, path: Path, unknown: readonly string[],
     const written = String(key.value);
     if (!unknown.includes(written)) continue;
     const meant = nearest(written, known);
-    if (meant !== null && !map.has(meant)) key.value = meant;
-    else {
-      hasLostContent ||= isCollection(map.get(written));
-      map.delete(written);
-    }
+    const isRenamed = meant !== null && !map.has(meant);
+    const isCertain = isRenamed && typosBetween(written, meant) <= 2;
+    hasLostContent ||= !isCertain && isCollection(map.get(written));
+    if (isRenamed) key.value = meant;
+    else map.delete(written);
   }
   return hasLostContent ? known.filter((key) => !map.has(key)) : [];
 }
