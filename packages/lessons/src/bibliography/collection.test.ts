@@ -271,6 +271,14 @@ describe("CSL JSON", () => {
       "warning bibliography.csl.json:4 the entry `b` has `author` in the wrong form",
     ]);
   });
+
+  test("names every wrong comma", async () => {
+    const files = { "bibliography.csl.json": '[\n{ "id": "a", },\n{ "id": "b", }\n]' };
+    expect((await cite(files, "a")).problems).toEqual([
+      expect.stringContaining("json:2 this is not JSON"),
+      expect.stringContaining("json:3 this is not JSON"),
+    ]);
+  });
 });
 
 test("the first entry with an id counts, and a different one gives a warning", async () => {

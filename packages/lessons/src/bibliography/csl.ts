@@ -2,7 +2,7 @@
 import { isRecord } from "@lightcone/base";
 import { parseTree } from "jsonc-parser";
 import { z } from "zod";
-import { syntaxProblem } from "../diagnostics/json.ts";
+import { mendJson } from "../diagnostics/json.ts";
 import { asWarning, type Loaded } from "../diagnostics/problem.ts";
 import type { LessonProblem, Position } from "../text/ir.ts";
 import type { Entry, EntryReading, ExportedFile, Name } from "./publication.ts";
@@ -72,8 +72,8 @@ const item = z.object({
 });
 
 export function readCsl(json: string, file: string): Loaded<ExportedFile> {
-  const broken = syntaxProblem(json, file);
-  if (broken !== null) return { ok: false, problems: [broken] };
+  const { problems } = mendJson(json, file);
+  if (problems.length > 0) return { ok: false, problems };
   const items: unknown = JSON.parse(json);
   if (!Array.isArray(items)) {
     const words = {

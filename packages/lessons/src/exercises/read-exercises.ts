@@ -1,10 +1,12 @@
 import { notebook } from "@lightcone/notebook";
 import { visit } from "unist-util-visit";
-import { importedNames } from "../components/read-imports.ts";
+import { codeBlocksOf, importedNames } from "../components/read-imports.ts";
 import { readDrill } from "../drills/read-drill.ts";
 import type { LessonCell, LessonDrill, LessonProblem, Notation } from "../text/ir.ts";
-import { didYouMean, typosBetween } from "../diagnostics/nearest.ts";
+import { didYouMean, nearest, typosBetween } from "../diagnostics/nearest.ts";
+import { findWords } from "../recovery/causes.ts";
 import { declaredNames } from "../recovery/sound-parts.ts";
+import type { MdxElement } from "../text/elements.ts";
 import { idOf, type Tree } from "../text/tree.ts";
 import { readExerciseFolder, strayFolders, type ExerciseFiles } from "./exercise-files.ts";
 import { type QuestionContext, readQuestion } from "./read-question.ts";
@@ -37,7 +39,9 @@ export function readExercises(
   const taken = new Map(cells.map(({ id, position }) => [id, position.line - 1]));
   const claimed: string[] = [];
   const isMisspelledExercise = (name: string | null) =>
-    name !== null && typosBetween(name, "Exercise") <= 2 && !importedNames(tree).includes(name);
+    name !== null &&
+    typosBetween(name, "Exercise") <= 2 &&
+    !codeBlocksOf(tree).some(({ value }) => findWords(value).includes(name));
   let isClear = true; // whether the id of every exercise is known
   let section: string | null = null;
 
@@ -74,8 +78,8 @@ export function readExercises(
       claimed.push(sound.id);
       const { texts, problems: inFolder } = readExerciseFolder(files, sound.id, at, lesson.notation);
       problems.push(...inFolder);
-      if (texts === null || value === null) return;
-      const { graded, ...attributes } = value;
+      if (texts === null || (value === null && !canRun(node, sound))) return;
+      const { graded, ...attributes } = value ?? exerciseSchema.parse({ title: sound.id, ...sound });
       const place = { section, position: { line, column } };
       exercises.push({ ...attributes, ...(graded && { isGraded: true }), ...texts, usedBy: [], ...place });
     } else if (isDrill) {
@@ -141,3 +145,12 @@ function usersOf(
     .dependentsOf(id)
     .filter((user) => cells.some((cell) => cell.id === user));
 }
+
+/** Whether the wrong attributes of an exercise only name it. Any other one, such as a misspelled budget, may change a verdict. */
+const canRun = ({ attributes }: MdxElement, sound: object): boolean =>
+  attributes.every(
+    (one) =>
+      "name" in one &&
+      (one.name in sound ||
+        /^(?:title|formerIds)$/.test(nearest(one.name, Object.keys(exerciseSchema.shape)) ?? "")),
+  );

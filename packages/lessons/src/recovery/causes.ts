@@ -18,6 +18,7 @@ export function withSlips(
   { text, file, slips }: BrokenText,
   others: readonly LessonProblem[],
 ): LessonProblem[] {
+  if (slips.length === 0) return [...others];
   const { toOffset, toPosition } = lineIndex(text);
   const damaged = new Uint8Array(text.length);
   for (const { start, end } of slips) damaged.fill(1, start, end);
@@ -46,7 +47,7 @@ export function findLostNames(
   const fences = text.match(/^[ >]*[`~'´]{2,}.*\b(?:cell|id)\b.*/gm) ?? [];
   const tags = text.match(/\b(?:name|Exercise id)\s*=.*|<(?!Cite|Term|Claim)[A-Z][^<>]*/g) ?? [];
   const names = [...fences, ...tags, ...lost("attributes")]
-    .flatMap((source) => [...source.matchAll(/(?:\b(?:id|name)\s*[=:]?\s*\W?|\{#)([\w-]+)/g)])
+    .flatMap((source) => [...source.matchAll(/(?:\b(?:id|name)[\s=:]*\W?|\{#)([\w-]+)/g)])
     .flatMap(([, name]) => [name!, toKebabCase(name!)]);
   const known = new Set([...cells.map(({ id }) => id), ...inputs.map(({ name }) => name)]);
   const ids = new Set(names.filter((name) => !known.has(name)));

@@ -4,11 +4,14 @@
  */
 import { parseCell } from "@lightcone/notebook";
 import { atStart, openFormula, type Words } from "../diagnostics/markdown-marks.ts";
+import { closes } from "../notebook/fences.ts";
 import { readCells } from "../text/cells.ts";
 import { parseMarkdown } from "../text/tree.ts";
 import { blank, filler, lineIndex, type Slip } from "./slip.ts";
 
-const opening = /^(?:[\s>]|[-+*] |\d+[.)] )*(`{3,}(?=[^`]*$|\s*\w+\s+cell\s)|~{3,})(.*)$/;
+/** The marks of the quotations, lists and footnotes that a line is in. */
+const containers = /^(?:[\s>]|[-+*] |\d+[.)] |\[\^[^\]]+\]:)*/;
+const opening = /^(`{3,}(?=[^`]*$|\s*\w+\s+cell\s)|~{3,})(.*)$/;
 const falseOpening = /^(?:``(?!`)|['´‘’“]{3})(?:\w*\s*|\w+ (?:cell|\w+=)[^`]*)$/;
 const anyClosing = /^\s*[`~'´‘’“]{2,}\s*$/;
 /** The beginning of a heading, an element, a formula, a list, a quotation or a sentence. */
@@ -16,6 +19,7 @@ const prose = /^(?:#+ |<\/?[A-Z]|<\/?div|\$\$|[->] |\p{Lu}[\p{L}'’]*(?:,? [\p{
 
 export function findOpenBlocks(text: string): Slip[] {
   const lines = text.split("\n");
+  const contents = lines.map((line) => line.replace(containers, ""));
   const { toOffset } = lineIndex(text);
   const slips: Slip[] = [];
   const lineStart = (index: number) => toOffset({ line: index + 1, column: 1 });
@@ -54,7 +58,7 @@ export function findOpenBlocks(text: string): Slip[] {
   function guessEnd(first: number): number {
     const end = findLine(
       first + 1,
-      (line, at) => beginsProse(at) || anyClosing.test(line) || opening.test(line),
+      (line, at) => beginsProse(at) || anyClosing.test(line) || opening.test(contents[at]!),
     );
     return anyClosing.test(lines[end] ?? "") && !isBlank(end - 1) && !anyClosing.test(lines[end + 1] ?? "")
       ? end + 1
@@ -76,10 +80,11 @@ export function findOpenBlocks(text: string): Slip[] {
   function readFenced(first: number, marker: string, info: string): number {
     if (marker.startsWith("`") && info.includes("`"))
       return omit(first, guessEnd(first), fenceReports(first, first + 1));
-    const closing = new RegExp(`^[\\s>]*${marker}+\\s*$`);
+    const isQuoted = containers.exec(lines[first]!)![0].includes(">");
+    const isClosing = (at: number) => closes((isQuoted ? contents : lines)[at] ?? "", marker);
     const another = new RegExp(`^${marker}[ \\t]*\\w`);
-    const last = findLine(first + 1, (line) => closing.test(line) || another.test(line));
-    if (!closing.test(lines[last] ?? "")) {
+    const last = findLine(first + 1, (line, at) => isClosing(at) || another.test(line));
+    if (!isClosing(last)) {
       const isEnd = info.trim() === "" && !isBlank(first - 1) && isBlank(first + 1);
       const reports = fenceReports(first, last + 1);
       return isEnd ? omit(guessStart(first), first + 1, reports) : omit(first, guessEnd(first), reports);
@@ -94,10 +99,15 @@ export function findOpenBlocks(text: string): Slip[] {
   }
 
   function readFormula(first: number): number {
-    const last = findLine(first + 1, (line) => line.includes("$$") || opening.test(line));
+    const last = findLine(first + 1, (line, at) => line.includes("$$") || opening.test(contents[at]!));
     const gap = findLine(first + 1, (_, at) => at === last || isBlank(at));
+    const hasProse = findLine(gap, (_, at) => at === last || beginsProse(at)) < last;
+    const nextEnd = findLine(last + 1, (line, at) => line.includes("$$") || isBlank(at));
     const beginsAnother =
-      gap < last && isBlank(last - 1) && !isBlank(last + 1) && lines[last]?.startsWith("$$");
+      isBlank(last - 1) &&
+      !isBlank(last + 1) &&
+      lines[last]?.startsWith("$$") &&
+      (hasProse || !isBlank(nextEnd));
     if (lines[last]?.includes("$$") && !beginsAnother) return last + 1;
     const isEnd = !isBlank(first - 1) && isBlank(first + 1);
     return omit(isEnd ? guessStart(first) : first, gap, reportAt(first, openFormula));
@@ -105,9 +115,10 @@ export function findOpenBlocks(text: string): Slip[] {
 
   function readBlock(first: number): number {
     const line = lines[first]!;
-    const [, marker, info = ""] = opening.exec(line) ?? [];
+    const [, marker, info = ""] = opening.exec(contents[first]!) ?? [];
     if (marker !== undefined) return readFenced(first, marker, info);
-    if (/^\$\$[^$]*$/.test(line)) return readFormula(first);
+    if (/^\$\$[^$]*$/.test(contents[first]!)) return readFormula(first);
+    if (/^export (?:const|function) /.test(line)) return findLine(first, (_, at) => isBlank(at));
     const mark = falseOpening.test(line) && atStart.find(({ pattern }) => pattern.test(`${line}\n`));
     if (mark && isBlank(first - 1)) return omit(first, guessEnd(first), reportAt(first, mark));
     if (!/^\s*(?:\{\s*\/\*|<!--)/.test(line)) return first + 1;

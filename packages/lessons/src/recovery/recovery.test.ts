@@ -62,6 +62,7 @@ describe("independent slips", () => {
   test.each([
     ["title: a: b\nsummary: c: d", ["2:9", "3:11"]],
     ['title: "A $\\Diamond$"\nsumary: B', ["2:12", "3:1"]],
+    ["title: A\n\n## A comment\nsumary: B", ["5:1"]],
     ["title: A\ntitle: B\nsumary: C", ["3:1", "4:1"]],
     ["title: A\nsummary: B\nobjectives: [*read*]", ["1:1"]],
   ])("keep their places in the front matter %j", (yaml, places) => {
@@ -74,7 +75,46 @@ describe("independent slips", () => {
   });
 });
 
+test.each([
+  "$$\na\n\n$$\nwhere a is small.",
+  " $$\na\n$$",
+  "- $$\n  a\n  $$",
+  "A[^a]\n\n[^a]: ```ts\n    {a b}\n    ```",
+  "```md\n> ```ts\n> {a b}\n> ```\n```",
+  "export const wave = `\n~~~~\n`;",
+])("the valid text %j gets no message because of a slip elsewhere", (text) => {
+  expect(read(head + text).messages).toEqual([]);
+  expect(read(`${head}${text}\n\nIn <2 ms.`).messages).toEqual([expect.stringContaining("`<2`")]);
+});
+
+test("a guess about lost names never hides the only error", () => {
+  const text = `${head}Write \`name=mode\`.\n\n${cell("a record=choices", "mode;")}`;
+  expect(read(text).messages).toEqual([expect.stringContaining("depends on no input")]);
+});
+
+test("an author's own component is no misspelled exercise", () => {
+  const text = `${head}export const Exercises = () => <b />;\n\n<Exercises />`;
+  expect(read(text, { files }).messages).toEqual([expect.stringContaining("no exercise for the folder")]);
+});
+
+test("a huge front matter without an end is not parsed", () => {
+  const keys = Array.from({ length: 200 }, (_, index) => `key${index}: 1\n`).join("");
+  expect(read(`---\ntitle: A\n${keys}`).messages).toEqual(["1:1 the front matter is not closed"]);
+});
+
 describe("the sound parts of a broken lesson", () => {
+  test.each([
+    ["", 1],
+    ['titel="Vote"', 1],
+    ['title="Vote" formerIds="poll"', 1],
+    ['title="Vote" budgt={5}', 0],
+    ['title="Vote" seed={1 + 1}', 0],
+    ['title="Vote" forbids="vote"', 0],
+  ])("have an exercise with %j only if its verdicts are certain", (attributes, count) => {
+    const { partial } = read(head + task.replace('title="Vote"', attributes), { files });
+    expect(partial?.exercises).toHaveLength(count);
+  });
+
   test("have its code at its true lines, and nothing to make a page of", () => {
     const text = `${head.replace("Clocks", "A: b")}In <20 ms.\n\n${cell("sum", "vote <2;")}${task}`;
     expect(read(text, { files: { ...files, "exercises/vote/hints.md": "A **hint." } }).partial).toMatchObject(

@@ -70,7 +70,7 @@ export function splitFrontMatter(text: string, file: string): Split {
   const split = end < 0 ? null : splitAt(lines, start + 1, end, file);
   if (split?.frontMatter) return split;
   // If the front matter lacks its end, a rule in the text may seem to be that end.
-  const hasProse = /\n\n(?:## |\p{Lu}[^:\n]*\n\n?$|\p{Lu}[^:\n]*\n\n)/u.test(
+  const hasProse = /\n\n(?:## .*\n(?![a-z]\w*:)|\p{Lu}[^:\n]*\n(?:\n|$))/u.test(
     `${lines.slice(start + 1, end).join("\n")}\n`,
   );
   if (split !== null && !hasProse) return split;
@@ -83,10 +83,15 @@ export function splitFrontMatter(text: string, file: string): Split {
   );
   const found = isOpen ? unclosed(lines.slice(0, last + 2), start) : unopened(lines, start);
   const problem = { file, ...found };
-  if (found === absent || first < 0)
+  if (found === absent || first < 0 || isLong(lines.slice(first, last)))
     return { frontMatter: null, problems: [problem], rest: found === absent ? text : "", body: "" };
   const isFenced = /^[`~]{3}/.test(lines[start]!);
-  const guess = splitAt(isFenced ? text.replace(/[`~]{3,}\s*$/, "").split("\n") : lines, first, last, file);
+  const guess = splitAt(
+    isFenced ? text.replace(/(?<=\n)[`~]{3,}\s*$/, "").split("\n") : lines,
+    first,
+    last,
+    file,
+  );
   return { ...guess, frontMatter: null, problems: [problem, ...guess.problems] };
 }
 
@@ -108,7 +113,7 @@ function splitAt(lines: readonly string[], first: number, end: number, file: str
 }
 
 /** Reading key by key takes quadratic time, and the front matter of a notebook may come from a stranger. */
-const maxLines = 100;
+const isLong = (lines: readonly string[]) => lines.length > 100 || lines.join("").length > 5_000;
 
 /** A key whose YAML is wrong is reported and left out, so that the schema still checks the others. */
 function readKeys(lines: readonly string[], linesBefore: number, file: string): Omit<Split, "rest" | "body"> {
@@ -123,9 +128,9 @@ function readKeys(lines: readonly string[], linesBefore: number, file: string): 
   if (problems.length === 0) {
     const reading = readDocument<FrontMatter>(written, wholeSchema, source);
     if (reading.ok) return { frontMatter: reading.value, problems };
-    if (lines.length > maxLines) return { frontMatter: null, problems: reading.problems };
+    if (isLong(lines)) return { frontMatter: null, problems: reading.problems };
   }
-  if ((lines.length > maxLines || /^<{7}/m.test(written)) && problems.length > 0)
+  if ((isLong(lines) || /^<{7}/m.test(written)) && problems.length > 0)
     return { frontMatter: null, problems };
 
   const { sound, omitted } = omitBrokenEntries(written, source, problems);

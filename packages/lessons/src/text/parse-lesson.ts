@@ -205,8 +205,7 @@ function readMdx(parsed: ParsedText, source: LessonSource): LessonReading {
   const head = frontMatter ?? { ...emptyHead, ...parsed.soundKeys };
   const { formerAnchors, notebook: isNotebook = false } = head;
   const hasAllCells = inFences.length === 0 && !broken.slips.some(({ loses }) => loses === "cell");
-  const lost = findLostNames(broken, { cells, inputs });
-  const mayBeCell = (id: string) => !hasAllCells && lost.mayBeCell(id);
+  const mayBeCell = hasAllCells ? () => false : findLostNames(broken, { cells, inputs }).mayBeCell;
   const inText = prepareFile(tree, { text: rest, file, elements, isNotebook });
   const shared = insertSharedParts(tree, rest, source);
   const written = readHeadings(tree);
@@ -267,9 +266,10 @@ function readMdx(parsed: ParsedText, source: LessonSource): LessonReading {
     body: shared.body.slice(rest.length - body.length),
     tree,
   };
-  if (frontMatter === null || parsed.recovery || errors.length > 0 || choiceProblems(lesson).length > 0) {
+  const inChoices = choiceProblems(errors.length > 0 ? soundParts(lesson, errors, broken, files) : lesson);
+  if (frontMatter === null || parsed.recovery || errors.length > 0 || inChoices.length > 0) {
+    const lost = findLostNames(broken, { cells, inputs });
     const causes = withoutLostUses(errors, { tree, file }, { ...lost, mayBeCell });
-    const inChoices = choiceProblems(soundParts(lesson, errors, broken, files));
     const partial = soundParts(lesson, [...errors, ...inChoices], broken, files);
     return { ok: false, problems: [...(causes.length > 0 ? causes : errors), ...inChoices], partial };
   }
