@@ -145,7 +145,7 @@ function sparedLines(spared: Outcome["spared"], corrections: string): string[] {
   return [
     ...[...spared].map(([name, used]) =>
       used === null
-        ? `${name}: it is out of date, so do not upload it.`
+        ? `${name}: there is no new version, because this run has nothing to upload.`
         : `${name}: today's version is ${used}.`,
     ),
     `Put your own marks and comments into ${corrections}, which every run applies. Then delete the old file.`,

@@ -59,7 +59,7 @@ export async function openGradebook(
   const origin = mayBeUpload ? await findOrigin(path, await readFile(path)) : "unknown";
   if (origin === "unknown") return readDownload(file, request, cwd);
   if (origin === "ours" && (await statOf(resolve(cwd, original)))) {
-    const notice = `${file} is an earlier upload, so ${original} was read instead.`;
+    const notice = `${file} is an earlier upload, so ${original} was read instead. No marks are carried over from that upload.`;
     return { ...(await readDownload(original, request, cwd)), notice };
   }
   // Up to release 1.2.0, an upload was a whole table.

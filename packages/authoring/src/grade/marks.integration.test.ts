@@ -65,10 +65,10 @@ test("a Canvas download becomes rows, marks, a gradebook and feedback", async ()
     Not matched with a row of the gradebook:
       guest (9), mark 10: no row has this id.
 
-    No mark, because none of their files could be judged:
+    No new mark, because none of their files could be judged:
       Davis (4)
 
-    No mark, because no file was found:
+    No new mark, because no file was found:
       Evans (5)
 
     Late, with no points deducted:
@@ -193,7 +193,7 @@ test(
   async () => {
     write({
       "sheet.csv":
-        "Identifier,Status,Grade,Maximum grade,Grade can be changed\nParticipant 1,Submitted,,100.00,Yes\n",
+        "Identifier,Status,Grade,Maximum grade,Grade can be changed,Last modified (grade)\nParticipant 1,Submitted,,100.00,Yes,-\n",
     });
     for (const id of [1, 2, 3])
       write({
@@ -202,8 +202,10 @@ test(
         }),
       });
     const { status, text } = await grade("moodle --gradebook sheet.csv --column Grade --out moodle.csv");
-    expect([status, read("sheet-graded.csv")]).toEqual([2, "Identifier,Grade\nParticipant 1,100\n"]);
-    expect(text).toContain('Moodle refuses an upload without the column "Last modified (grade)"');
+    expect([status, read("sheet-graded.csv")]).toEqual([
+      2,
+      "Identifier,Grade,Last modified (grade)\nParticipant 1,100,-\n",
+    ]);
     expect(text).toMatch(/9 "passes"\..*scaled to the column's 100 points.*Participant \(3\), mark 100/s);
     expect(read("moodle.csv")).not.toContain("Typed");
   },

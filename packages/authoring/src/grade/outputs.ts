@@ -102,11 +102,12 @@ export function openOutputs(cwd: string): Outputs {
         const version = name.slice(0, -basename(name).length) + entry.name;
         if (!entry.isFile() || !isVersion || version === current) continue;
         const path = join(folder, entry.name);
-        if (hashes.get(entry.name) === hashOf(await readFile(path))) {
+        const content = await readFile(path);
+        if (hashes.get(entry.name) === hashOf(content)) {
           await rm(path);
           hashes.delete(entry.name);
           removed.push(version);
-        } else if (current === null) spared.set(version, null);
+        } else if (current === null && version === name && content.length > 0) spared.set(name, null);
       }
       return removed;
     },

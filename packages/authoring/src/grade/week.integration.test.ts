@@ -195,7 +195,10 @@ test("a locked mark is listed with its feedback page, and only a kept edit chang
     ),
   });
   write("locked/a-graded.csv", "by hand");
-  expect(await grade()).toEqual({ status: 2, text: expect.stringContaining("so do not upload it") });
+  expect(await grade()).toEqual({
+    status: 2,
+    text: expect.stringContaining("a-graded.csv: there is no new version"),
+  });
 });
 
 test("groups and students are named as in the worksheet, and corrections take a folder's name too", async () => {

@@ -21,6 +21,7 @@ export function applyCorrections(
 ): Corrected {
   const marks = [...given];
   const placesOf = finderOf(given);
+  const membersOf = groupBy([...given.keys()], (place) => given[place]!.group);
   const added = new Map<string, number>();
   const skipped: string[] = [];
 
@@ -51,8 +52,9 @@ export function applyCorrections(
     // A group, or a namesake in Brightspace, has no row of its own. Its mark has now found one.
     if (source !== null && mark.row !== undefined) marks[source] = { ...shared!, whyUnmatched: undefined };
     const after = total === null ? null : Math.max(0, sumOfPoints([total, change ?? 0]));
-    for (const [index, each] of marks.entries()) {
-      if (index !== place && !(mark.isGroup && each.group === mark.student)) continue;
+    const members = mark.isGroup ? (membersOf.get(mark.student) ?? []) : [];
+    for (const index of [place, ...members]) {
+      const each = marks[index]!;
       const { before = each.points, comments = [], notes = [] } = each.corrected ?? {};
       marks[index] = {
         ...each,

@@ -60,7 +60,8 @@ export function withFeedback(
   const outside = paragraphsOf(text.replace(ownPart(opening), "\n"));
   const [first = "", ...others] = edited.length === 0 ? lines : isMerged ? merge(lines, inside, t) : inside;
   const all = [...outside, `${opening} ${first}`, ...others, `${closing}ref. ${checksum})`];
-  return { html: all.map((line) => `<p>${asHtml(line, cell)}</p>`).join(""), isMerged };
+  const encodable = new Set(cell);
+  return { html: all.map((line) => `<p>${asHtml(line, encodable)}</p>`).join(""), isMerged };
 }
 
 /** Whether both comments got the same passage from us, whatever a tutor has done to them since. */
@@ -130,10 +131,10 @@ const checksumOf = (text: string) =>
  * Only ASCII and the characters of the old cell are sure to fit the file's encoding. Some spreadsheets begin a cell after a
  * semicolon, so no formula may follow one. PHP's reader of CSV takes a backslash before a quote for an escape.
  */
-const asHtml = (text: string, cell: string) =>
+const asHtml = (text: string, encodable: ReadonlySet<string>) =>
   text
     .replace(/[&<>\t\\]/g, entityOf)
-    .replace(/[^ -~]/gu, (character) => (cell.includes(character) ? character : entityOf(character)))
+    .replace(/[^ -~]/gu, (character) => (encodable.has(character) ? character : entityOf(character)))
     .replace(/(?<=;)([\s"]*[=+\-@])+/g, (signs) => signs.replace(/\S/g, entityOf));
 
 const entityOf = (character: string) => `&#${character.codePointAt(0)};`;

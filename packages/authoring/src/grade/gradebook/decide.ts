@@ -17,6 +17,7 @@ export type MarkOutcome =
   | "locked"
   | "maybeLocked"
   | "aboveMaximum"
+  | "reservedTitle"
   | "unreadableTime";
 
 export type Decision = {
@@ -55,7 +56,7 @@ export function decideRows(
     if (isWithheld({ row, mark, outcome })) return { row, mark, outcome };
     const comment = planComment(book.commentFor(row), commentOn(each), mark, t);
     const decision = { row, mark, outcome, comment };
-    const obstacle = isUploaded(decision) ? findObstacle(row) : null;
+    const obstacle = isUploaded(decision) ? findObstacle(book, row) : null;
     return obstacle === null ? decision : { row, mark, outcome: obstacle };
   });
   return decisions.sort((a, b) => a.row.row - b.row.row);
@@ -101,8 +102,12 @@ function compareMark(book: Gradebook, row: Enrolled, mark: number): MarkOutcome 
   return present === mark ? "unchanged" : change;
 }
 
+/** Canvas takes a column for one of its totals if these words are anywhere in the title. */
+export const reservedTitle = /(Current|Final) (Score|Points|Grade)|Override (Score|Grade)/;
+
 /** Moodle takes the comment of a locked mark, and a guessed time could let the row overwrite a later change. */
-function findObstacle({ isLocked, gradedAt }: Enrolled): MarkOutcome | null {
+function findObstacle(book: Gradebook, { isLocked, gradedAt }: Enrolled): MarkOutcome | null {
+  if (book.platform === "Canvas" && reservedTitle.test(book.column)) return "reservedTitle";
   if (isLocked) return "locked";
   if (isLocked === null) return "maybeLocked";
   return gradedAt === null ? "unreadableTime" : null;

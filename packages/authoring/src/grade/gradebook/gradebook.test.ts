@@ -86,6 +86,17 @@ describe("Canvas", () => {
     ).toEqual(["new"]);
   });
 
+  test("a title that Canvas takes for a total gets no upload", () => {
+    const table = ["Student,ID,Section,Lab Final Points (8)", "Ada,1,A,"];
+    expect(fills(table, "Lab Final Points", { ada_1_9_r: 5 }).outcomes).toEqual(["reservedTitle"]);
+  });
+
+  test("no name sets the points of the assignment", () => {
+    const titles = "Student,ID,Section,HW (8)";
+    const upload = [titles, "points possible,1,A,5"];
+    expect(fills([titles, "Points Possible,1,A,"], "HW", { p_1_9_r: 5 }, upload).outcomes).toEqual(["new"]);
+  });
+
   test("the number of another platform matches no row", () => {
     expect(
       fills([header, "Ada,1,,,A,,,"], "HW", { Ada_1_assignsubmission_file_r: 1 }).unmatched,
@@ -130,26 +141,26 @@ describe("Moodle", () => {
 
   test.each(["Not marked", "In review", "Released"])("a marking workflow adds a column, with %j", (state) => {
     const table = [
-      "Identifier,Full name,Status,Grade,Maximum grade,Marking workflow state,Grade can be changed",
-      `Participant 503,Bo Li,Submitted,,10.00,${state},Yes`,
+      "Identifier,Full name,Status,Grade,Maximum grade,Marking workflow state,Grade can be changed,Last modified (grade)",
+      `Participant 503,Bo Li,Submitted,,10.00,${state},Yes,-`,
     ];
     expect(
       fills(table, "Grade", { "Bo Li_503_assignsubmission_file/r": 2.5 }, [
-        "Identifier,Full name,Grade",
-        "Participant 503,Bo Li,2.5",
+        "Identifier,Full name,Grade,Last modified (grade)",
+        "Participant 503,Bo Li,2.5,-",
       ]).outcomes,
     ).toEqual(["new"]);
   });
 
   test("anonymous marking matches the participant's number", () => {
     const table = [
-      "Identifier,Status,Grade,Maximum grade,Grade can be changed",
-      '"Participant 503",Submitted,,10.00,Yes',
+      "Identifier,Status,Grade,Maximum grade,Grade can be changed,Last modified (grade)",
+      '"Participant 503",Submitted,,10.00,Yes,-',
     ];
     expect(
       fills(table, "Grade", { "Participant_503_assignsubmission_file/r": 2.5 }, [
-        "Identifier,Grade",
-        '"Participant 503",2.5',
+        "Identifier,Grade,Last modified (grade)",
+        '"Participant 503",2.5,-',
       ]).outcomes,
     ).toEqual(["new"]);
     expect(() => fills(table, "Maximum grade", {})).toThrow('Write one of "Grade".');
@@ -164,12 +175,12 @@ test.each([
   ["5000.000", "2500.000", "2500"],
 ])("half of Moodle's maximum %s equals the mark %s", (maximum, before, after) => {
   const table = [
-    "Identifier,Status,Grade,Maximum grade,Grade can be changed",
-    `Participant 3,Submitted,"${before}","${maximum}",Yes`,
-    `Participant 4,Submitted,"","${maximum}",Yes`,
+    "Identifier,Status,Grade,Maximum grade,Grade can be changed,Last modified (grade)",
+    `Participant 3,Submitted,"${before}","${maximum}",Yes,-`,
+    `Participant 4,Submitted,"","${maximum}",Yes,-`,
   ];
   const points = { "Participant_3_assignsubmission_file/r": 5, "Participant_4_assignsubmission_file/r": 5 };
-  const upload = ["Identifier,Grade", `Participant 4,"${after}"`];
+  const upload = ["Identifier,Grade,Last modified (grade)", `Participant 4,"${after}",-`];
   expect(fills(table, "Grade", points, upload).outcomes).toEqual(["unchanged", "new"]);
 });
 

@@ -1,7 +1,7 @@
 /** Where the table of each platform has its students, its columns for marks, and their possible points. */
 import { minuteIn } from "../submissions/dates.ts";
 import type { Platform } from "../submissions/platforms.ts";
-import { lockReader } from "./moodle-locks.ts";
+import { readLocks } from "./moodle-locks.ts";
 import { findStatusColumn, readStatus, type Status } from "./moodle-status.ts";
 
 type Row = readonly string[];
@@ -14,7 +14,7 @@ export type Listed = {
   /** The cells that may name the student's group. The folders of the download show which one does. */
   readonly groups?: readonly string[];
   readonly status?: Status;
-  /** When Moodle's mark was last changed, like `2026-12-01 09:30`. Empty for never, and null if the time is unreadable. */
+  /** When Moodle's mark was last changed, like `2026-12-01 09:30`. Empty for never, and null if the time is missing or unreadable. */
   readonly gradedAt?: string | null | undefined;
   /** Whether Moodle refuses a new mark. Null if that is unclear. */
   readonly isLocked?: boolean | null;
@@ -26,6 +26,8 @@ export type Layout = {
   readonly copiedColumns: readonly number[];
   /** The column with the time of the last grading, which only Moodle has. */
   readonly gradingTimeAt?: number | undefined;
+  /** An unknown word that is taken to say that Moodle's marks can be changed. */
+  readonly assumedYes?: string | undefined;
   /** The column for comments that students read, if there is one. */
   readonly commentsAt?: number | undefined;
   /** The student in a row. Null for another kind of row. */
@@ -94,7 +96,7 @@ function moodle(header: Row, rows: readonly Row[]): Layout | null {
   const [submittedAt = -1] = timesAt;
   const lockAt =
     submittedAt > 0 ? submittedAt - 1 : maximumAt + (isWorkflowState(first, maximumAt + 1) ? 2 : 1);
-  const readLock = lockReader(columns[lockAt]?.slice(1) ?? []);
+  const { isLocked, assumedYes } = readLocks(columns[lockAt]?.slice(1) ?? []);
   const mayHaveMarker = submittedAt === maximumAt + 3;
   const groupsFrom = Math.max(2, statusAt + 1, gradeAt - (mayHaveMarker ? 2 : 1));
   const commentsAt = timesAt.length > 1 ? timesAt.at(-1)! + 1 : indexOf(header, "feedback comments");
@@ -102,6 +104,7 @@ function moodle(header: Row, rows: readonly Row[]): Layout | null {
     platform: "Moodle",
     copiedColumns: statusAt === 1 || gradeAt === 1 ? [0] : [0, 1],
     gradingTimeAt,
+    assumedYes,
     commentsAt: header[commentsAt] ? commentsAt : undefined,
     studentIn(row) {
       const [, word, id] = identifier.exec(row[0]!) ?? [];
@@ -111,8 +114,8 @@ function moodle(header: Row, rows: readonly Row[]): Layout | null {
         id,
         name,
         keys: [row[1] ?? "", word].map((each) => `${id} ${nameParts(each).join(" ")}`),
-        gradedAt: gradingTimeAt === undefined ? undefined : readGradingTime(row[gradingTimeAt] ?? ""),
-        isLocked: readLock(row[lockAt] ?? ""),
+        gradedAt: gradingTimeAt === undefined ? null : readGradingTime(row[gradingTimeAt] ?? ""),
+        isLocked: isLocked(row[lockAt] ?? ""),
         groups: row.slice(groupsFrom, gradeAt),
         ...(statusAt > 0 && {
           status: readStatus(row[statusAt]!, row[submittedAt] ?? "", gradeAt - statusAt > 3),

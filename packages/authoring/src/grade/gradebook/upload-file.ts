@@ -27,18 +27,14 @@ export function formatUpload(
     if (column === markAt) return outcome === "new" ? formatMark(mark!, row).replace(".", decimalSign) : "";
     // Moodle skips a row if its own record is newer than this time, which it cannot read in a translated form.
     if (column === layout.gradingTimeAt) return row.gradedAt || "-";
-    if (column === commentsAt && comment) return comment.html;
     const text = sheet.exactText(row.row, column);
-    // Students may choose their names, which no importer needs. An id must stay as it is, and cannot call a function.
-    return column === commentsAt || /^[\p{L}\p{N}_.@+-]*$/u.test(text) ? text : escapeFormulas(text);
+    return column === commentsAt ? (comment?.html ?? text) : escapeName(text, platform);
   }
 
   function formatLine(row: number, textAt: (column: number) => string): string {
     const cells = columns.map((column) => {
       // Canvas looks for the delimiter in the first lines, without regard to quoted line breaks.
-      const line = textAt(column).replace(/[\r\n]+/g, " ");
-      // In PHP, a backslash at the end of a name would escape the closing quote.
-      const text = platform === "Moodle" ? line.replaceAll("\\", "/") : line;
+      const text = textAt(column).replace(/[\r\n]+/g, " ");
       const needsQuotes =
         quotesAll || sheet.isQuoted(row, column) || text.includes(delimiter) || /[";]/.test(text);
       return needsQuotes ? `"${text.replaceAll('"', '""')}"` : text;
@@ -50,6 +46,16 @@ export function formatUpload(
   const lines = changes.map((change) => formatLine(change.row.row, (column) => cellText(change, column)));
   const table = header + lines.join("");
   return platform === "Canvas" ? Buffer.from(table) : sheet.encode(table); // Canvas reads only UTF-8
+}
+
+/** Students may choose their names, which no importer needs. An id must stay as it is, and cannot call a function. */
+function escapeName(text: string, platform: Platform): string {
+  if (/^[\p{L}\p{N}_.@+-]*$/u.test(text)) return text;
+  const name = escapeFormulas(text);
+  // In PHP, a backslash at the end would escape the closing quote.
+  if (platform === "Moodle") return name.replaceAll("\\", "/");
+  // In Canvas, a row with these words sets the assignment's points.
+  return name.replace(/Points\s+Possible/g, "points possible");
 }
 
 /**

@@ -2,7 +2,14 @@
 import type { Mark } from "../marks.ts";
 import { fullName } from "../submissions/owners.ts";
 import { earlierMark } from "./comments.ts";
-import { isUploaded, needsCommentColumn, scaleMark, type Decision, type MarkOutcome } from "./decide.ts";
+import {
+  isUploaded,
+  needsCommentColumn,
+  reservedTitle,
+  scaleMark,
+  type Decision,
+  type MarkOutcome,
+} from "./decide.ts";
 import type { Gradebook } from "./gradebook.ts";
 import { isNumber } from "./layouts.ts";
 
@@ -16,8 +23,15 @@ export function listDecisions(book: Gradebook, decisions: readonly Decision[]): 
   const byOutcome: Record<MarkOutcome, [heading: string, list: (group: Decision[]) => string[]]> = {
     locked: ["Left out, because Moodle does not allow this mark to be changed", listMarks],
     maybeLocked: [`Left out, because it is unclear which marks are locked; ${inEnglish}`, listMarks],
-    unreadableTime: [`Left out, because the time of the last grading is unreadable; ${inEnglish}`, listMarks],
+    unreadableTime: [
+      `Left out, because the time of the last grading is missing or unreadable; ${inEnglish}`,
+      listMarks,
+    ],
     aboveMaximum: [`Left out, because Moodle takes no mark above ${book.possible}`, listMarks],
+    reservedTitle: [
+      `Left out, because Canvas imports no column with "${reservedTitle.exec(book.column)?.[0]}" in its title; rename the assignment, and export again`,
+      listMarks,
+    ],
     hasText: [
       "Left out, because the gradebook has a text in place of the mark",
       (group) => group.map(({ row, mark }) => `${fullName(row)} keeps "${row.cell}" instead of ${mark}.`),
@@ -30,9 +44,9 @@ export function listDecisions(book: Gradebook, decisions: readonly Decision[]): 
             `${fullName(row)} keeps ${row.cell} instead of ${mark}. The earlier mark was ${earlierMark(book.commentFor(row) ?? "")}.`,
         ),
     ],
-    unclearOwner: ["No mark, because it is unclear whether a file is theirs", listNames],
-    notJudged: ["No mark, because none of their files could be judged", listNames],
-    noFile: ["No mark, because no file was found", listNames],
+    unclearOwner: ["No new mark, because it is unclear whether a file is theirs", listNames],
+    notJudged: ["No new mark, because none of their files could be judged", listNames],
+    noFile: ["No new mark, because no file was found", listNames],
     unchanged: ["The gradebook already has the right mark", listNames],
     new: [
       "The upload replaces an earlier mark",

@@ -38,8 +38,8 @@ function download(rows, maximum = "100,00") {
 }
 
 /** Gives each row its points out of 100, or null for no file. */
-async function grade(points, { writesComments = false, file = "a.csv" } = {}) {
-  const opened = await openGradebook({ gradebook: { file, writesComments } }, folder);
+async function grade(points, { writesComments = false, file = "a.csv", column } = {}) {
+  const opened = await openGradebook({ gradebook: { file, column, writesComments } }, folder);
   const { book } = opened;
   const marks = book.students.map((row, at) => ({ row, points: points[at], isAbsent: points[at] === null }));
   const planned = decideRows(book, marks, 100, (mark) =>
@@ -71,10 +71,10 @@ test("the summary counts the marks in the file, and names every other student", 
     The marks are in the column "Grade".
     Your Moodle profile must have had the server's time zone at the download, or Moodle may skip marks or overwrite newer ones.
     Left out, because Moodle does not allow this mark to be changed: Student (4), mark 50
-    Left out, because the time of the last grading is unreadable; switch Moodle to English, and download both files again: Student (5), mark 50
+    Left out, because the time of the last grading is missing or unreadable; switch Moodle to English, and download both files again: Student (5), mark 50
     Left out, because Moodle takes no mark above 100: Student (6), mark 110
     Left out, because somebody has changed the mark in Moodle; to replace it, empty its cell in the worksheet: Student (8) keeps 70,00 instead of 50. The earlier mark was 40.
-    No mark, because no file was found: Student (7)
+    No new mark, because no file was found: Student (7)
     The gradebook already has the right mark: Student (3)
     The upload replaces an earlier mark: Student (2): 50 instead of 10,00"
   `);
@@ -87,6 +87,8 @@ test.each([
   ["Ja", "Nein"],
   ["Oui", "Non"],
   ["Ano", "Ne"],
+  ["Po", "Jo"],
+  ["Jo", "Nee"],
   ["Ναι", "Όχι"],
   ["はい", "いいえ"],
 ])("%s allows a change, and %s keeps out both mark and comment", async (yes, no) => {
@@ -100,6 +102,22 @@ test("unknown words for yes and no are not guessed", async () => {
   expect((await grade([5, 5])).text).toMatch(
     /nothing to upload.*unclear which marks are locked.*\(1\).*\(2\)/s,
   );
+});
+
+test("an unknown word in all rows is taken for yes, with a warning", async () => {
+  download([{ canChange: "Haa" }, { canChange: "Haa" }]);
+  expect((await grade([5, 5])).text).toMatch(/has 2 marks.*"Haa" in a.csv is taken to mean yes/s);
+});
+
+test("a worksheet without times gives no upload, which Moodle would refuse", async () => {
+  write("a.csv", "Id,Name,Status,Grade,Maximum,Can be changed\nP1,Student,Enviado,,100,Yes");
+  expect((await grade([5])).text).toMatch(/nothing to upload.*is missing.*Student \(1\), mark 5/s);
+});
+
+test("one table of Canvas serves two assignments without a reminder", async () => {
+  write("a.csv", "Student,ID,Section,One (7),Two (8)\nStudent,1,A,,");
+  await grade([5], { column: "One" });
+  expect((await grade([6], { column: "Two" })).text).not.toContain("If you have uploaded");
 });
 
 test("a zero differs from the empty mark that a tutor has saved", async () => {
@@ -164,7 +182,7 @@ describe("after an earlier upload", () => {
 
   test("a run without changes removes it", async () => {
     download([{ mark: "5,00", time: morning }]);
-    expect((await grade([5])).text).toMatch(/nothing to upload.*\nThe earlier a-graded.csv .* was removed/);
+    expect((await grade([5])).text).toMatch(/nothing to upload.*\nThe earlier a-graded.csv was removed/);
     expect(uploads()).toEqual([]);
   });
 
@@ -174,6 +192,13 @@ describe("after an earlier upload", () => {
     expect(uploads()).toHaveLength(2);
     download([{ mark: "5,00", time: morning }]);
     expect((await grade([5])).spared).toEqual([["a-graded.csv", null]]);
+    expect(uploads().map(read)).toEqual(["by hand"]);
+  });
+
+  test("a person's file with a similar name stays, and is no fault", async () => {
+    write("a-graded-new.csv", "by hand");
+    download([{ mark: "5,00", time: morning }]);
+    expect((await grade([5])).spared).toEqual([]);
     expect(uploads().map(read)).toEqual(["by hand"]);
   });
 

@@ -21,6 +21,7 @@ export async function writeUpload(
   { assignment, possible, outputs, say }: Options,
 ): Promise<Decision[]> {
   const { book, request, file } = download;
+  const { commentsAt, assumedYes } = book.source.layout;
   const name = uploadName(request.file);
   const keyOf = ({ row }: Decision) => `${assignment} ${row.id}`;
   const times = decisions.flatMap((each) =>
@@ -33,23 +34,25 @@ export async function writeUpload(
 
   if (download.notice) say(download.notice);
   const bytes = formatUpload(book, decisions);
-  const isRevised = await outputs.recordUpload(name, download.bytes, bytes ?? "");
+  // One download may serve several assignments.
+  const source = Buffer.concat([Buffer.from(book.column), download.bytes]);
+  const isRevised = await outputs.recordUpload(name, source, bytes ?? "");
   const written = bytes && (await outputs.write(name, bytes));
   if (written === null) say(`There is nothing to upload to ${book.platform}.`);
   else say(`${written} has ${describeChanges(book, effective, possible)}.`);
   for (const removed of await outputs.removeVersions(name, written))
-    say(`The earlier ${removed} is out of date, and was removed.`);
+    say(`The earlier ${removed} was removed, so that nobody uploads it by mistake.`);
   if (written !== null && request.column === undefined) say(`The marks are in the column "${book.column}".`);
-  if (written !== null && request.writesComments && book.source.layout.commentsAt === undefined)
+  if (written !== null && request.writesComments && commentsAt === undefined)
     say(`It has no comments, because only Moodle's worksheet takes them, in its column "Feedback comments".`);
   if (effective.some((each) => isUploaded(each) && each.row.gradedAt))
     say(
       "Your Moodle profile must have had the server's time zone at the download, or Moodle may skip marks or overwrite newer ones.",
     );
 
-  if (book.platform === "Moodle" && book.source.layout.gradingTimeAt === undefined)
+  if (written !== null && assumedYes !== undefined)
     say(
-      `Warning: Moodle refuses an upload without the column "Last modified (grade)", which ${file} lacks. Download a new worksheet, and grade again.`,
+      `Warning: "${assumedYes}" in ${file} is taken to mean yes. If it means no, all marks are locked, so do not upload.`,
     );
   if (outdated.size > 0)
     say(
