@@ -237,7 +237,7 @@ function openReader(
           ...bundle.problems.filter((added) => !problems.some((known) => isErrorAt(known, added))),
         );
     }
-    return withProblems(value, problems);
+    return reading.ok ? withProblems(value, problems) : { ok: false, problems, partial: value };
   }
 
   async function loadLinkedLab(path: string): Promise<Loaded<Lab>> {
