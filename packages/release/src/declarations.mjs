@@ -109,7 +109,7 @@ function compile({ sources, modules, draft, options }) {
     emitDeclarationOnly: true,
     declaration: true,
     noCheck: true, // the target `typecheck` has checked them
-        singleThreaded: true, // a parallel run can omit a file without an error
+    singleThreaded: true, // a parallel run can omit a file without an error
     stripInternal: true,
 
     allowJs: true,
