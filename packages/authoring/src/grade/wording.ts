@@ -1,4 +1,4 @@
-import { feedbackMessages, translator, type Translator } from "@lightcone/base";
+import { feedbackMessages, numberIn, translator, type Translator } from "@lightcone/base";
 
 /** Students read their feedback in the language of the course. */
 export type Wording = Translator<typeof feedbackMessages>;
@@ -8,6 +8,10 @@ export const inEnglish: Wording = translator(feedbackMessages);
 
 /** The first words of a comment, by which a later run recognizes it. */
 export const openingIn = (t: Wording): string => t("opening");
+
+/** For example, "Bewertung 56,25". */
+export const labelMark = (mark: number, t: Wording): string =>
+  `${t("markLabel")} ${numberIn(t.mark("markLabel").lang, mark, false)}`;
 
 /** Every text that the message `opening` has had in our languages. Gradebooks contain them, so add to the list but remove none. */
 export const ourOpenings = ["Automatic feedback:", "Automatische Rückmeldung:", "Comentarios automáticos:"];

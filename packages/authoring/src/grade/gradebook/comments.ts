@@ -2,10 +2,10 @@
  * The feedback in a cell of Moodle's worksheet, which tutors write into as well. Moodle imports the cell as HTML, but exports it
  * without tags. So words delimit our part, and a checksum of its text shows whether somebody has edited it.
  */
-import { numberIn } from "@lightcone/base";
+
 import { createHash } from "node:crypto";
 import { decodeEntities } from "../../exam/content.ts";
-import { inEnglish, openingIn, ourOpenings, unjudgedCauses, type Wording } from "../wording.ts";
+import { inEnglish, labelMark, openingIn, ourOpenings, unjudgedCauses, type Wording } from "../wording.ts";
 
 /** The last line up to "ref.". The mark may have any label or none, and either decimal sign. */
 const anyClosing = String.raw`\((?:(?:[^()]*\s)?(?<mark>\d+(?:[.,]\d+)?), )?`;
@@ -32,8 +32,7 @@ const parseMark = (text: string | undefined) => (text === undefined ? null : Num
 function formatClosing(mark: number | null, t: Wording): string {
   if (mark === null) return "(";
   // Later runs find the line by its parentheses.
-  const label = t("markLabel").replace(/[()]/g, "");
-  return `(${label} ${numberIn(t.mark("markLabel").lang, mark, false)}, `;
+  return `(${labelMark(mark, t).replace(/[()]/g, "")}, `;
 }
 
 /** The cell with these lines instead of those of an earlier run. `isMerged` says that they have changed among a tutor's edits. */
