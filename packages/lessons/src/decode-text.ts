@@ -27,6 +27,14 @@ export function decodeText(bytes: Uint8Array, file: string): Loaded<string> {
   }
 }
 
+/** @internal The likeliest text of a file that `decodeText` refuses. It serves only to find more mistakes. */
+export function guessText(bytes: Uint8Array): string {
+  const encoding = encodingOf(bytes);
+  const text = new TextDecoder(encoding).decode(bytes);
+  const isForeign = encoding === "utf-8" && text.includes(replacement) && foreignByte(bytes) !== null;
+  return (isForeign ? Array.from(bytes, (byte) => windows1252[byte]).join("") : text).replace(/\r\n?/g, "\n");
+}
+
 /**
  * On some keyboards, a space directly after `#` or `-` becomes a no-break space, which looks the same. Markdown and YAML would not
  * see a heading, an item or a key there.

@@ -65,7 +65,7 @@ export type { PartPicture } from "./theme/part-pictures.ts";
 export { passiveSvg } from "./files/passive-svg.ts";
 export { gap, passagesOf, type Passage } from "./text/passages.ts";
 export { type Loaded, readablePart, readingProblems } from "./diagnostics/problem.ts";
-export { isGuessed } from "./course/gaps.ts";
+export { isGuessed, isStandIn } from "./course/gaps.ts";
 export type { References } from "./course/references.ts";
 export { readRecording, recordingsFolder, recordingVersion } from "./course/recordings.ts";
 export type { TextElement } from "./text/element-names.ts";
@@ -188,23 +188,19 @@ function openReader(
     const lesson = await readText(folder, path);
     // A folder `exercises` beside notes holds more notes.
     const isPlain = !path.endsWith(".mdx") && lesson.ok && !lesson.value?.includes("<Exercise");
-    const textsIn = (name: string, isUsed: boolean | undefined) =>
-      isUsed ? readTexts(folder, base + name) : { ok: true as const, value: {} };
+    const textsIn = async (name: string, isUsed: boolean | undefined): ReturnType<typeof readTexts> =>
+      isUsed ? readTexts(folder, base + name) : { ok: true, value: {} };
     const exercises = await textsIn("exercises", !isPlain);
     const drills = await textsIn("drills", lesson.ok && lesson.value?.includes("<Drill"));
     const repairs = await textsIn("repairs", lesson.ok && /(?:```|~~~).*\bcell\b/.test(lesson.value ?? ""));
-    if (!lesson.ok || !exercises.ok || !drills.ok || !repairs.ok)
-      return {
-        ok: false,
-        problems: [lesson, exercises, drills, repairs].flatMap((part) => (part.ok ? [] : part.problems)),
-      };
+    const problems = readingProblems(lesson, exercises, drills, repairs);
+    if (!lesson.ok) return { ok: false, problems };
     const text = lesson.value;
-    if (text === null) return { ok: false, problems: [await missingLesson(folder, entry)] };
+    if (text === null) return { ok: false, problems: [await missingLesson(folder, entry), ...problems] };
     const files = Object.fromEntries(
-      Object.entries({ ...exercises.value, ...drills.value, ...repairs.value }).map(([name, content]) => [
-        name.slice(base.length),
-        content,
-      ]),
+      [exercises, drills, repairs]
+        .flatMap((texts) => Object.entries(readablePart(texts) ?? {}))
+        .map(([name, content]) => [name.slice(base.length), content]),
     );
     const course = await contents();
     const shufflesOptions = course.shuffleOptions === true || isIncluded(path);
@@ -219,7 +215,7 @@ function openReader(
       parseLesson(text, { ...source, elements: textElements, keepsPrivateNotes }),
     );
     const parsed = reading.ok ? reading.lesson : reading.partial;
-    const problems = reading.ok ? [] : [...reading.problems];
+    if (!reading.ok) problems.push(...reading.problems);
     if (parsed === undefined) return { ok: false, problems };
     const { format, components } = parsed;
     if (format === "markdown" && isOutside(await realPathOf(folder, path)))

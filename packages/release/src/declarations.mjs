@@ -111,7 +111,6 @@ function compile({ sources, modules, draft, options }) {
     noCheck: true, // the target `typecheck` has checked them
     singleThreaded: true, // a parallel run can omit a file without an error
     stripInternal: true,
-
     allowJs: true,
     rootDir: root,
     outDir: draft,

@@ -168,7 +168,9 @@ test("missing recordings are one line, and no other command uses a half-read cou
   write(sound);
   const { status, printed } = await run("check");
   expect(status).toBe(1);
-  expect(printed.match(/^[^✓\n].*/gm)).toEqual([
+  expect(printed.trimEnd().split("\n")).toEqual([
+    expect.stringContaining("- sizes  no mistakes, 7 cells"),
+    expect.stringContaining("- news  no mistakes, 5 cells"),
     "✗ Recordings are missing for sizes and news. Run `npx --no lightcone record`.",
   ]);
   expect((await run("check", "--lesson", "news")).printed).toContain(
@@ -189,6 +191,7 @@ test.each([
   ["a wrong language", '"de"', '"deutsch!"'],
   ["a key that resembles none", '"assignments"', '"homework"'],
   ["a value that breaks two rules", '"One",', '"One", "deadline": "2027-01-15 2359",'],
+  ["an assignment without an id", '"id": "one",', ""],
   ["wrong points", "10", '"ten"'],
   ["single quotes", '"T"', "'T'"],
   ["a backslash", "a/lesson", "a\\lesson"],
@@ -209,10 +212,39 @@ test.each([
     "a/lesson.mdx": lesson("## Top"),
     "b/lesson.mdx": lesson("See [A](/lessons/a/#top) and [the assignment](/assignments/one/).", "<Term />"),
   });
-  const { status, messages } = await run("check");
+  const { status, printed, messages } = await run("check");
+  expect(printed).not.toContain("unnamed");
   expect(status).toBe(1);
   expect(messages).toHaveLength(2);
   expect(messages).toContainEqual(expect.stringContaining("this Term has no id"));
+});
+
+test("a lesson whose terms cannot be looked up does not pass", async () => {
+  const { run } = open({
+    "course.json": table(["a"]),
+    "glossary.json": "{",
+    "a/lesson.mdx": lesson('A <Term id="quorum" />.'),
+  });
+  expect(await run("check")).toMatchObject({
+    status: 1,
+    printed: expect.stringContaining("- a  has no verdict"),
+  });
+});
+
+test("an exercise in another encoding hides no mistake in its lesson, and is never recorded", async () => {
+  const { run, write, recordings } = open({
+    "course.json": table(["a"]),
+    "a/lesson.mdx": lesson("<Term />", exercise("word")),
+    "a/exercises/word/start.ts": 'const größe: string = "";',
+    "a/exercises/word/solution.ts": Buffer.from('const größe: string = "groß";', "latin1"),
+    "a/exercises/word/test.ts": judging('größe === "groß"'),
+  });
+  const encoding = expect.stringContaining("not in UTF-8");
+  expect((await run("check")).messages).toEqual([expect.stringContaining("this Term has no id"), encoding]);
+  write({ "a/lesson.mdx": lesson(exercise("word")) });
+  for (const command of ["check", "record"])
+    expect(await run(command)).toMatchObject({ status: 1, messages: [encoding] });
+  expect(recordings()).toEqual([]);
 });
 
 test("a mistake in one course of a site hides none in the others", async () => {
@@ -250,7 +282,7 @@ test("a lesson that needs a broken module or library neither repeats its problem
     "modules/parts/size.ts": "export const size = ;",
     "modules/star.ts": 'export const size: number = "4";',
   });
-  const waiting = { status: 1, printed: expect.stringContaining("- b  needs a file with a problem above") };
+  const waiting = { status: 1, printed: expect.stringContaining("- b  has no verdict") };
   expect(await run("check")).toMatchObject({
     ...waiting,
     messages: [expect.stringContaining("size.ts"), expect.stringContaining("star.ts")],

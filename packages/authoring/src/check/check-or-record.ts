@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { counted, groupBy } from "@lightcone/base";
 import { type CourseLesson, textsOf } from "@lightcone/lessons";
-import { isGuessed, readablePart, readingProblems } from "@lightcone/lessons/load";
+import { isGuessed, isStandIn, readablePart, readingProblems } from "@lightcone/lessons/load";
 import type { CommandContext, LessonCommand } from "../commands.ts";
 import { hasClaims } from "../course/course-files.ts";
 import type { OpenContext } from "./run-lesson.ts";
@@ -32,6 +32,7 @@ export async function checkOrRecord(
     report.verdict(file, problems, { isPartial: true });
   const course = isCheck || table.ok ? readablePart(table) : undefined;
   if (course === undefined) return report.summary();
+  const isHalfRead = shared.length > 0;
   const isWhole = slugs.length === 0;
   const lessons =
     only === "claims" ? [] : textsOf(course).filter(({ slug }) => isWhole || slugs.includes(slug));
@@ -39,7 +40,7 @@ export async function checkOrRecord(
   const unknown = slugs.find((slug) => !known.includes(slug));
   if (unknown !== undefined && table.ok) {
     print(`The course has no lesson "${unknown}". Its lessons are ${known.join(", ")}.\n`);
-    return { status: shared.length > 0 ? 1 : 2, unrecorded: [] };
+    return { status: isHalfRead ? 1 : 2, unrecorded: [] };
   }
 
   const modules =
@@ -71,16 +72,20 @@ export async function checkOrRecord(
   const ready = lessons.filter((lesson) => !drafts.includes(lesson.slug) && !isMisread(lesson));
   for await (const [lesson, review] of runLessons(ready, context, isCheck)) {
     const { problems, passed } = review;
-    report.verdict(lesson.slug, problems, passed ? describeRun(lesson, passed) : { isPartial: true });
+    const subject = isStandIn(course, lesson.slug) ? reader.nameOf(lesson.path) : lesson.slug;
+    report.verdict(
+      subject,
+      problems,
+      passed && !isHalfRead ? describeRun(lesson, passed) : { isPartial: true },
+    );
     for (const line of review.endings ?? []) print(`  ${line}\n`);
   }
   if (isWhole && only !== "claims") {
     const labs: ReturnType<typeof checkLabs> = (isCheck ? checkLabs : recordLabs)(course, context);
     for await (const [path, problems, isPartial = false] of labs)
-      report.verdict(path, problems, { isPartial });
+      report.verdict(path, problems, { isPartial: isPartial || !table.ok });
     const between = isCheck ? await problemsBetween(reader) : [];
-    if (between.length > 0)
-      report.verdict("the course as a whole", between, { isPartial: shared.length > 0 });
+    if (between.length > 0) report.verdict("the course as a whole", between, { isPartial: isHalfRead });
   }
   if (context.checksClaims && (models.length > 0 || hasClaims(folder))) {
     const notes: string[] = [];

@@ -67,10 +67,12 @@ describe("record", () => {
     expect(await files()).toEqual(["cup.1.json", "cup.2.json"]);
     expect((await run("check", lesson)).status).toBe(0);
 
+    await write('["S", "M", "L", "XL"]', "size;");
+    expect(await printed("check")).toContain(`✗ Recordings are missing for ${lesson}.`);
+
     await write('["S", "M", "L", "XL"]', 'size === "L" ? "large" : size;');
     const changed = await printed("check");
     expect(changed).toContain('with size = "L", cell `cup` has another output');
-    expect(changed).toContain('with size = "XL", cell `cup` is not recorded');
     expect(changed).not.toContain('size = "M"');
 
     await write('["S", "M"]', 'if (size === "M") throw new Error("Sold out.");');

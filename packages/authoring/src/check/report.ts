@@ -13,7 +13,7 @@ type Extras = {
   readonly isPartial?: boolean;
 };
 
-/** A problem that several lessons share is printed once. Missing recordings are only collected. */
+/** A problem that several lessons share is printed once. Missing recordings are only collected. Only a complete check earns a ✓. */
 export function openReport(print: (text: string) => void) {
   const printed = new Set<string>();
   const unrecorded: RunSummary["unrecorded"][number][] = [];
@@ -37,10 +37,12 @@ export function openReport(print: (text: string) => void) {
       const others = found.filter(({ isUnrecorded }) => !isUnrecorded);
       const problems = takeNew(others);
       hasErrors ||= isPartial;
-      const summary = [facts, tally(problems)].filter(Boolean).join(", ");
+      const lacksRecording = missing.some(isError);
+      const summary = [lacksRecording && "no mistakes", facts, tally(problems)].filter(Boolean).join(", ");
       if (problems.some(isError)) print(`✗ ${subject}  ${tally(problems)}\n`);
-      else if (isPartial || others.some(isError)) print(`- ${subject}  needs a file with a problem above\n`);
-      else print(`✓ ${subject}${summary && `  ${summary}`}\n${remarks}`);
+      else if (isPartial || others.some(isError))
+        print(`- ${subject}  has no verdict until the problems above are corrected\n`);
+      else print(`${lacksRecording ? "-" : "✓"} ${subject}${summary && `  ${summary}`}\n${remarks}`);
       if (problems.length > 0) print(formatProblems(problems));
     },
     summary: (): RunSummary => ({ status: hasErrors ? 1 : 0, unrecorded }),

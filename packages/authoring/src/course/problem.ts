@@ -1,5 +1,5 @@
 import { groupBy } from "@lightcone/base";
-import type { LessonProblem } from "@lightcone/lessons";
+import { isError, type LessonProblem } from "@lightcone/lessons";
 
 /** A problem of the course, for its author. `details` are more lines about it, such as a difference. */
 export type Problem = LessonProblem & {
@@ -14,12 +14,12 @@ const formatPlace = ({ file, line, column }: Problem) => `${file}:${line}:${colu
 
 export const placeAndMessage = (problem: Problem): string => `${formatPlace(problem)} ${problem.message}`;
 
-/** Keeps the first problem of each cause. It lists the places of the others. */
+/** Keeps the first problem of each cause. It lists the places of the others. A warning never stands for an error. */
 export function foldByCause(problems: readonly Problem[]): Problem[] {
   const groups = groupBy(problems, (problem) => problem.cause ?? placeAndMessage(problem));
   return [...groups.values()].map((group) => {
-    const first = group[0]!;
-    const [, ...others] = new Set(group.map(formatPlace));
+    const first = group.find(isError) ?? group[0]!;
+    const [, ...others] = new Set([first, ...group].map(formatPlace));
     if (others.length === 0) return first;
     return { ...first, details: [...(first.details ?? []), `Also at ${others.join(", ")}.`] };
   });

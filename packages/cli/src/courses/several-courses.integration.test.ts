@@ -73,7 +73,7 @@ test.each([
   expect([printed[0], printed]).toEqual(["1", expect.stringContaining(message)]);
   const withoutVerdicts = printed
     .slice(2)
-    .replace(/^(?:[✓✗] .*|\w+:)$/gm, "")
+    .replace(/^(?:[✓✗-] .*|\w+:)$/gm, "")
     .trim();
   expect(await lightcone("build")).toBe(`1 ${withoutVerdicts}\n`);
 });

@@ -5,7 +5,7 @@ import type { Lab } from "../labs/types.ts";
 import { didYouMean } from "../diagnostics/nearest.ts";
 import { positionOf } from "../diagnostics/positions.ts";
 import { ownerOf } from "./tasks.ts";
-import { isIntact, knowsAllLessons } from "../course/gaps.ts";
+import { isIntact, isStandIn, knowsAllLessons } from "../course/gaps.ts";
 
 /** Unknown and repeated names in assignments. `lessons` and `labs` may lack unreadable ones, whose parts are then not checked. */
 export const assignmentProblems = (
@@ -23,10 +23,13 @@ function problemsOf(
   labs: readonly Lab[],
   file: string,
 ): LessonProblem[] {
+  const subject = isStandIn(course, assignment.id)
+    ? "this assignment"
+    : `the assignment \`${assignment.id}\``;
   const problem = (path: readonly string[], message: string, hint: string) => ({
     file,
     ...positionOf(assignment, ...path),
-    message: `the assignment \`${assignment.id}\` ${message}`,
+    message: `${subject} ${message}`,
     hint,
   });
   const unreadLessons = textsOf(course)

@@ -1,7 +1,7 @@
 /** Reads the text files of a course. */
 import type { CourseFolder } from "./course-folder.ts";
-import { decodeText } from "../decode-text.ts";
-import type { Loaded } from "../diagnostics/problem.ts";
+import { decodeText, guessText } from "../decode-text.ts";
+import { type Loaded, readingProblems, type Salvageable, withProblems } from "../diagnostics/problem.ts";
 
 /** The text of a file; null if there is no such file. */
 export async function readText(
@@ -19,22 +19,21 @@ export async function readText(
 export async function readTexts(
   folder: CourseFolder,
   path: string,
-): Promise<Loaded<Readonly<Record<string, string>>>> {
+): Promise<Salvageable<Readonly<Record<string, string>>>> {
   const files = (await folder.list(path)).filter((file) => !isLeftover(file));
-  const texts = await Promise.all(
-    files.map(async (file): Promise<readonly [string, Loaded<string | null>]> => [
-      file,
-      /\.(?:ts|md)$/.test(file) ? await readText(folder, file) : { ok: true, value: "" },
-    ]),
+  const contents = await Promise.all(
+    files.map(async (file) => (/\.(?:ts|md)$/.test(file) ? folder.read(file) : new Uint8Array())),
   );
-  const problems = texts.flatMap(([, text]) => (text.ok ? [] : text.problems));
-  if (problems.length > 0) return { ok: false, problems };
-  return {
-    ok: true,
-    value: Object.fromEntries(
-      texts.flatMap(([file, text]) => (text.ok && text.value !== null ? [[file, text.value]] : [])),
-    ),
-  };
+  const texts: Record<string, string> = {};
+  const problems = [];
+  for (const [index, file] of files.entries()) {
+    const bytes = contents[index];
+    if (!bytes) continue;
+    const text = decodeText(bytes, folder.nameOf(file));
+    texts[file] = text.ok ? text.value : guessText(bytes);
+    problems.push(...readingProblems(text));
+  }
+  return withProblems(texts, problems);
 }
 
 /** Files that editors, systems and synchronized folders leave beside others, such as `start.ts~` and `Thumbs.db`. */

@@ -10,6 +10,12 @@ export const isIntact = ({ gaps = [] }: Course, ...settings: readonly string[]):
 /** Whether the file is so far from JSON that any value may have been misread. */
 export const isGuessed = ({ gaps = [] }: Course): boolean => gaps.some((gap) => gap.length === 0);
 
+/** The beginning of a text that takes the place of a missing one. */
+export const standIn = "unnamed-";
+
+export const isStandIn = ({ gaps }: Course, name: string): boolean =>
+  gaps !== undefined && name.startsWith(standIn);
+
 /** Whether the names and the files of all lessons are known. */
 export const knowsAllLessons = (course: Course): boolean =>
   ["slug", "formerSlugs", "path", "from"].every((key) =>

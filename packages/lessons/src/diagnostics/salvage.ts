@@ -2,6 +2,7 @@
 import { parse } from "jsonc-parser";
 import { type Document, isCollection, isMap, isScalar } from "yaml";
 import type { z } from "zod";
+import { standIn } from "../course/gaps.ts";
 import { toKebabCase } from "../course/names.ts";
 import type { Gaps, Position } from "../text/ir.ts";
 import { keysAt, openDocument } from "./document.ts";
@@ -70,8 +71,6 @@ function correctKeys(document: Document, path: Path, unknown: readonly string[],
   }
   return hasLostContent ? known.filter((key) => !map.has(key)) : [];
 }
-
-const standIn = "unnamed-";
 
 /** A wrong value is removed. A required text gets a stand-in, so that a part without a title keeps its lessons. */
 function planChange(document: Document, issue: z.core.$ZodIssue): { path: Path; apply(): void } {

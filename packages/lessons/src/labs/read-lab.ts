@@ -21,7 +21,7 @@ type Files = Readonly<Record<string, string>>;
 /** Reads the lab in a folder of a course. */
 export async function loadLab(course: CourseFolder, path: string): Promise<Loaded<Lab>> {
   const texts = await readTexts(course, path);
-  if (!texts.ok) return texts;
+  if (!texts.ok) return { ok: false, problems: texts.problems };
   const files = Object.entries(texts.value).map(
     ([name, text]) => [name.slice(path.length + 1), text] as const,
   );
