@@ -42,6 +42,7 @@ export function jsonMistake(text: string): JsonMistake | null {
   return (
     splitWord(text, failure) ??
     foreignSign(text, failure.found.offset) ??
+    innerQuote(text, failure) ??
     misplacedToken(text, failure) ??
     brokenToken(text, failure)
   );
@@ -117,6 +118,19 @@ function foreignSign(text: string, offset: number): JsonMistake | null {
       "Keep one of them, and remove the lines with marks.",
     );
   return null;
+}
+
+/** A quote inside a text ends it, and the parser then misses a comma. */
+function innerQuote(text: string, { previous, open, expected }: Failure): JsonMistake | null {
+  if (expected !== "comma" || !open || !previous?.text.startsWith('"')) return null;
+  const rest = /^.*/.exec(text.slice(endOf(previous)))![0];
+  const nextItem = open.text === "{" ? /^\s*"[^",]+"\s*:|^\s+\w+:/ : /^\s|^"[^",\]]/;
+  if (!rest.includes('"') || nextItem.test(rest) || /^\s*[:}\]]/.test(rest)) return null;
+  return mistake(
+    endOf(previous) - 1,
+    "this quote ends the text, but more text follows",
+    'Inside a text, write `\\"`, or quotation marks such as “ ” or « ». If the text should end earlier, add its closing quote.',
+  );
 }
 
 /** A mistake in the brackets, commas and colons around the token. */

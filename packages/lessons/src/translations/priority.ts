@@ -1,17 +1,14 @@
 /** The order in which a translator gets the messages. No code in the browser may import this. */
 import { catalog } from "./catalog.ts";
+import { examples } from "./examples.ts";
 import type { AreaName, MessageKey } from "./message-key.ts";
 
-/**
- * The messages that students see most. The first 150 cover a usual lesson with a game and an exercise. A sentence of a scene
- * stays English until all its fragments are translated, so they belong together.
- */
+/** A usual lesson with a game and an exercise. With the other parts of their sentences, these are the first 150 messages or so. */
 const mostSeen: readonly MessageKey[] = [
   // Every lesson's page
   "site.lessons",
-  "site.labs",
+  "site.assignments",
   "site.review",
-  "site.glossary",
   "site.notebook",
   "site.docs",
   "site.overview",
@@ -23,12 +20,10 @@ const mostSeen: readonly MessageKey[] = [
   "navigation.contents",
   "navigation.exercises",
   "text.takeaways",
-  "text.misconception",
-  "text.thinkFirst",
-  "text.showAnswer",
-  "text.references",
   "work.yourWork",
   "work.yourWorkLead",
+  "assignment.whoseWork",
+  "assignment.howToContinue",
   "work.exportAll",
   "work.importWork",
   "work.saved",
@@ -39,6 +34,7 @@ const mostSeen: readonly MessageKey[] = [
   "cell.run",
   "cell.menu",
   "cell.done",
+  "cell.leaveEditor",
   "cell.stop",
   "cell.present",
   "cell.recorded",
@@ -48,7 +44,6 @@ const mostSeen: readonly MessageKey[] = [
 
   // Questions
   "question.quiz",
-  "question.predict",
   "question.check",
   "question.right",
   "question.wrong",
@@ -59,13 +54,6 @@ const mostSeen: readonly MessageKey[] = [
   "question.incomplete",
   "question.rightMark",
   "question.wrongMark",
-  "question.predicted",
-  "question.otherOptions",
-  "question.cover",
-  "question.toQuestion",
-  "question.skip",
-  "question.watch",
-  "question.explain",
 
   // The buttons of scenes and games
   "player.back",
@@ -77,6 +65,7 @@ const mostSeen: readonly MessageKey[] = [
   "player.undo",
   "player.startAgain",
   "player.hint",
+  "player.stop",
   "player.showSolution",
   "player.won",
 
@@ -127,11 +116,15 @@ const mostSeen: readonly MessageKey[] = [
   "scene.notYet",
   "scene.deadEnd",
   "scene.youWin",
+  "game.searching",
   "game.hintHeading",
-  "game.secondRound",
-  "player.editCode",
-  "player.toExercise",
-  "cell.attack",
+  "game.tryValue",
+  "game.firstMove",
+  "scene.afterNext",
+  "scene.atTime",
+  "scene.afterSent",
+  "scene.afterArrival",
+  "scene.cutLinkBetween",
 
   // Failing and solving an exercise
   "exercise.exercise",
@@ -139,6 +132,9 @@ const mostSeen: readonly MessageKey[] = [
   "exercise.solved",
   "exercise.why",
   "exercise.receipt",
+  "exercise.partOf",
+  "site.graded",
+  "site.handInAssignment",
   "exercise.cellsUseReference",
   "exercise.cellsUseOwn",
   "cell.stuck",
@@ -147,15 +143,50 @@ const mostSeen: readonly MessageKey[] = [
   "verdict.notYet",
   "verdict.passing",
   "verdict.breaksRule",
+  "verdict.failingCheck",
   "verdict.possibleCause",
   "verdict.hintOf",
   "verdict.nextHint",
   "verdict.showSolution",
-  "verdict.python",
-  "verdict.copy",
   "verdict.passed",
 
-  // Drills
+  // The home page, the footer and the menu on a phone
+  "navigation.start",
+  "navigation.continue",
+  "navigation.continueHere",
+  "navigation.map",
+  "site.menu",
+  "site.contents",
+  "site.map",
+];
+
+const lessSeen: readonly MessageKey[] = [
+  // Pages and parts of lessons that many courses lack or few students open
+  "site.labs",
+  "site.glossary",
+  "site.claims",
+  "site.check",
+  "site.keyPoints",
+  "site.licenses",
+  "cell.shortcuts",
+  "text.misconception",
+  "text.thinkFirst",
+  "text.showAnswer",
+  "text.references",
+  "verdict.python",
+  "verdict.copy",
+  "game.secondRound",
+  "player.editCode",
+  "player.toExercise",
+  "cell.attack",
+  "question.predict",
+  "question.predicted",
+  "question.otherOptions",
+  "question.cover",
+  "question.toQuestion",
+  "question.skip",
+  "question.watch",
+  "question.explain",
   "drill.practice",
   "drill.variant",
   "drill.check",
@@ -164,26 +195,7 @@ const mostSeen: readonly MessageKey[] = [
   "drill.another",
   "drill.showAnswer",
 
-  // The home page, the footer and the menu on a phone
-  "navigation.start",
-  "navigation.continue",
-  "navigation.map",
-  "site.menu",
-  "site.contents",
-  "site.map",
-  "site.keyPoints",
-  "site.check",
-  "site.claims",
-  "site.licenses",
-  "cell.shortcuts",
-
-  // Hints and second rounds of games
-  "game.searching",
-  "game.firstMove",
-  "scene.afterNext",
-  "scene.atStart",
-  "scene.atTime",
-  "scene.afterSent",
+  // Solutions and second rounds of games
   "game.solutionWins",
   "game.codeLost",
   "game.inMoves",
@@ -196,7 +208,6 @@ const mostSeen: readonly MessageKey[] = [
   "game.repairHeld",
   "game.whyHeld",
   "player.attack",
-  "player.stop",
   "player.searchDetails",
   "player.repaired",
   "player.wonEarlier",
@@ -221,8 +232,6 @@ const mostSeen: readonly MessageKey[] = [
   "scene.resultDone",
   "scene.gaveUp",
   "scene.paused",
-  "scene.yes",
-  "scene.no",
   "scene.shouldBe",
   "scene.neededVotes",
   "scene.enoughVotes",
@@ -252,17 +261,14 @@ const mostSeen: readonly MessageKey[] = [
   "drill.noneOfThese",
   "drill.explain",
   "cell.reset",
-  "cell.leaveEditor",
   "cell.failedAt",
   "cell.showsYours",
   "cell.showLessons",
   "exercise.solvedEarlier",
-  "exercise.partOf",
   "verdict.hint",
   "verdict.hideSolution",
   "verdict.diff",
   "verdict.old",
-  "verdict.failingCheck",
 ];
 
 /** The other messages follow by area, so a new message needs no entry in this file. */
@@ -281,8 +287,6 @@ const areaOrder: readonly AreaName[] = [
   "answer",
   "work",
   "editing",
-  "receipt",
-  "assignment",
   "site",
   "review",
   "lab",
@@ -301,7 +305,18 @@ const areaOrder: readonly AreaName[] = [
 const keysInArea = (area: AreaName) =>
   Object.keys(catalog.find(({ name }) => name === area)!.english).map((key) => `${area}.${key}`);
 
-/** All messages as "AREA.KEY", beginning with those that students see most. */
-export const keysByPriority: readonly string[] = [
-  ...new Set([...mostSeen, ...areaOrder.flatMap(keysInArea)]),
+const sentences: readonly (readonly string[])[] = Object.values(examples);
+
+/** A translator may stop anywhere, so the parts of a sentence stay together. */
+const withOtherParts = (key: string) => sentences.find((parts) => parts.includes(key)) ?? key;
+
+const ranked = [
+  ...mostSeen,
+  ...keysInArea("receipt"),
+  ...keysInArea("assignment"),
+  ...lessSeen,
+  ...areaOrder.flatMap(keysInArea),
 ];
+
+/** All messages as "AREA.KEY", beginning with those that students see most. */
+export const keysByPriority: readonly string[] = [...new Set(ranked.flatMap(withOtherParts))];

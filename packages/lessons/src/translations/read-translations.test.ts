@@ -134,3 +134,22 @@ test("a file with full keys and mistakes is ours only if most of its keys are", 
   ]);
   expect((await read(JSON.stringify({ de: { ...de, "drill.check": "x" } }), "de")).ok).toBe(false);
 });
+
+test.each([
+  ["Weiter [mit {title}", "a `[` in `navigation.continue` has no partner"],
+  ["[Weiter] mit {title}]", "a `]` in `navigation.continue` has no partner"],
+  ["Weiter&nbsp;[mit {title}]", "`&nbsp;` in `navigation.continue` is HTML, but a message is plain text"],
+  ["<b>Weiter</b>", "`</b>` in `navigation.continue` is HTML, but a message is plain text"],
+])("%j is used, with a warning", async (text, message) =>
+  expect((await read(JSON.stringify({ de: { "navigation.continue": text } }), "de")).value).toMatchObject({
+    messages: { de: { navigation: { continue: text } } },
+    warnings: [{ severity: "warning", message }],
+  }),
+);
+
+test("the warning of forgotten markers has all their lines", async () => {
+  const de = { "drill.check": "TODO: Los", "question.check": "TODO: Check", "drill.right": "TODO: Ja" };
+  expect((await read(JSON.stringify({ de }, null, 2), "de")).value.warnings).toMatchObject([
+    { message: "`TODO:` keeps 2 changed messages out of use, in lines 3 and 5" },
+  ]);
+});

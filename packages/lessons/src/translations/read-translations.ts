@@ -1,10 +1,12 @@
 /** Reads `translations.json`, with which a course replaces messages or adds a language. */
 import { isRecord } from "@lightcone/base";
 import { readText } from "../course/course-texts.ts";
+import { knowsLanguages } from "../course/gaps.ts";
 import { syntaxProblem } from "../diagnostics/json.ts";
 import { asWarning, inFileOrder, type Loaded } from "../diagnostics/problem.ts";
 import type { Course, LessonProblem } from "../text/ir.ts";
 import { appliesTo, byArea, englishMessages, type OwnTranslations, splitKey } from "./catalog.ts";
+import { markupWarnings } from "./markup-warnings.ts";
 import { type Entry, type MessageFile, parseMessages } from "./parse-messages.ts";
 import { isRetired, type Retired, retiredMessages } from "./retired.ts";
 import {
@@ -19,7 +21,6 @@ import {
   unusedWork,
   usedLanguages,
 } from "./todo.ts";
-import { knowsLanguages } from "../course/gaps.ts";
 
 type Translations = { readonly messages: OwnTranslations; readonly warnings: readonly LessonProblem[] };
 
@@ -63,10 +64,11 @@ export async function readTranslationsFile(
   const [first] = problems;
   if (first === undefined) {
     const { entries } = parsed;
-    return {
-      ok: true,
-      value: { messages: translatedMessages(parsed), entries, warnings: forgottenMarkers(entries, file) },
-    };
+    const warnings = [
+      ...forgottenMarkers(entries, file),
+      ...entries.flatMap((entry) => markupWarnings(entry, file)),
+    ];
+    return { ok: true, value: { messages: translatedMessages(parsed), entries, warnings } };
   }
   if (syntaxProblem(json, file) || isForLightcone(JSON.parse(json), retired))
     return { ok: false, problems: inFileOrder(problems) };

@@ -2,7 +2,7 @@
  * Finds what a translator has left to do. An untranslated text begins with a marker. Comparing it with the English one would not do:
  * some words are the same in two languages, and a release may reword the English.
  */
-import { counted, groupDigits, isEnglish } from "@lightcone/base";
+import { counted, groupDigits, isEnglish, listed } from "@lightcone/base";
 import type { CourseFolder } from "../course/course-folder.ts";
 import { readText } from "../course/course-texts.ts";
 import { textsOf } from "../course/course.ts";
@@ -64,7 +64,9 @@ export function forgottenMarkers(entries: readonly Entry[], file: string): Lesso
   const changed = entries.filter((entry) => isMarked(entry) && !isUntouched(entry));
   const [first] = changed;
   if (first === undefined) return [];
-  const message = `\`${todoMarker}\` keeps ${counted(changed.length, "changed message")} out of use, beginning with \`${first.key}\``;
+  const lines = [...new Set(changed.map(({ at }) => at.line))];
+  const place = `${lines.length === 1 ? "line" : "lines"} ${listed(lines)}`;
+  const message = `\`${todoMarker}\` keeps ${counted(changed.length, "changed message")} out of use, in ${place}`;
   const hint = `Remove \`${todoMarker}\` from each text and plural form that you have translated.`;
   return [asWarning({ file, ...first.at, message, hint })];
 }

@@ -69,7 +69,7 @@ export function FailureScene({ finding, verdict, advice, hasAdvice, tools }: Fai
     </div>
   );
   return (
-    <div className="lc-evidence" translate="no" role="group" aria-label={`Failure of the check: ${check}`}>
+    <EvidenceGroup check={check}>
       <AskRunContext value={hasRun ? ask : null}>
         <InnerRun of={{ finding: id }}>
           <PrintedLinesContext value={lines}>
@@ -107,6 +107,18 @@ export function FailureScene({ finding, verdict, advice, hasAdvice, tools }: Fai
           <SimulateCounterexample execution={execution} isLive />
         </InnerRun>
       )}
+    </EvidenceGroup>
+  );
+}
+
+/** Its name is translated, while the reports inside it are English. */
+function EvidenceGroup({ check, children }: { readonly check: string; readonly children: ReactNode }) {
+  const t = useMessages(verdictMessages);
+  return (
+    <div role="group" {...t.label("failingCheck", { check })}>
+      <div className="lc-evidence" translate="no" {...t.english}>
+        {children}
+      </div>
     </div>
   );
 }
@@ -143,14 +155,14 @@ export function EvidencePicture({ finding }: { readonly finding: Finding }) {
   const isTold = type === "history" && (data as Partial<ShownHistory>).verdict?.kind === "illegal";
   const caption = (isTold ? undefined : account?.headline) ?? `The check “${check}” fails here:`;
   return (
-    <div className="lc-evidence" translate="no" role="group" aria-label={`Failure of the check: ${check}`}>
+    <EvidenceGroup check={check}>
       <AskRunContext value={hasRun ? ask : null}>
         <InnerRun of={{ finding: id }}>
           {type === "history" && <ShownView kind="history" data={history} caption={caption} />}
           {type === "exploration" && <ShownView kind="exploration" data={data} caption={caption} />}
         </InnerRun>
       </AskRunContext>
-    </div>
+    </EvidenceGroup>
   );
 }
 
