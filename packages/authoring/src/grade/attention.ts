@@ -41,6 +41,7 @@ export type Outcome = {
 export function attentionList(outcome: Outcome): string[] {
   const { course, assignment, graded, rows, marks, identities, book, corrections, skipped, spared } = outcome;
   const { students, subjects } = graded;
+  const withheld = new Set<Mark["row"]>(outcome.decisions.filter(isWithheld).map(({ row }) => row));
   const lists = {
     "Left as it is, because this command did not write what it now contains": sparedLines(
       spared,
@@ -67,7 +68,8 @@ export function attentionList(outcome: Outcome): string[] {
     "Counted as one student because of the id in their names, but perhaps from several": mixed(students),
     "Not matched with a row of the gradebook": book ? listUnmatched(book, marks, graded.possible) : [],
     ...(book && listDecisions(book, outcome.decisions)),
-    "Their feedback page shows points that the upload leaves out": listNames(withheldOnPages(outcome)),
+    "Their feedback page shows points that the upload leaves out; settle their marks before you return the pages":
+      listNames(withheldOnPages(outcome)),
     "Late, with no points deducted": marks.flatMap((mark) => lateLines(mark, marks, assignment !== null)),
     "Counted as in time, because this command can read no time in the names of the files or in a worksheet of Moodle":
       withoutTime(students),
@@ -76,7 +78,9 @@ export function attentionList(outcome: Outcome): string[] {
     ),
     "Signs of copying": signsOfCopying(graded, identities, course),
     "Comments that no upload delivers, so send them yourself": undelivered(outcome).map(fullName),
-    [`Corrected by ${corrections.file}`]: marks.flatMap(correctedLine),
+    [`Corrected by ${corrections.file}`]: marks.flatMap((mark) =>
+      correctedLine(mark, withheld.has(mark.row) || mark.whyUnmatched !== undefined),
+    ),
     [`More than the ${counted(graded.possible, "point")} of the assignment; corrections do not use the gradebook's scale`]:
       marks
         .filter(({ points }) => (points ?? 0) > graded.possible)
@@ -198,13 +202,14 @@ function withoutTime(students: readonly Student[]): string[] {
   return unknown.map(({ owner }) => fullName(owner));
 }
 
-function correctedLine(mark: Mark): string[] {
+function correctedLine(mark: Mark, isLeftOut: boolean): string[] {
   const { corrected, points, student, row } = mark;
   if (corrected === undefined) return [];
   if (points === corrected.before) return [`${fullName(mark)}: the mark is unchanged`];
   const before = corrected.before === null ? "" : ` instead of ${corrected.before}`;
+  const delivery = isLeftOut ? ", but the upload leaves this mark out (see above)" : "";
   const isNew = student === undefined && row === undefined;
   return [
-    `${fullName(mark)}: ${counted(points!, "point")}${before}${isNew ? "; no file has this name" : ""}`,
+    `${fullName(mark)}: ${counted(points!, "point")}${before}${delivery}${isNew ? "; no file has this name" : ""}`,
   ];
 }

@@ -67,7 +67,14 @@ async function gradeClass(command: GradeCommand, given: CommandContext): Promise
   const writeTable = (file: string, text: string) => outputs.write(file, `\uFEFF${text}`);
   try {
     say(`${out ? await writeTable(out, table) : "The class"} has ${totals(rows)}.`);
-    if (assignment) say(`The assignment "${assignment.id}" has ${counted(possible, "point")}.`);
+    if (assignment) {
+      say(`The assignment "${assignment.id}" has ${counted(possible, "point")}.`);
+      say(
+        corrections.exists
+          ? `${corrections.file} has ${counted(own.length, "correction")} for it.`
+          : `It has no corrections, because there is no file ${corrections.file}.`,
+      );
+    }
     if (download) {
       const commentOn = (mark: Mark) => (gradebook?.writesComments ? commentLines(mark, graded, t) : []);
       const planned = decideRows(download.book, marks, possible, commentOn, t);

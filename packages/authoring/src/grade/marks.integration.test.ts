@@ -52,7 +52,9 @@ test("a Canvas download becomes rows, marks, a gradebook and feedback", async ()
   expect(text).toMatchInlineSnapshot(`
     "rows.csv has 6 receipts, with 17 results for single tasks or files: 7 "passes", 1 "repeated", 7 "fails", 1 "not judged", 1 "ignored".
     The assignment "week-1" has 10 points.
+    It has no corrections, because there is no file corrections.csv.
     export-graded.csv has 3 marks for Canvas.
+    When you have read this summary, upload export-graded.csv to Canvas.
     marks.csv has the points of 5 students.
     pages has 5 pages.
 
@@ -113,6 +115,25 @@ test("a Canvas download becomes rows, marks, a gradebook and feedback", async ()
   expect(read("pages/brown_LATE_2_93_feedback.html")).toMatch(
     /Brown[^(]* \(2\): 5 of 10 points.*Hidden checks passed: 0 of 1.*<svg/s,
   );
+});
+
+test("the summary names the table of corrections, and a correction that is not delivered", async () => {
+  const table = "assignment,student,points\nweek-1,Participant 1,7.5\nweek-2,Li,1";
+  const line = "locked/class --gradebook locked/sheet.csv --feedback locked/pages";
+  write({
+    "locked/class/Li_1_assignsubmission_file/r.json": receiptWith([code.full[0]]),
+    "locked/sheet.csv":
+      "Identifier,Full name,Status,Grade,Maximum grade,Grade can be changed,Last modified (grade)\nParticipant 1,Li,Submitted,,100.00,No,-\n",
+    "locked/correction.csv": table,
+  });
+  expect((await grade(line)).text).toMatch(/no file locked.corrections\.csv.*Not read.*correction\.csv/s);
+  write({ "locked/corrections.csv": table });
+  const { status, text } = await grade(line);
+  expect(status).toBe(0);
+  expect(text).toContain("corrections.csv has 1 correction for it.");
+  expect(text).toContain("before you return the pages:\n  Li (1)");
+  expect(text).toContain("7.5 points instead of 4, but the upload leaves this mark out");
+  expect(text).not.toContain("When you have read");
 });
 
 test("a mark entered by hand survives, and corrections reach all outputs", { tags: "deep" }, async () => {

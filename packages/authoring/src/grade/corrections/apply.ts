@@ -1,5 +1,6 @@
 /** Applies the instructor's corrections to the marks. A row that does not name exactly one student changes nothing. */
 import { groupBy } from "@lightcone/base";
+import { didYouMean } from "@lightcone/lessons";
 import { sumOfPoints } from "@lightcone/notebook/exercises";
 import { nameParts } from "../gradebook/layouts.ts";
 import { filesOf } from "../judge-class.ts";
@@ -34,7 +35,7 @@ export function applyCorrections(
     }
     if (places.length === 0 && mayAdd && !added.has(keyOf(name)))
       added.set(keyOf(name), marks.push({ name, id: "", points: null }) - 1);
-    return places[0] ?? added.get(keyOf(name)) ?? `no student has the id or name "${name}".`;
+    return places[0] ?? added.get(keyOf(name)) ?? describeUnknown(name, given);
   }
 
   /** Returns the reason if the row cannot be applied. */
@@ -76,6 +77,11 @@ export function applyCorrections(
   return { marks, skipped };
 }
 
+function describeUnknown(name: string, marks: readonly Mark[]): string {
+  const names = marks.map((mark) => mark.name);
+  return `no student has the id or name "${name}". ${didYouMean(name, names)}Copy the student's id or name from the download.`;
+}
+
 const withText = (texts: readonly string[], text: string) => (text === "" ? texts : [...texts, text]);
 
 /** Students who share another's total come last, so that they get the corrected one. For each student, totals precede changes. */
@@ -104,7 +110,9 @@ function finderOf(marks: readonly Mark[]): (name: string) => number[] {
       ({ key }) => key,
     );
   const exact = indexBy(({ id, row, student }) =>
-    [id, row?.id ?? "", ...(student ? filesOf(student) : [])].map((key) => key.normalize().toLowerCase()),
+    [id, row?.id ?? "", row?.writtenId ?? "", ...(student ? filesOf(student) : [])].map((key) =>
+      key.normalize().toLowerCase(),
+    ),
   );
   const byName = indexBy((mark) =>
     [mark, mark.row, mark.student?.owner, mark.student?.owner.label].flatMap((each) =>

@@ -24,6 +24,12 @@ describe("the table", () => {
     expect(read(text, encoding)).toMatchObject(expected);
   });
 
+  test.each([
+    "assignment;student;change;comment\nhw;Li;7;5",
+    "assignment,change,student\nhw,7,5",
+    "assignment,student,change,same as\nhw,Li,7,5",
+  ])("may have a number beside another: %j", (text) => expect(read(text)).toMatchObject([{ change: 7 }]));
+
   test("may be empty", () => expect(read("\n")).toEqual([]));
 
   test.each([
@@ -34,6 +40,10 @@ describe("the table", () => {
     ["assignment,student,points\n,Li,1", "row 2: the assignment"],
     ["assignment,student,points\nhw,,1", "row 2: the student is missing"],
     ["assignment,student,points\nhw,Li, Wei,1", "quotation marks"],
+    ["assignment,student,points,comment\nhw,Li,7,5", "Write 7.5"],
+    ["assignment,student,points,change\nhw,Li,7,25", "Write 7.25"],
+    ["assignment,student,points\nhw,Li,7,5", "Write 7.5"],
+    ["assignment,student,change,same as,note\nhw,Li,-1,5", "Write -1.5"],
     ["assignment,student,points\nhw,Li,1.000", "at most two decimals"],
     ["assignment,student,points\nhw,Li,7/10", "Write a number"],
     ["assignment,student,points\nhw,Li,-2", 'in the column "change"'],
@@ -80,10 +90,17 @@ describe("corrections", () => {
       points: { 1: 6, 2: 4, 3: null },
       skipped: [
         expect.stringMatching(/^row 2: "Wei Li" could be Li, Wei \(2\) or Li, Wei \(3\)/),
-        'row 3: no student has the id or name "Bo Eck".',
+        expect.stringContaining('row 3: no student has the id or name "Bo Eck".'),
         expect.stringMatching(/^row 4: .* no mark to change/),
         expect.stringMatching(/^row 5: .* no mark to share/),
       ],
+    });
+  });
+
+  test("suggest a name, but do not guess it", () => {
+    expect(corrected(files, ['"Eck, Bo",10'], canvas)).toMatchObject({
+      points: { 1: 6 },
+      skipped: [expect.stringContaining("Did you mean `Ek, Bo`?")],
     });
   });
 
@@ -92,7 +109,7 @@ describe("corrections", () => {
       "OrgDefinedId,Last Name,First Name,HW Points Grade,End-of-Line Indicator\n#a,Ek,Bo,,#\n#b,Ek,Bo,,#\n";
     const twins = { "1-7 - Bo Ek - Dec 1, 2026 930 AM - r": 3, "2-7 - Bo Ek - Dec 1, 2026 930 AM - r": 8 };
     expect(corrected(twins, [], table).unmatched).toHaveLength(2);
-    expect(corrected(twins, ["a,,,2-7", "b,,,1-7"], table)).toMatchObject({
+    expect(corrected(twins, ["a,,,2-7", "#b,,,1-7"], table)).toMatchObject({
       points: { a: 8, b: 3 },
       unmatched: [],
     });

@@ -25,6 +25,7 @@ export type Correction = {
 export type Corrections = {
   /** The table's path in messages. It may not exist yet. */
   readonly file: string;
+  readonly exists: boolean;
   readonly rows: readonly Correction[];
   /** Files that look like the table but are not read, such as a workbook. */
   readonly unread: readonly string[];
@@ -55,17 +56,18 @@ export async function readCorrections(
 ): Promise<Corrections> {
   const folder = dirname(correctionsPath(classPath, cwd));
   const names = await readdir(resolve(cwd, folder)).catch(() => []);
-  const alike = names.filter((name) => /^corrections\b.*\.(csv|tsv|txt|xlsx?|ods|numbers)$/i.test(name));
+  const alike = names.filter((name) => /^corrections?\b.*\.(csv|tsv|txt|xlsx?|ods|numbers)$/i.test(name));
   const found = alike.includes(tableName)
     ? tableName
     : alike.find((name) => name.toLowerCase() === tableName);
   const file = join(folder, found ?? tableName);
-  if (found === undefined) return { file, rows: [], unread: alike.map((name) => join(folder, name)) };
+  if (found === undefined)
+    return { file, exists: false, rows: [], unread: alike.map((name) => join(folder, name)) };
   try {
     const path = resolve(cwd, file);
     if ((await stat(path)).size > mostBytes) throw new Refusal(`it has more than ${mostBytes / 1e6} MB.`);
     const ids = assignments.map(({ id }) => id);
-    return { file, rows: correctionsIn(await readFile(path), ids), unread: [] };
+    return { file, exists: true, rows: correctionsIn(await readFile(path), ids), unread: [] };
   } catch (error) {
     throw error instanceof Refusal ? new Refusal(`${file}: ${error.message}`) : error;
   }
@@ -80,7 +82,7 @@ const findHeader: HeaderFinder = (rows) =>
 
 /** @throws {Refusal} at the first mistake. */
 export function correctionsIn(bytes: Buffer, assignments: readonly string[]): Correction[] {
-  const { rows } = readSheet(bytes, findHeader);
+  const { rows, delimiter } = readSheet(bytes, findHeader);
   if (!rows.flat().some(Boolean)) return [];
   const top = findHeader(rows);
   const header = (rows[top] ?? rows.find((row) => hasColumn(row, "student")) ?? []).map(columnOf);
@@ -88,6 +90,7 @@ export function correctionsIn(bytes: Buffer, assignments: readonly string[]): Co
   return rows.flatMap((cells, index) => {
     if (index <= top || !cells.some(Boolean) || cells.map(columnOf).join() === header.join()) return [];
     try {
+      if (delimiter === ",") checkDecimalCommas(cells, header);
       return [{ row: index + 1, ...correctionOf(cells, header, assignments) }];
     } catch (error) {
       throw error instanceof Refusal ? new Refusal(`row ${index + 1}: ${error.message}`) : error;
@@ -106,6 +109,21 @@ function checkHeader(header: readonly string[]): void {
     throw new Refusal(`the column "${unknown}" is unknown. ${didYouMean(unknown, known)}${advice}`);
   const repeated = titles.find((title, index) => titles.indexOf(title) !== index);
   if (repeated !== undefined) throw new Refusal(`two columns are named "${repeated}". Remove one.`);
+}
+
+/** Where commas separate cells, `7,5` is a 7 and a 5 in the next column. */
+function checkDecimalCommas(cells: readonly string[], header: readonly string[]): void {
+  for (const column of ["points", "change"].filter((title) => header.includes(title))) {
+    const at = header.indexOf(column);
+    const pair = `${cells[at]},${cells[at + 1]}`;
+    const next = header[at + 1];
+    const isId =
+      next === "assignment" || next === "student" || (next === "same as" && cells.length === header.length);
+    if (!isId && /^'?[-+−]?\d+,\d\d?$/.test(pair))
+      throw new Refusal(
+        `the comma splits ${pair} into two cells. Write ${pair.replace(",", ".")}, or use two rows if you mean two values.`,
+      );
+  }
 }
 
 function correctionOf(cells: readonly string[], header: readonly string[], assignments: readonly string[]) {

@@ -8,6 +8,8 @@ type Row = readonly string[];
 
 export type Listed = {
   readonly id: string;
+  /** The id as the table shows it, such as `Participant 17`, if the platform adds something. */
+  readonly writtenId?: string;
   readonly name: string;
   /** All keys under which a download may name the student. */
   readonly keys: readonly string[];
@@ -112,6 +114,7 @@ function moodle(header: Row, rows: readonly Row[]): Layout | null {
       const name = statusAt === 1 ? word : row[1]!; // anonymous marking leaves out the names
       return {
         id,
+        writtenId: row[0]!,
         name,
         keys: [row[1] ?? "", word].map((each) => `${id} ${nameParts(each).join(" ")}`),
         gradedAt: gradingTimeAt === undefined ? null : readGradingTime(row[gradingTimeAt] ?? ""),
@@ -203,7 +206,7 @@ function brightspace(header: Row): Layout | null {
       const id = number || username;
       const name = names.join(" ").trim();
       const keys = ["", number, username].map((more) => nameParts(`${name} ${more}`).join(" "));
-      return id === "" ? null : { id, name: name || id, keys };
+      return id === "" ? null : { id, writtenId: `#${id}`, name: name || id, keys };
     },
     columnAt(index) {
       const [, title, possible = ""] =

@@ -20,20 +20,28 @@ const MAX_LINE_LENGTH = 110;
 
 export function listDecisions(book: Gradebook, decisions: readonly Decision[]): Lists {
   const inEnglish = "switch Moodle to English, and download both files again";
+  const isSentAgain = ({ outcome, row, mark }: Decision) =>
+    outcome === "new" && isNumber(row.cell) && book.numberIn(row.cell) === mark;
   const byOutcome: Record<MarkOutcome, [heading: string, list: (group: Decision[]) => string[]]> = {
-    locked: ["Left out, because Moodle does not allow this mark to be changed", listMarks],
+    locked: [
+      "Left out, because Moodle does not allow this mark to be changed; enter it in the gradebook, or unlock it and grade a new worksheet",
+      listMarks,
+    ],
     maybeLocked: [`Left out, because it is unclear which marks are locked; ${inEnglish}`, listMarks],
     unreadableTime: [
       `Left out, because the time of the last grading is missing or unreadable; ${inEnglish}`,
       listMarks,
     ],
-    aboveMaximum: [`Left out, because Moodle takes no mark above ${book.possible}`, listMarks],
+    aboveMaximum: [
+      `Left out, because Moodle takes no mark above ${book.possible}; lower your correction`,
+      listMarks,
+    ],
     reservedTitle: [
       `Left out, because Canvas imports no column with "${reservedTitle.exec(book.column)?.[0]}" in its title; rename the assignment, and export again`,
       listMarks,
     ],
     hasText: [
-      "Left out, because the gradebook has a text in place of the mark",
+      "Left out, because the gradebook has a text in place of the mark; to replace it, empty its cell in the download",
       (group) => group.map(({ row, mark }) => `${fullName(row)} keeps "${row.cell}" instead of ${mark}.`),
     ],
     changedByTutor: [
@@ -52,7 +60,7 @@ export function listDecisions(book: Gradebook, decisions: readonly Decision[]): 
       "The upload replaces an earlier mark",
       (group) =>
         group
-          .filter(({ row }) => isNumber(row.cell))
+          .filter((decision) => isNumber(decision.row.cell) && !isSentAgain(decision))
           .map(({ row, mark }) => `${fullName(row)}: ${mark} instead of ${row.cell}`),
     ],
   };
@@ -66,6 +74,8 @@ export function listDecisions(book: Gradebook, decisions: readonly Decision[]): 
         list(decisions.filter((decision) => decision.outcome === outcome)),
       ]),
     ),
+    "In the upload, although Moodle may already have the mark, because the worksheet shows fewer than two decimals":
+      listNames(decisions.filter(isSentAgain)),
     [`Brightspace lowers these marks to ${book.possible}, unless the item has the setting "Can Exceed"`]:
       listMarks(decisions.filter(mayBeCapped)),
     "A tutor's comment keeps its words, but loses any links and formatting; to avoid that, grade without --comments":

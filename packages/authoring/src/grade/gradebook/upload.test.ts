@@ -69,10 +69,11 @@ test("the summary counts the marks in the file, and names every other student", 
   expect((await grade([62.5, 50, 50, 50, 50, 110, null, 50])).text).toMatchInlineSnapshot(`
     "a-graded.csv has 2 marks for Moodle.
     The marks are in the column "Grade".
-    Your Moodle profile must have had the server's time zone at the download, or Moodle may skip marks or overwrite newer ones.
-    Left out, because Moodle does not allow this mark to be changed: Student (4), mark 50
+    Check that your Moodle profile uses the server's time zone. If it does not, change it and grade a new worksheet, or Moodle may skip marks or overwrite newer ones.
+    When you have read this summary, upload a-graded.csv to Moodle.
+    Left out, because Moodle does not allow this mark to be changed; enter it in the gradebook, or unlock it and grade a new worksheet: Student (4), mark 50
     Left out, because the time of the last grading is missing or unreadable; switch Moodle to English, and download both files again: Student (5), mark 50
-    Left out, because Moodle takes no mark above 100: Student (6), mark 110
+    Left out, because Moodle takes no mark above 100; lower your correction: Student (6), mark 110
     Left out, because somebody has changed the mark in Moodle; to replace it, empty its cell in the worksheet: Student (8) keeps 70,00 instead of 50. The earlier mark was 40.
     No new mark, because no file was found: Student (7)
     The gradebook already has the right mark: Student (3)
@@ -118,6 +119,22 @@ test("one table of Canvas serves two assignments without a reminder", async () =
   write("a.csv", "Student,ID,Section,One (7),Two (8)\nStudent,1,A,,");
   await grade([5], { column: "One" });
   expect((await grade([6], { column: "Two" })).text).not.toContain("If you have uploaded");
+});
+
+test("the upload of one column is kept if it is named as the table for another", async () => {
+  write("a.csv", "Student,ID,Section,One (7),Two (8)\nStudent,1,A,,");
+  await grade([5], { column: "One" });
+  await grade([6], { column: "Two", file: "a-graded.csv" });
+  expect(read("a-graded.csv")).toContain("One (7)");
+  expect(read("a-graded-graded.csv")).toContain("Two (8)");
+});
+
+test("a mark that may be shown rounded is sent again", async () => {
+  download([{ mark: "63" }, { mark: "63,0" }, { mark: "63,00" }]);
+  const { text } = await grade([63, 63, 63]);
+  expect(text).toContain("fewer than two decimals: Student (1); Student (2)");
+  expect(text).not.toContain("instead of");
+  expect(uploadedRows().map(([id]) => id)).toEqual(["P1", "P2"]);
 });
 
 test("a zero differs from the empty mark that a tutor has saved", async () => {
@@ -216,7 +233,7 @@ describe("after an earlier upload", () => {
   test("that upload stands for its download, unless it was edited", async () => {
     const file = "a-graded.csv";
     expect((await grade([5], { file })).text).toContain("a.csv was read instead");
-    expect(read("a-graded-graded.csv")).toBe(read(file));
+    expect(uploads()).toEqual([file]);
     write(file, read(file).replace('"5"', "7"));
     await expect(grade([5], { file })).rejects.toThrow("is an earlier upload");
   });

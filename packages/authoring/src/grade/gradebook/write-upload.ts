@@ -22,7 +22,8 @@ export async function writeUpload(
 ): Promise<Decision[]> {
   const { book, request, file } = download;
   const { commentsAt, assumedYes } = book.source.layout;
-  const name = uploadName(request.file);
+  // An earlier upload that stands for its download is replaced, unless it may have the marks of another column.
+  const name = uploadName(request.column === undefined ? file : request.file);
   const keyOf = ({ row }: Decision) => `${assignment} ${row.id}`;
   const times = decisions.flatMap((each) =>
     typeof each.row.gradedAt === "string" ? [[keyOf(each), each.row.gradedAt] as const] : [],
@@ -47,7 +48,7 @@ export async function writeUpload(
     say(`It has no comments, because only Moodle's worksheet takes them, in its column "Feedback comments".`);
   if (effective.some((each) => isUploaded(each) && each.row.gradedAt))
     say(
-      "Your Moodle profile must have had the server's time zone at the download, or Moodle may skip marks or overwrite newer ones.",
+      "Check that your Moodle profile uses the server's time zone. If it does not, change it and grade a new worksheet, or Moodle may skip marks or overwrite newer ones.",
     );
 
   if (written !== null && assumedYes !== undefined)
@@ -65,6 +66,8 @@ export async function writeUpload(
   if (skipped.size > 0)
     say("These rows are not counted, because Moodle skips a row if it has a later change:");
   for (const line of listNames([...skipped])) say(`  ${line}`);
+  if (written !== null && outdated.size === 0)
+    say(`When you have read this summary, upload ${written} to ${book.platform}.`);
   return effective;
 }
 
