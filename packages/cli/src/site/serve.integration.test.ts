@@ -62,7 +62,7 @@ test("without a command, the course that comes with Lightcone is shown", async (
 });
 
 test(
-  "dev records new and changed cells, and shows their mistakes until they are corrected",
+  "dev records new and changed cells, shows their mistakes until they are corrected, and warns of translations",
   { tags: "deep" },
   async () => {
     const notes: (string | null)[] = [];
@@ -86,7 +86,8 @@ test(
       change(["a/lesson.mdx"]);
       await noted(2);
       await write("1 + 2;");
-      change(["a/lesson.mdx"]);
+      await writeFile(join(course, "translations.json"), '{ "en": { "drill.check": "TODO: Go" } }');
+      change(["a/lesson.mdx", "translations.json"]);
       await noted(3);
       expect(await output()).toEqual([{ kind: "value", text: "3" }]);
       await vi.waitFor(() => expect(update).toHaveBeenCalledTimes(3), { timeout: 300_000 });
@@ -96,6 +97,7 @@ test(
     expect(update).toHaveBeenCalledTimes(4);
     expect(status).toBe(0);
     expect(printed).toContain("✗ a\n\na/lesson.mdx:8:7  TS2322");
+    expect(printed).toContain("keeps 1 changed message out of use");
   },
 );
 
