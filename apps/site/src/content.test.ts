@@ -89,7 +89,7 @@ test("all problems of a course are reported at once, by file and line", async ()
     (error: Error) => error.message,
   );
   expect(message).toMatch(/^my-course\/lessons\/a\/lesson\.mdx:3:1 unknown key `sumary`/m);
-  expect(message).toMatch(/^my-course\/lessons\/b\/lesson\.mdx:1:1 there is no such file/m);
+  expect(message).toMatch(/^my-course\/course\.json:1:\d+ there is no file "lessons\/b\/lesson\.mdx"/m);
 });
 
 test("a course has pages about terms and claims only if it has any, and the pictures of its lessons", async () => {

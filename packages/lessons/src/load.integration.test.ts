@@ -59,7 +59,7 @@ test("all problems of a course are reported at once, without those that follow f
       "further-reading.json": '["none"]',
     }),
   ).toEqual([
-    "my-course/lessons/b/lesson.mdx:1:1 there is no such file",
+    'my-course/course.json:1:245 there is no file "lessons/b/lesson.mdx" in the folder of course.json',
     "my-course/lessons/c/lesson.mdx:7:1 MDX reads text in braces as code, and `x` is not defined",
     "my-course/lessons/a/lesson.mdx:7:1 there is no work `none`",
     "my-course/lessons/a/lesson.mdx:5:9 the lesson needs `c`, which comes later",
@@ -114,7 +114,7 @@ test("a picture must exist", async () => {
 });
 
 test("messages name files from the folder that the caller chooses", async () => {
-  const folder = await folderWith({ "course.json": table(["a"]) });
+  const folder = await folderWith({ "course.json": table(["a"]), "lessons/a/lesson.mdx": lesson("{x}") });
   for (const [shownAs, file] of [
     ["", "lessons/a/lesson.mdx"],
     ["../b", "../b/lessons/a/lesson.mdx"],

@@ -252,7 +252,7 @@ function openReader(
     lesson(entry) {
       const lesson =
         lessons.get(entry.slug) ??
-        loadLesson(entry).then(async (read) => markGradedExercises(read, await contents()));
+        loadLesson(entry).then(async (read) => markGradedExercises(read, await contents(), table));
       lessons.set(entry.slug, lesson);
       return lesson;
     },
@@ -311,13 +311,14 @@ export async function loadWhole(
   const entries = textsOf(course).filter(({ slug }) => !drafts.includes(slug));
   const loaded = await Promise.all(entries.map(reader.lesson));
   const texts = loaded.flatMap((lesson) => (lesson.ok ? [lesson.value] : []));
+  const readable = loaded.flatMap((lesson) => readablePart<LessonIR>(lesson) ?? []);
   const loadedLabs = await Promise.all((course.labs ?? []).map(reader.lab));
   const labs = loadedLabs.flatMap((lab) => (lab.ok ? [lab.value] : []));
   const theme = await reader.theme();
   const problems = [
     ...(theme.ok ? [] : theme.problems),
     ...[...loaded, ...loadedLabs].flatMap((each) => (each.ok ? [] : each.problems)),
-    ...assignmentProblems(course, texts, labs, reader.nameOf("course.json")),
+    ...assignmentProblems(course, readable, labs, reader.nameOf("course.json")),
     ...labProblems(table.value, labs, texts, reader.nameOf("course.json")),
     ...texts.flatMap((lesson) => nameProblems(lesson, table.value, references.value)),
     ...courseProblems(course, texts, references.value, reader.nameOf),

@@ -210,7 +210,14 @@ test.each([
     "course.json": written.replace(before, after),
     "translations.json": sound["translations.json"]!,
     "a/lesson.mdx": lesson("## Top"),
-    "b/lesson.mdx": lesson("See [A](/lessons/a/#top) and [the assignment](/assignments/one/).", "<Term />"),
+    "b/lesson.mdx": lesson(
+      "See [A](/lessons/a/#top) and [the assignment](/assignments/one/).",
+      "<Term />",
+      exercise("half"),
+    ),
+    "b/exercises/half/start.ts": sound["sizes/exercises/half/start.ts"]!,
+    "b/exercises/half/solution.ts": sound["sizes/exercises/half/solution.ts"]!,
+    "b/exercises/half/test.ts": sound["sizes/exercises/half/test.ts"]!,
   });
   const { status, printed, messages } = await run("check");
   expect(printed).not.toContain("unnamed");

@@ -211,8 +211,8 @@ describe("check", () => {
     expect(linesOf.get("broken-absent")).toEqual([
       "✗ broken-absent  1 problem",
       "",
-      "content/lessons/broken-absent/lesson.mdx:1:1  there is no such file",
-      "  Write the lesson, or correct its path in content/course.json.",
+      'content/course.json:65:11  there is no file "lessons/broken-absent/lesson.mdx" in the folder of course.json',
+      "  Correct the path, or write the lesson.",
     ]);
   });
 
@@ -226,8 +226,8 @@ describe("check", () => {
         "  Did you mean `path`? Possible names are slug, path, formerSlugs, from, without and language.",
         "✗ only  1 problem",
         "",
-        "content/lesson.mdx:1:1  there is no such file",
-        "  Write the lesson, or correct its path in content/course.json.",
+        'content/course.json:7:80  there is no file "lesson.mdx" in the folder of course.json',
+        "  Correct the path, or write the lesson.",
       ],
     });
   });

@@ -18,6 +18,7 @@ export function openReport(print: (text: string) => void) {
   const printed = new Set<string>();
   const unrecorded: RunSummary["unrecorded"][number][] = [];
   let hasErrors = false;
+  let endsWell = false;
 
   function takeNew(problems: readonly Problem[]): Problem[] {
     const added = problems.filter((problem) => !printed.has(placeAndMessage(problem)));
@@ -37,6 +38,7 @@ export function openReport(print: (text: string) => void) {
       const others = found.filter(({ isUnrecorded }) => !isUnrecorded);
       const problems = takeNew(others);
       hasErrors ||= isPartial;
+      endsWell = !isPartial && !others.some(isError);
       const lacksRecording = missing.some(isError);
       const summary = [lacksRecording && "no mistakes", facts, tally(problems)].filter(Boolean).join(", ");
       if (problems.some(isError)) print(`✗ ${subject}  ${tally(problems)}\n`);
@@ -45,7 +47,7 @@ export function openReport(print: (text: string) => void) {
       else print(`${lacksRecording ? "-" : "✓"} ${subject}${summary && `  ${summary}`}\n${remarks}`);
       if (problems.length > 0) print(formatProblems(problems));
     },
-    summary: (): RunSummary => ({ status: hasErrors ? 1 : 0, unrecorded }),
+    summary: (): RunSummary => ({ status: hasErrors ? 1 : 0, unrecorded, endsWell }),
   };
 }
 

@@ -6,6 +6,8 @@ export type RunSummary = {
   readonly status: number;
   /** The lessons, labs and claims that lack a recording. The scene of a lab is optional, so it is not an error. */
   readonly unrecorded: readonly { readonly subject: string; readonly isError: boolean }[];
+  /** Whether the last verdict found no mistake, so that the end of the output looks like a pass. */
+  readonly endsWell?: boolean | undefined;
 };
 
 const maxNames = 5;
@@ -15,10 +17,11 @@ const maxNames = 5;
  * until then. `scope` has the options with which `record` covers what was checked.
  */
 export function concludeCheck(
-  { status, unrecorded }: RunSummary,
+  { status, unrecorded, endsWell }: RunSummary,
   scope: readonly string[],
   print: (text: string) => void,
 ): number {
+  if (status === 1 && endsWell) print("✗ The check has failed. Correct the problems above.\n");
   if (status !== 0 || unrecorded.length === 0) return status;
   const names = [...new Set(unrecorded.map(({ subject }) => subject))];
   const shown =

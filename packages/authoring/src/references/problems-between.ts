@@ -33,7 +33,7 @@ export async function problemsBetween(reader: CourseReader): Promise<readonly Pr
     ...(theme.ok ? [] : theme.problems),
     ...courseProblems(course, texts, references, reader.nameOf),
     ...anchorProblems(course, texts, partial),
-    ...assignmentProblems(course, texts, labs, reader.nameOf("course.json")),
+    ...assignmentProblems(course, [...texts, ...partial], labs, reader.nameOf("course.json")),
     ...(await settingWarnings(reader, [...texts, ...partial])),
     ...labProblems(course, labs, texts, reader.nameOf("course.json")),
     ...(isComplete && course.rules?.unusedReferences

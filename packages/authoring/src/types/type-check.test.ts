@@ -66,3 +66,16 @@ test("asides can use the names of all cells, and cells cannot use theirs", () =>
   const found = typeCheck(book, import.meta.dirname, asides);
   expect(found.map(({ cell, line, code }) => `${cell}:${line} ${code}`)).toEqual(["broken:1 TS2322"]);
 });
+
+test("a wrong import hides only the missing annotations that may follow from it", () => {
+  const found = problemsOf({
+    wrong: 'import { run } from "lightcone/simulator";\nconst ran = run((state) => state);',
+    user: "ran.map((state) => state);\nMath.flor(1);",
+    other: "const same = (state) => state;",
+  });
+  expect(found.join("\n").match(/^\S+ TS\d+/gm)).toEqual([
+    "wrong:1:21 TS2307",
+    "user:2:6 TS2551",
+    "other:1:15 TS7006",
+  ]);
+});

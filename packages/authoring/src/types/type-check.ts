@@ -1,5 +1,6 @@
 import { posix, resolve, sep } from "node:path";
 import type ts from "typescript";
+import { missingAnnotations } from "@lightcone/lessons/lenient-types";
 import { webGlobalTypes } from "@lightcone/lessons/web-globals";
 import { declareGlobals, moduleText, type Notebook } from "@lightcone/notebook";
 import { publicName } from "@lightcone/notebook/module-names";
@@ -81,12 +82,24 @@ function typeCheckWith(cache: ResultCache | undefined, errorsIn: typeof allError
     const { program } = compiled;
     const errorsOf = errorsIn(program);
     const found = [
-      ...problemsOf(loadCompiler(), program, modules, errorsOf),
+      ...withoutLostTypes(problemsOf(loadCompiler(), program, modules, errorsOf), notebook),
       ...clashes(program, notebook, folder, errorsOf),
     ];
     cached.set(key, found, compiled);
     return found;
   };
+}
+
+/** The codes for an import of a module or a name that does not exist. */
+const failedImport = ["TS2305", "TS2307", "TS2724"];
+
+/** A failed import has no type, so the compiler asks for annotations wherever it is used. */
+function withoutLostTypes(problems: readonly TypeProblem[], notebook: Notebook): TypeProblem[] {
+  const importers = problems.filter(({ code }) => failedImport.includes(code)).map(({ cell }) => cell);
+  const users = notebook.cells.flatMap(({ id }) => (importers.includes(id) ? notebook.dependentsOf(id) : []));
+  const untyped = new Set([...importers, ...users]);
+  const consequences = missingAnnotations.map((code) => `TS${code}`);
+  return problems.filter(({ cell, code }) => !untyped.has(cell) || !consequences.includes(code));
 }
 
 const globalsPath = (folder: string) => posix.join(folder, "globals.ts");

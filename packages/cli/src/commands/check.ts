@@ -48,7 +48,8 @@ export const check = command({
       return summary.status;
     });
     const unrecorded = summaries.flatMap((summary) => summary.unrecorded);
-    return concludeCheck({ status, unrecorded }, scopeOptions(request, call.chosen), call.print);
+    const endsWell = summaries.at(-1)?.endsWell;
+    return concludeCheck({ status, unrecorded, endsWell }, scopeOptions(request, call.chosen), call.print);
   },
 });
 

@@ -16,6 +16,18 @@ export const assignmentProblems = (
 ): LessonProblem[] =>
   (course.assignments ?? []).flatMap((assignment) => problemsOf(assignment, course, lessons, labs, file));
 
+function taskNames(lesson: LessonIR, key: "exercises" | "drills"): string[] {
+  const ids = [...(lesson[key] ?? []).map(({ id }) => id), ...(lesson.possibleTasks ?? [])];
+  return ids.map((id) => `${lesson.slug}/${id}`);
+}
+
+/** The problems of the unknown names in assignments that probably mean this exercise. */
+export function misspellingsOf(id: string, lesson: LessonIR, course: Course, file: string): LessonProblem[] {
+  const name = `${lesson.slug}/${id}`;
+  const suggestion = didYouMean(name, [name]);
+  return assignmentProblems(course, [lesson], [], file).filter(({ hint }) => hint.startsWith(suggestion));
+}
+
 function problemsOf(
   assignment: Assignment,
   course: Course,
@@ -38,7 +50,7 @@ function problemsOf(
   const kinds = [
     {
       key: "exercises",
-      known: lessons.flatMap(({ slug, exercises }) => exercises.map(({ id }) => `${slug}/${id}`)),
+      known: lessons.flatMap((lesson) => taskNames(lesson, "exercises")),
       unread: unreadLessons,
       what: "an exercise of the course",
       hint: "Write the slug of a lesson, a slash, and the `id` of its exercise.",
@@ -52,7 +64,7 @@ function problemsOf(
     },
     {
       key: "drills",
-      known: lessons.flatMap(({ slug, drills = [] }) => drills.map(({ id }) => `${slug}/${id}`)),
+      known: lessons.flatMap((lesson) => taskNames(lesson, "drills")),
       unread: unreadLessons,
       what: "a drill of the course",
       hint: "Write the slug of a lesson, a slash, and the `id` of its drill.",

@@ -10,6 +10,7 @@ import {
   type Salvageable,
   withProblems,
 } from "../diagnostics/problem.ts";
+import { misspellingsOf } from "./assignment-problems.ts";
 import { ownerOf } from "./tasks.ts";
 import { isIntact, knowsAllLessons } from "../course/gaps.ts";
 
@@ -21,7 +22,11 @@ export const isGradedIn = (course: Course, slug: string, exercise: string): bool
   secretNames(course, "exercises").includes(`${slug}/${exercise}`);
 
 /** The lesson with its assigned exercises marked, or the reasons why it would not work without their solutions. */
-export function markGradedExercises(loaded: Salvageable<LessonIR>, course: Course): Salvageable<LessonIR> {
+export function markGradedExercises(
+  loaded: Salvageable<LessonIR>,
+  course: Course,
+  courseFile: string,
+): Salvageable<LessonIR> {
   const lesson = readablePart(loaded);
   if (lesson === undefined) return loaded;
   const { slug, file, cells, exercises: written } = lesson;
@@ -30,7 +35,9 @@ export function markGradedExercises(loaded: Salvageable<LessonIR>, course: Cours
   );
   const isKnown =
     knowsAllLessons(course) && isIntact(course, "assignments.exercises", "assignments.showSolutions");
-  const problems = isKnown ? gradedProblems(file, cells, exercises) : [];
+  const problems = isKnown
+    ? gradedProblems(file, cells, exercises, (id) => misspellingsOf(id, lesson, course, courseFile))
+    : [];
   const marked = exercises.every((each) => written.includes(each))
     ? lesson
     : withChanges(lesson, { exercises });

@@ -1,7 +1,7 @@
 /** Says in an author's words why MDX cannot read a text. */
 import { allElements, isHtmlElement, isVoid, selfClosing } from "../text/element-names.ts";
 import type { LessonProblem } from "../text/ir.ts";
-import { didYouMean } from "./nearest.ts";
+import { didYouMean, nearest } from "./nearest.ts";
 
 /** An error of the MDX parser. For a tag that is never closed, only the message contains the position: `(8:1-8:7)`. */
 export type Failure = { readonly reason: string; readonly line?: number; readonly column?: number };
@@ -66,7 +66,7 @@ function inImport(text: string, reason: string, end: number): Found | null {
 function inTags(text: string, reason: string, { end, tag }: { end: number; tag: number }): Found | null {
   const [, closing, open] =
     /^Unexpected closing tag `<\/(.*?)>`, expected .* for `<(.*?)>`/.exec(reason) ?? [];
-  if (closing !== undefined && open !== undefined) return wrongEnd(closing, open, end);
+  if (closing !== undefined && open !== undefined) return wrongEnd(closing, open, end, tag);
   if (/^Unexpected closing slash/.test(reason)) {
     const offset = text.lastIndexOf("<", end);
     const name = /^<\/\s*([\w.-]*)/.exec(text.slice(offset))?.[1] ?? "";
@@ -81,7 +81,15 @@ function inTags(text: string, reason: string, { end, tag }: { end: number; tag: 
     : unclosed(text, name, part, tag === end ? text.lastIndexOf(`<${name}`, end) : tag);
 }
 
-export function wrongEnd(closing: string, open: string, offset: number): Found {
+/** The end at `offset` has another name than the tag at `start`. Either may be the misspelled one. */
+export function wrongEnd(closing: string, open: string, offset: number, start: number): Found {
+  const isKnown = (name: string) => allElements.includes(name) || isHtmlElement(name);
+  if (isKnown(closing) && !isKnown(open) && nearest(open, [closing]) !== null)
+    return {
+      offset: start,
+      message: `\`<${open}>\` does not match its end \`</${closing}>\``,
+      hint: `Did you mean \`${closing}\`? Write the same name in both tags.`,
+    };
   const isMisspelled = closing.toLowerCase() === open.toLowerCase();
   const hint = isMisspelled ? `Write \`</${open}>\`.` : `Write \`</${open}>\` in its place or before it.`;
   return { offset, message: `\`</${closing}>\` does not close \`<${open}>\``, hint };

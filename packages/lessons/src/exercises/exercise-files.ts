@@ -53,13 +53,18 @@ export function readExerciseFolder(
     }
   const { answers, problems: inFiles } = readAnswers(opened, notation);
   problems.push(...inFiles);
-  if (Object.keys(needed).some((name) => !own.includes(`${name}.ts`))) return { texts: null, problems };
+  // A misnamed file is reported above, and its code can still be judged.
+  const misnamed = own.filter((name) => name.endsWith(".ts") && !opened.known.includes(name));
+  const find = (name: string) =>
+    own.includes(name) ? name : misnamed.find((each) => meantBy(each, opened) === name);
+  const [start, test, solution] = ["start.ts", "test.ts", "solution.ts"].map(find);
+  if (!start || !test || !solution) return { texts: null, problems };
   return {
     texts: {
-      start: sourceOf("start.ts"),
-      test: sourceOf("test.ts"),
+      start: sourceOf(start),
+      test: sourceOf(test),
       ...(own.includes("final-test.ts") && { finalTest: sourceOf("final-test.ts") }),
-      solution: sourceOf("solution.ts"),
+      solution: sourceOf(solution),
       ...answers,
     },
     problems,

@@ -3,19 +3,26 @@ import { notebook, parseCell } from "@lightcone/notebook";
 import type { LessonCell, LessonProblem } from "../text/ir.ts";
 import type { ExerciseSource, LessonExercise } from "./types.ts";
 
-/** Finds the code of a lesson that would not work in the page without the solutions of its graded exercises. */
+/**
+ * Finds the code of a lesson that would not work in the page without the solutions of its graded exercises.
+ * `whyUnassigned` finds the mistakes that keep an exercise out of an assignment.
+ */
 export function gradedProblems(
   file: string,
   cells: readonly LessonCell[],
   exercises: readonly LessonExercise[],
+  whyUnassigned: (id: string) => LessonProblem[],
 ): LessonProblem[] {
   return exercises.flatMap((exercise) => {
     const { id, isGraded, test, finalTest, position } = exercise;
     if (!isGraded) {
+      if (!finalTest) return [];
+      const causes = whyUnassigned(id);
+      if (causes.length > 0) return causes;
       const message = `the exercise \`${id}\` has a final test, but the site would show its solution`;
       const hint =
         "To hide it, assign the exercise without `showSolutions`, or write `<Exercise graded ...>`. To show it, move the checks of final-test.ts to test.ts.";
-      return finalTest ? [{ file, ...position, message, hint }] : [];
+      return [{ file, ...position, message, hint }];
     }
     const others = exercises.filter((other) => other !== exercise);
     const inStart = startProblems(exercise, cells, others);

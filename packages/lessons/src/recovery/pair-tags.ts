@@ -108,7 +108,7 @@ function explainTags(open: Set<Tag>, ends: ReadonlySet<Tag>, text: string) {
 }
 
 function explainPair({ name, node, parent, offset }: Tag, end: Tag, text: string): Slip["reports"][number] {
-  if (name !== end.name) return wrongEnd(end.name, name, end.offset);
+  if (name !== end.name) return wrongEnd(end.name, name, end.offset, offset);
   const endsTooDeep = node.type === "mdxJsxFlowElement" && rangeOf(parent as TreeNode).end > end.offset;
   if (!endsTooDeep) return unclosed(text, name, parent.type, offset);
   return {

@@ -62,6 +62,7 @@ export function soundParts(
     exercises: exercises
       .filter(isSound)
       .map((one) => ({ ...one, usedBy: one.usedBy.filter((id) => sound.has(id)) })),
+    possibleTasks: possibleTasks(text, files),
     inputs,
     ...(components && {
       components: {
@@ -74,6 +75,12 @@ export function soundParts(
     ...(lesson.repairs && { repairs: lesson.repairs.filter(({ game }) => sound.has(game)) }),
   };
 }
+
+/** A task has its id both in its tag and in the path of its files, and a mistake may be in either. */
+const possibleTasks = (text: string, files: ExerciseFiles): string[] => [
+  ...Object.keys(files).flatMap((path) => /^(?:exercises|drills)\/([^/.]+)/.exec(path)?.[1] ?? []),
+  ...Array.from(text.matchAll(/<(?!Quiz|Predict|Term|Cite|Claim)[^<>]*?\bid=\W*([\w-]+)/g), ([, id]) => id!),
+];
 
 const toPiece = ({ id, start, solution, test, finalTest, right, wrong }: LessonExercise): Piece => ({
   id,

@@ -3,7 +3,7 @@ import { visit } from "unist-util-visit";
 import { inBraces, isComputed, readElement, type Attributes, type MdxElement } from "./elements.ts";
 import { inputSchemas, isInputElement } from "./input-schemas.ts";
 import type { LessonCell, LessonInput, LessonProblem } from "./ir.ts";
-import { misspelled, suggest } from "../diagnostics/nearest.ts";
+import { misspelled, nearest, suggest } from "../diagnostics/nearest.ts";
 import type { Tree } from "./tree.ts";
 
 /** Reads the inputs of a lesson, and finds mistakes in their elements and names that a cell defines too. */
@@ -34,6 +34,8 @@ export function readInputs(tree: Tree, cells: readonly LessonCell[], file: strin
       for (const issue of issues)
         if (!meant.includes(String(issue.path[0])))
           problems.push(...problemsOf(issue, node.name, { values, places }, { file, line, column }));
+      const usable = inAttributes.length === 0 && withoutWording(node.name, values);
+      if (usable) inputs.push({ ...usable, position: { line, column } });
       return;
     }
     if (inAttributes.length > 0) return;
@@ -51,6 +53,14 @@ export function readInputs(tree: Tree, cells: readonly LessonCell[], file: strin
     inputs.push({ ...parsed.data, position: { line, column } });
   });
   return { inputs, problems };
+}
+
+/** Cells do not see the wording of an input, so they can be checked if nothing else is wrong with it. */
+function withoutWording(element: keyof typeof inputSchemas, values: Attributes["values"]) {
+  const isWording = (key: string) =>
+    ["label", "unit", "optionLabels"].includes(nearest(key, attributesOf[element]) ?? key);
+  const others = Object.entries(values).filter(([key]) => !isWording(key));
+  return inputSchemas[element].safeParse({ ...Object.fromEntries(others), label: values["name"] }).data;
 }
 
 type Reading = { readonly inputs: readonly LessonInput[]; readonly problems: readonly LessonProblem[] };

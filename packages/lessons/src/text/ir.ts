@@ -189,6 +189,8 @@ export type LessonIR = Linked & {
   readonly cells: readonly LessonCell[];
   readonly inputs: readonly LessonInput[];
   readonly exercises: readonly LessonExercise[];
+  /** @internal In the `partial` of a broken lesson, the ids that its exercises and drills may have once it is corrected. */
+  readonly possibleTasks?: readonly string[];
   readonly questions: readonly LessonQuestion[];
   /** Missing if the lesson has none. */
   readonly drills?: readonly LessonDrill[];

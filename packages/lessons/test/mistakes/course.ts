@@ -143,7 +143,7 @@ export const course: readonly Mistake[] = [
     broken: inCourse('"lessons/clocks/lesson.mdx"', '"lessons/times/lesson.mdx"'),
     fixed: sound,
     message:
-      "lessons/times/lesson.mdx:1:1 there is no such file — Write the lesson, or correct its path in course.json.",
+      'course.json:11:29 there is no file "lessons/times/lesson.mdx" in the folder of course.json — Correct the path, or write the lesson.',
   },
   {
     name: "a slug in capitals",

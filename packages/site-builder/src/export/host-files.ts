@@ -1,7 +1,7 @@
 /** The files that an author adds to a site for its host, such as `CNAME`. */
 import { existsSync } from "node:fs";
 import { copyFile, mkdir, readdir, readFile, rm } from "node:fs/promises";
-import { dirname, join, posix } from "node:path";
+import { dirname, join, posix, relative } from "node:path";
 import { decodeText } from "@lightcone/lessons/load";
 
 /** A course may already have a folder `public` or `static`, which an upgrade must not begin to publish. */
@@ -35,6 +35,26 @@ export async function addHostFiles(course: string, site: string): Promise<string
     headers.problems
       .map(({ file, line, message, hint }) => `${file}:${line}: ${message}. ${hint}`)
       .join("\n"),
+  );
+}
+
+const usualNames =
+  /^(?:CNAME|_redirects|_headers|\.htaccess|\.well-known|robots\.txt|google[\da-f]+\.html|BingSiteAuth\.xml)$/;
+
+/** Warns about files for the host that are where other tools expect them. */
+export async function misplacedFileWarnings(course: string, out: string): Promise<string[]> {
+  const paths: string[] = [];
+  for (const folder of ["", "public", "static"]) {
+    const names = await readdir(join(course, folder)).catch((): string[] => []);
+    const isSite = relative(out, join(course, folder)) === "" || names.includes("_next");
+    if (isSite) continue;
+    const omitted = names.filter(
+      (name) => usualNames.test(name) && !existsSync(join(course, HOST_FILES, name)),
+    );
+    paths.push(...omitted.map((name) => posix.join(folder, name)));
+  }
+  return paths.map(
+    (path) => `warning: the build does not copy ${path}. To publish it, move it into ${HOST_FILES}/.`,
   );
 }
 

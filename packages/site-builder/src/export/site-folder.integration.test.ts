@@ -85,3 +85,23 @@ test("a build neither clears nor publishes the target of a symbolic link", { tag
   await symlink(join(course, "private"), join(course, "host-files/link"));
   await expect(build()).rejects.toThrow("host-files/link is a symbolic link");
 });
+
+test("a build says where misplaced files for the host belong", async () => {
+  await write(course, [
+    "CNAME",
+    "public/_redirects",
+    "public/notes.txt",
+    ".htaccess",
+    "host-files/.htaccess",
+  ]);
+  expect(await build()).toEqual([
+    "warning: the build does not copy CNAME. To publish it, move it into host-files/.",
+    expect.stringContaining("public/_redirects"),
+  ]);
+  expect(await read("CNAME")).toBeNull();
+});
+
+test("the files of a site in public/ are not misplaced", async () => {
+  out = join(course, "public");
+  expect(await build()).toEqual([]);
+});

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { removeAfterExit } from "@lightcone/lessons/remove-after-exit";
 import { clearSite, MARKERS } from "./clear-site.ts";
 import { formatSiteHeaders, type Rule } from "./headers.ts";
-import { addHostFiles, HOST_FILES } from "./host-files.ts";
+import { addHostFiles, HOST_FILES, misplacedFileWarnings } from "./host-files.ts";
 
 /** The first line of `_headers`. It marks a folder that a later build may replace. */
 const signature = "# This folder is a site made by Lightcone.\n";
@@ -39,6 +39,7 @@ export async function replaceSite(
     // These come first, so that the next build also replaces an interrupted one.
     for (const name of MARKERS) await cp(join(staging, name), join(out, name));
     await cp(staging, out, { recursive: true });
+    if (course !== undefined) notices.push(...(await misplacedFileWarnings(course, out)));
     return notices;
   } finally {
     await rm(staging, { recursive: true, force: true });
