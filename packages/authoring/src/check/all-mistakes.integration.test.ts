@@ -169,8 +169,8 @@ test("missing recordings are one line, and no other command uses a half-read cou
   const { status, printed } = await run("check");
   expect(status).toBe(1);
   expect(printed.trimEnd().split("\n")).toEqual([
-    expect.stringContaining("- sizes  no mistakes, 7 cells"),
-    expect.stringContaining("- news  no mistakes, 5 cells"),
+    expect.stringContaining("- sizes  no errors, 7 cells"),
+    expect.stringContaining("- news  no errors, 5 cells"),
     "✗ Recordings are missing for sizes and news. Run `npx --no lightcone record`.",
   ]);
   expect((await run("check", "--lesson", "news")).printed).toContain(

@@ -40,7 +40,7 @@ export function openReport(print: (text: string) => void) {
       hasErrors ||= isPartial;
       endsWell = !isPartial && !others.some(isError);
       const lacksRecording = missing.some(isError);
-      const summary = [lacksRecording && "no mistakes", facts, tally(problems)].filter(Boolean).join(", ");
+      const summary = [lacksRecording && "no errors", facts, tally(problems)].filter(Boolean).join(", ");
       if (problems.some(isError)) print(`✗ ${subject}  ${tally(problems)}\n`);
       else if (isPartial || others.some(isError))
         print(`- ${subject}  has no verdict until the problems above are corrected\n`);

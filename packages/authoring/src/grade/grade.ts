@@ -82,6 +82,7 @@ async function gradeClass(command: GradeCommand, given: CommandContext): Promise
         assignment: assignment!.id,
         possible,
         outputs,
+        lacksCorrections: skipped.length + corrections.unread.length > 0,
         say,
       });
     }

@@ -29,7 +29,7 @@ const drill = z
   .transform((terms) => ({ ...terms, tries: terms.tries ?? 2 * terms.variants }));
 
 const aTime =
-  'Write `"deadline": "2026-12-01 23:59"`, in the local time that your learning platform shows, without a time zone.';
+  'Write `"deadline": "2026-12-01 23:59"`, in the local time that your learning platform shows, without a time zone. The day must exist.';
 /** A day without a time means its last minute. */
 const deadline = z
   .string({ error: aTime })

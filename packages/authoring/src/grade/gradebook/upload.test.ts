@@ -38,7 +38,7 @@ function download(rows, maximum = "100,00") {
 }
 
 /** Gives each row its points out of 100, or null for no file. */
-async function grade(points, { writesComments = false, file = "a.csv", column } = {}) {
+async function grade(points, { writesComments = false, file = "a.csv", column, lacksCorrections } = {}) {
   const opened = await openGradebook({ gradebook: { file, column, writesComments } }, folder);
   const { book } = opened;
   const marks = book.students.map((row, at) => ({ row, points: points[at], isAbsent: points[at] === null }));
@@ -48,12 +48,25 @@ async function grade(points, { writesComments = false, file = "a.csv", column } 
   const outputs = openOutputs(folder);
   const lines = [];
   const say = (line) => lines.push(line);
-  const decisions = await writeUpload(opened, planned, { assignment: "one", possible: 100, outputs, say });
+  const decisions = await writeUpload(opened, planned, {
+    assignment: "one",
+    possible: 100,
+    outputs,
+    lacksCorrections,
+    say,
+  });
   await outputs.close();
   for (const [heading, list] of Object.entries(listDecisions(book, decisions)))
     if (list.length > 0) say(`${heading}: ${list.join(" ")}`);
   return { text: lines.join("\n"), spared: [...outputs.spared] };
 }
+
+test("the summary does not recommend an upload that lacks a correction", async () => {
+  download([{}]);
+  const { text } = await grade([50], { lacksCorrections: true });
+  expect(text).toContain("Before you upload it, see the corrections below");
+  expect(text).not.toContain("upload a-graded.csv");
+});
 
 test("the summary counts the marks in the file, and names every other student", async () => {
   download([

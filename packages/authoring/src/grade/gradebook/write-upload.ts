@@ -11,6 +11,8 @@ type Options = {
   readonly assignment: string;
   readonly possible: number;
   readonly outputs: Outputs;
+  readonly lacksCorrections: boolean;
+
   readonly say: (line: string) => void;
 };
 
@@ -18,7 +20,7 @@ type Options = {
 export async function writeUpload(
   download: Download,
   decisions: readonly Decision[],
-  { assignment, possible, outputs, say }: Options,
+  { assignment, possible, outputs, lacksCorrections, say }: Options,
 ): Promise<Decision[]> {
   const { book, request, file } = download;
   const { commentsAt, assumedYes } = book.source.layout;
@@ -66,7 +68,9 @@ export async function writeUpload(
   if (skipped.size > 0)
     say("These rows are not counted, because Moodle skips a row if it has a later change:");
   for (const line of listNames([...skipped])) say(`  ${line}`);
-  if (written !== null && outdated.size === 0)
+  if (written !== null && lacksCorrections)
+    say("Before you upload it, see the corrections below that were not read or not applied.");
+  else if (written !== null && outdated.size === 0)
     say(`When you have read this summary, upload ${written} to ${book.platform}.`);
   return effective;
 }
