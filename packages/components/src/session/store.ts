@@ -1,5 +1,6 @@
 import { handlerErrorsIn } from "./blame.ts";
 import { runIn, type LessonState } from "./lesson-state.ts";
+import { createListeners } from "./listeners.ts";
 import { isOfRun, reduce, type Action } from "./reduce.ts";
 
 /** Holds the state of a lesson, in the form that React's `useSyncExternalStore` reads. */
@@ -28,7 +29,7 @@ export type Concerns = (
 
 export function createStore(initial: LessonState, concerns?: Concerns): Store {
   let state = initial;
-  const listeners = new Set<Listener>();
+  const listeners = createListeners<Parameters<Listener>>();
   return {
     get: () => state,
     dispatch(action, delayMs) {
@@ -36,17 +37,12 @@ export function createStore(initial: LessonState, concerns?: Concerns): Store {
       if (next === state) return;
       const only = soleCellOf(action, state, next);
       const concerned = concerns?.(action, state, next);
-      const tell = () => {
-        for (const listener of listeners) listener(only, concerned);
-      };
+      const tell = () => listeners.notify(only, concerned);
       state = next;
       if (delayMs === undefined) tell();
       else setTimeout(tell, delayMs);
     },
-    subscribe(listener) {
-      listeners.add(listener);
-      return () => listeners.delete(listener);
-    },
+    subscribe: listeners.subscribe,
   };
 }
 

@@ -1,14 +1,15 @@
 /** Monaco takes keys without its workers and without types. This file keeps asking for them, and knows whether any has failed. */
+import { createListeners } from "../../session/listeners.ts";
 import { keepLoading } from "../../session/loading/loader.ts";
 
 const missing = new Set<symbol>();
-const listeners = new Set<(isMissing: boolean) => void>();
+const listeners = createListeners<[isMissing: boolean]>();
 
 /** Calls back now and after every change; returns a function that ends this. */
 export function watchMissingParts(listener: (isMissing: boolean) => void): () => void {
-  listeners.add(listener);
+  const unsubscribe = listeners.subscribe(listener);
   listener(missing.size > 0);
-  return () => void listeners.delete(listener);
+  return unsubscribe;
 }
 
 /** Resolves when the part has arrived, however many attempts that takes. The signal says that nothing needs it anymore. */
@@ -33,5 +34,5 @@ export function loadPart<T>(get: () => Promise<T>, signal?: AbortSignal): Promis
 }
 
 function report(): void {
-  for (const listener of listeners) listener(missing.size > 0);
+  listeners.notify(missing.size > 0);
 }

@@ -1,10 +1,11 @@
 /** Values that belong to a picture but outlive its component, which a run of the cell may replace. */
 import { useContext, useMemo, useState, useSyncExternalStore } from "react";
+import { createListeners, type Listeners } from "../../session/listeners.ts";
 import { NotebookContext } from "../../ui/page/context.ts";
 import { PictureIndexContext, ShownByContext } from "../context.ts";
 
 /** The values of one cell's pictures, by their indexes. */
-type Pictures<Value> = { all: ReadonlyMap<number, Value>; readonly listeners: Set<() => void> };
+type Pictures<Value> = { all: ReadonlyMap<number, Value>; readonly listeners: Listeners };
 
 /** By the store of a notebook, and then by cell. */
 type Notebooks<Value> = WeakMap<object, Map<string, Pictures<Value>>>;
@@ -33,7 +34,7 @@ export function perPicture<Value>(): () => PerPicture<Value> {
 
 function picturesIn<Value>(notebooks: Notebooks<Value>, notebook: object, cell: string): Pictures<Value> {
   const cells = notebooks.get(notebook) ?? new Map<string, Pictures<Value>>();
-  const pictures = cells.get(cell) ?? { all: new Map(), listeners: new Set() };
+  const pictures = cells.get(cell) ?? { all: new Map(), listeners: createListeners() };
   notebooks.set(notebook, cells.set(cell, pictures));
   return pictures;
 }
@@ -46,10 +47,7 @@ const accessTo = <Value>(pictures: Pictures<Value>, picture: number) => ({
     if (value === undefined) all.delete(picture);
     else all.set(picture, value);
     pictures.all = all;
-    for (const listener of pictures.listeners) listener();
+    pictures.listeners.notify();
   },
-  subscribe(listener: () => void) {
-    pictures.listeners.add(listener);
-    return () => void pictures.listeners.delete(listener);
-  },
+  subscribe: pictures.listeners.subscribe,
 });

@@ -1,5 +1,6 @@
 /** Gives each session of a page its saver. */
 import { useSyncExternalStore } from "react";
+import { createListeners } from "../../session/listeners.ts";
 import { localTexts } from "../../session/local-storage.ts";
 import { useCourseCode } from "../../ui/page/context.ts";
 import type { CourseSession } from "../../session/session.ts";
@@ -8,23 +9,18 @@ import { createSaver, type Outcome, type Saver } from "./saver.ts";
 
 const savers = new WeakMap<CourseSession, Saver>();
 const outcomes = new Map<string, Outcome>();
-const listeners = new Set<() => void>();
+const listeners = createListeners();
 let changes = 0;
 
 function onChange() {
   changes++;
-  for (const listener of listeners) listener();
-}
-
-function subscribe(listener: () => void) {
-  listeners.add(listener);
-  return () => void listeners.delete(listener);
+  listeners.notify();
 }
 
 /** Like `useCourseCode`, with the saver. */
 export function useSaver(cell: string | null) {
   const { session, state } = useCourseCode(cell);
-  useSyncExternalStore(subscribe, () => changes);
+  useSyncExternalStore(listeners.subscribe, () => changes);
   const saver =
     savers.get(session) ?? createSaver(session, { ask: askServer, texts: localTexts, outcomes, onChange });
   savers.set(session, saver);

@@ -5,6 +5,7 @@ import {
   type DrillTry,
   type ReceiptAnswer,
 } from "@lightcone/notebook/exercises";
+import { createListeners } from "../listeners.ts";
 import type { RunRequest } from "../result.ts";
 import type { StorageTrouble } from "../saved-work.ts";
 import type { Change } from "../saved-work/work.ts";
@@ -47,7 +48,7 @@ export function createAssignmentSession(assignment: AssignmentData, version: str
   const choices = new Map<Part, boolean>();
   /** The keys of the checks that the reader has asked for in this visit. */
   const asked = new Set<string>();
-  const listeners = new Set<() => void>();
+  const listeners = createListeners();
   /** Null until the saved work has been read. */
   let view: View | null = null;
   let running: { readonly key: string; readonly stopper: AbortController } | null = null;
@@ -78,7 +79,7 @@ export function createAssignmentSession(assignment: AssignmentData, version: str
       tries: drills.map(tried.triesAt),
       trouble: followed.map(({ store }) => store.get().storageTrouble).find(Boolean) ?? null,
     };
-    listeners.forEach((listener) => listener());
+    listeners.notify();
   }
 
   async function check(row: Row) {
@@ -127,10 +128,7 @@ export function createAssignmentSession(assignment: AssignmentData, version: str
 
   return {
     get: () => view,
-    subscribe(listener: () => void) {
-      listeners.add(listener);
-      return () => void listeners.delete(listener);
-    },
+    subscribe: listeners.subscribe,
     /** For exports and imports. A renamed lesson takes over its work when it reads it. */
     savedWork: { everything: tried.savedWork.everything, placed: tried.savedWork.placed, change },
     names: tried.names,

@@ -1,5 +1,6 @@
 /** The open notebook, with its history of edits. */
 import type { Block, PictureFaults } from "@lightcone/lessons/notebook";
+import { createListeners } from "../listeners.ts";
 import { applyEdit, codeIn, untitled, type Content, type Edit, type Entry } from "./draft.ts";
 
 export type Draft = {
@@ -42,10 +43,10 @@ export function createDraftStore(first: Content): DraftStore {
     redos: [],
   });
   let draft = draftOf(first);
-  const listeners = new Set<() => void>();
+  const listeners = createListeners();
   const set = (changes: Partial<Draft>) => {
     draft = { ...draft, ...changes };
-    for (const listener of listeners) listener();
+    listeners.notify();
   };
   const blocks = () => draft.entries.map(({ block }) => block);
 
@@ -64,10 +65,7 @@ export function createDraftStore(first: Content): DraftStore {
 
   return {
     get: () => draft,
-    subscribe(listener) {
-      listeners.add(listener);
-      return () => listeners.delete(listener);
-    },
+    subscribe: listeners.subscribe,
     blocks,
     content() {
       const cells = new Set(codeIn(blocks()).map(({ id }) => id));

@@ -1,5 +1,6 @@
 /** Holds the plays of a page, which outlive their views. The rules are in `reduce.ts`, which a page loads with its first live scene. */
 import type { PictureFaults } from "@lightcone/lessons/notebook";
+import { createListeners } from "../listeners.ts";
 import type { GameAddress, SearchRequest } from "./games.ts";
 import type { Faults, Play } from "./play.ts";
 
@@ -25,32 +26,28 @@ const keyOf = ({ cell, picture, name = "" }: PlayAddress) => `${cell}/${picture}
 export function createPlays(saved?: SavedFaults) {
   const plays = new Map<string, Play>();
   const inherited = new Map<string, Faults | null>();
-  const listeners = new Set<() => void>();
+  const listeners = createListeners();
   let games = noGames;
   let searchRequest: SearchRequest | null = null;
-  const notify = () => listeners.forEach((listener) => listener());
   return {
     savesFaults: saved !== undefined,
-    subscribe(listener: () => void) {
-      listeners.add(listener);
-      return () => void listeners.delete(listener);
-    },
+    subscribe: listeners.subscribe,
     get: (address: PlayAddress) => plays.get(keyOf(address)),
     set(address: PlayAddress, play: Play) {
       plays.set(keyOf(address), play);
-      notify();
+      listeners.notify();
     },
     forget: (address: PlayAddress) => void plays.delete(keyOf(address)),
 
     games: () => games,
     addGames(added: readonly GameAddress[]) {
       games = [...games, ...added];
-      notify();
+      listeners.notify();
     },
     searchRequest: () => searchRequest,
     setSearchRequest(request: SearchRequest | null) {
       searchRequest = request;
-      notify();
+      listeners.notify();
     },
 
     /** The faults that a new result of this picture should repeat or offer. */

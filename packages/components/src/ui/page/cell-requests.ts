@@ -1,14 +1,10 @@
 import { useSyncExternalStore } from "react";
+import { createListeners } from "../../session/listeners.ts";
 
 /** Lets one part of a page ask something of a cell elsewhere. The latest request to a cell counts, until it ends. */
 export function createCellRequests<Asked extends { readonly cell: string }>() {
   const byOwner = new Map<object, readonly Asked[]>();
-  const listeners = new Set<() => void>();
-  const notify = () => listeners.forEach((listener) => listener());
-  const subscribe = (listener: () => void) => {
-    listeners.add(listener);
-    return () => void listeners.delete(listener);
-  };
+  const listeners = createListeners();
   const requestTo = (cell: string) =>
     [...byOwner.values()].flat().findLast((request) => request.cell === cell);
   return {
@@ -16,14 +12,14 @@ export function createCellRequests<Asked extends { readonly cell: string }>() {
     make(owner: object, requests: readonly Asked[]) {
       byOwner.delete(owner);
       byOwner.set(owner, requests);
-      notify();
+      listeners.notify();
     },
     end(owner: object) {
-      if (byOwner.delete(owner)) notify();
+      if (byOwner.delete(owner)) listeners.notify();
     },
     useRequestTo: (cell: string): Asked | undefined =>
       useSyncExternalStore(
-        subscribe,
+        listeners.subscribe,
         () => requestTo(cell),
         () => undefined,
       ),

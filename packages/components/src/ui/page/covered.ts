@@ -1,17 +1,13 @@
 /** Tells the cells of the page that a workbench covers them, so that they need not follow every key. */
 import { useSyncExternalStore } from "react";
+import { createListeners } from "../../session/listeners.ts";
 
 let isCovered = false;
-const listeners = new Set<() => void>();
+const listeners = createListeners();
 
 function set(value: boolean): void {
   isCovered = value;
-  for (const listener of listeners) listener();
-}
-
-function subscribe(listener: () => void): () => void {
-  listeners.add(listener);
-  return () => void listeners.delete(listener);
+  listeners.notify();
 }
 
 /** Marks the page as covered. Returns a function that ends this. */
@@ -22,7 +18,7 @@ export function coverPage(): () => void {
 
 export const useIsCovered = (): boolean =>
   useSyncExternalStore(
-    subscribe,
+    listeners.subscribe,
     () => isCovered,
     () => false,
   );

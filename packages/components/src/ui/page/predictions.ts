@@ -2,6 +2,7 @@
 import { createContext, type ComponentType } from "react";
 import type { Given } from "../../session/answers.ts";
 import type { QuestionData } from "../../session/lesson.ts";
+import { createListeners } from "../../session/listeners.ts";
 
 /** `given` is null if the reader has not answered. */
 export type AnswerProps = { readonly question: QuestionData; readonly given: Given | null };
@@ -14,15 +15,12 @@ export const AnswerViewsContext = createContext<AnswerViews>({
   Reminder: () => null,
 });
 
-const listeners = new Set<(question: string) => void>();
+const listeners = createListeners<[question: string]>();
 
 /** Tells an output that the reader has just predicted it. The saved answer cannot say that: it may be a week old. */
 export function announcePrediction(question: string): void {
-  for (const listener of listeners) listener(question);
+  listeners.notify(question);
 }
 
 /** Returns a function that ends the calls. */
-export function onPrediction(listener: (question: string) => void): () => void {
-  listeners.add(listener);
-  return () => void listeners.delete(listener);
-}
+export const onPrediction = listeners.subscribe;

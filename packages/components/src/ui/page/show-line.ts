@@ -1,29 +1,26 @@
 /** Links to lines of code. A workbench follows them while it is open, and otherwise the cell in the page. */
 import { useEffect, useEffectEvent } from "react";
+import { createListeners } from "../../session/listeners.ts";
 import type { WantedPlace } from "../editor.ts";
 
 type Listener = (cell: string, place: WantedPlace) => void;
 
-const listeners = new Set<Listener>();
+const listeners = createListeners<Parameters<Listener>>();
 
 /** Scrolls to a line of a cell's code, marks it and moves the focus there. Line and column start at 1. */
 export function showLine(cell: string, line: number, column = 1): void {
-  for (const listener of listeners) listener(cell, { line, column, takesFocus: true });
+  listeners.notify(cell, { line, column, takesFocus: true });
 }
 
 /** Scrolls to these lines and marks them. The focus stays where it is. */
 export function showLines(cell: string, line: number, lastLine: number): void {
-  for (const listener of listeners) listener(cell, { line, column: 1, lastLine, takesFocus: false });
+  listeners.notify(cell, { line, column: 1, lastLine, takesFocus: false });
 }
 
 /** Calls back at each `showLine`. */
 export function useLineLinks(listener: Listener): void {
   const follow = useEffectEvent(listener);
-  useEffect(() => {
-    const own: Listener = (cell, place) => follow(cell, place);
-    listeners.add(own);
-    return () => void listeners.delete(own);
-  }, []);
+  useEffect(() => listeners.subscribe((cell, place) => follow(cell, place)), []);
 }
 
 /** How long the line of a listing stays marked, in milliseconds. */

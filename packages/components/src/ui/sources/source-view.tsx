@@ -1,5 +1,6 @@
 import { useEffect, useSyncExternalStore } from "react";
 import type { Sources } from "../../session/entry-points/entry-points.ts";
+import { createListeners } from "../../session/listeners.ts";
 import { followHistory } from "../page/view-history.ts";
 import { useLoaded } from "../use-loaded.ts";
 import { NotLoadedDialog } from "../not-loaded.tsx";
@@ -24,17 +25,14 @@ export type SourceView = {
 
 export function createSourceView(): SourceView {
   let opened: Opened | null = null;
-  const listeners = new Set<() => void>();
+  const listeners = createListeners();
   const set = (next: Opened | null) => {
     opened = next;
-    for (const listener of listeners) listener();
+    listeners.notify();
   };
   return {
     get: () => opened,
-    subscribe(listener) {
-      listeners.add(listener);
-      return () => listeners.delete(listener);
-    },
+    subscribe: listeners.subscribe,
     open: set,
     close: () => set(null),
   };

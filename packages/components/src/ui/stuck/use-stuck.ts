@@ -1,19 +1,16 @@
 import { useEffect, useState } from "react";
+import { createListeners } from "../../session/listeners.ts";
 
-const listeners = new Set<(cell: string) => void>();
+const listeners = createListeners<[cell: string]>();
 
 /** The reader starts over with the code of this cell, so its hints and its solution close. */
 export function closeHelp(cell: string): void {
-  for (const listener of listeners) listener(cell);
+  listeners.notify(cell);
 }
 
 /** Whether the help with the code of this cell is open. */
 export function useStuck(cell: string) {
   const [isOpen, setOpen] = useState(false);
-  useEffect(() => {
-    const listener = (closed: string) => closed === cell && setOpen(false);
-    listeners.add(listener);
-    return () => void listeners.delete(listener);
-  }, [cell]);
+  useEffect(() => listeners.subscribe((closed: string) => closed === cell && setOpen(false)), [cell]);
   return [isOpen, setOpen] as const;
 }
