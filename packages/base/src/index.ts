@@ -8,6 +8,7 @@ export { groupDigits } from "./group-digits.ts";
 export { labelParts, type LabelPart } from "./label-parts.ts";
 export { listed } from "./listed.ts";
 export { isObject, isRecord } from "./objects.ts";
+export { once } from "./once.ts";
 export { absent, PairTable } from "./pair-table.ts";
 export { type Plain, plainCopy } from "./plain-copy.ts";
 export {

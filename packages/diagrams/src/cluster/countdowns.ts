@@ -1,5 +1,5 @@
+import { once } from "@lightcone/base";
 import type { Execution } from "@lightcone/simulation";
-import { once } from "../once.ts";
 import { intervals, numbers } from "../space-time/intervals.ts";
 import type { Layout } from "../space-time/layout.ts";
 import { timetableOf } from "../space-time/timetable.ts";

@@ -1,5 +1,5 @@
+import { once } from "@lightcone/base";
 import type { Execution, ExecutionEnvelope } from "@lightcone/simulation";
-import { once } from "../once.ts";
 import { heldShare, heldUntil } from "../space-time/held.ts";
 import type { Layout } from "../space-time/layout.ts";
 import { latestBy } from "../space-time/moment.ts";

@@ -1,6 +1,6 @@
 /** Finds the requests of clients in an execution, and the events that serve them. */
+import { once } from "@lightcone/base";
 import { type Execution, linksOf, type Value } from "@lightcone/simulation";
-import { once } from "../once.ts";
 import { inspect, isRecord } from "../words/inspect.ts";
 import { brief } from "../words/visible.ts";
 

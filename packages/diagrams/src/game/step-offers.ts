@@ -1,4 +1,4 @@
-import { once } from "../once.ts";
+import { once } from "@lightcone/base";
 import { drawnServers, isLinkDrawn } from "../scene/drawn.ts";
 import type { Thing } from "./menus.ts";
 import { buttonsAt, menuAt, type Offer } from "./offers.ts";

@@ -1,11 +1,10 @@
 /** Finds the step and the offer that a script names. */
-import { plainCount, withoutNodes } from "@lightcone/base";
+import { once, plainCount, withoutNodes } from "@lightcone/base";
 import { type Offer, waitingIn } from "../game/offers.ts";
 import type { Position } from "../game/position.ts";
 import { offersAt } from "../game/step-offers.ts";
 import { isOffLink } from "../game/struck.ts";
 import { firstOpenStep, restingStep } from "../game/timing.ts";
-import { once } from "../once.ts";
 import { notate, notation } from "./notation.ts";
 import { parseMove, type TimedMove } from "./script-moves.ts";
 import { messageName } from "../scene/story/event-words.ts";

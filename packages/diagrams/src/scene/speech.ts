@@ -1,7 +1,6 @@
 /** What clients have asked and what they were told. */
-import { inOneLanguage } from "@lightcone/base";
+import { inOneLanguage, once } from "@lightcone/base";
 import { type Execution, linksOf, type Value } from "@lightcone/simulation";
-import { once } from "../once.ts";
 import { isList, isRecord } from "../words/inspect.ts";
 import { nodeName } from "../words/message.ts";
 import { labelOf, operationWords, resultWords } from "./part-words.ts";

@@ -1,6 +1,6 @@
 /** What stays the same throughout a scene: who takes part, the main view, and the fields that are drawn. */
+import { once } from "@lightcone/base";
 import { type Execution, linksOf, type MainView, type StateView, type ViewPart } from "@lightcone/simulation";
-import { once } from "../once.ts";
 import { type Layout, layOut } from "../space-time/layout.ts";
 import { kindOf, type PartKind } from "../state/figures.ts";
 import { isClock } from "../state/gauges.ts";

@@ -1,5 +1,5 @@
+import { once } from "@lightcone/base";
 import type { Execution, ExecutionTimer } from "@lightcone/simulation";
-import { once } from "../once.ts";
 
 /** The end of the drawn part of a run (microseconds). */
 export const endOf = once((execution: Execution): number => {

@@ -1,5 +1,5 @@
+import { once } from "@lightcone/base";
 import type { Execution } from "@lightcone/simulation";
-import { once } from "../once.ts";
 
 /**
  * The nodes in the order of their lanes. Clients come last, except those that no partition affects and that talk

@@ -1,6 +1,6 @@
+import { once } from "@lightcone/base";
 import type { Execution } from "@lightcone/simulation";
 import { stepFilter } from "../debug/step-filter.ts";
-import { once } from "../once.ts";
 import { messageType } from "../words/message.ts";
 import type { Orientation } from "./drawing.ts";
 import { type Frame, frameFor } from "./frame.ts";

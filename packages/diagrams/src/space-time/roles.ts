@@ -1,6 +1,6 @@
 /** Roles and terms as ribbons along the lines of the nodes. */
+import { once } from "@lightcone/base";
 import { type Execution, linksOf } from "@lightcone/simulation";
-import { once } from "../once.ts";
 import type { RoleLabel } from "../state/role-label.ts";
 import { roleLabelAt } from "../state/view-at.ts";
 import type { RoleMark, Stretch } from "./drawing.ts";

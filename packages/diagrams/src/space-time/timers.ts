@@ -1,5 +1,5 @@
+import { once } from "@lightcone/base";
 import type { Execution, ExecutionTimer } from "@lightcone/simulation";
-import { once } from "../once.ts";
 import { duration } from "../words/duration.ts";
 import { nodeName } from "../words/message.ts";
 import { timerName } from "../words/step-words.ts";

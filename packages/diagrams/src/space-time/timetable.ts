@@ -1,5 +1,5 @@
+import { once } from "@lightcone/base";
 import { type Execution, linksOf } from "@lightcone/simulation";
-import { once } from "../once.ts";
 import { inOrder, type Intervals, intervals, numbers } from "./intervals.ts";
 import { type TimerEnd, timerEnds } from "./timer-ends.ts";
 

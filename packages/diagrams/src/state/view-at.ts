@@ -1,5 +1,5 @@
+import { once } from "@lightcone/base";
 import type { Execution, StateView } from "@lightcone/simulation";
-import { once } from "../once.ts";
 import { timetableOf } from "../space-time/timetable.ts";
 import { defaultRoleAndTerm, defaultView } from "./default-view.ts";
 import { type RoleLabel, roleLabelOf } from "./role-label.ts";

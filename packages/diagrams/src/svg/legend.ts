@@ -1,6 +1,6 @@
+import { once } from "@lightcone/base";
 import type { EventKind, Execution } from "@lightcone/simulation";
 import { html, type Markup } from "../markup/markup.ts";
-import { once } from "../once.ts";
 import { element } from "./element.ts";
 import { glyphs } from "./marks.ts";
 

@@ -1,6 +1,6 @@
+import { once } from "@lightcone/base";
 import type { Cone } from "../cone.ts";
 import { type Differences, noDifferences } from "../fork/fork.ts";
-import { once } from "../once.ts";
 import type {
   Axis,
   CutMark,

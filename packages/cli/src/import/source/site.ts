@@ -1,5 +1,6 @@
 /** The pages of the notes as they will be published, and how they refer to each other. */
 import { posix } from "node:path";
+import { once } from "@lightcone/base";
 import { silentCollections } from "../privacy/settings-doubts.ts";
 import type { Files } from "./files.ts";
 import { decodeAddress } from "./find-file.ts";
@@ -20,11 +21,11 @@ export function siteOf(notes: Notes, staysPublic: (page: Page) => boolean) {
   );
   const pages: ReadonlyMap<string, Page> = new Map(ordered.map((page) => [page.file, page]));
   const top = sharedFolder([...pages.keys()], notes.top);
-  const labelsIn = cached(
+  const labelsIn = once(
     (page: Page) => new Map(labelsOf(page).map((label) => [label.id.toLowerCase(), label])),
   );
   const labels = new Map(ordered.flatMap((page) => (page.draftReason ? [] : [...labelsIn(page)])));
-  const anchorsIn = cached(headingAnchors);
+  const anchorsIn = once(headingAnchors);
   const indexes = new Map(
     ordered
       .filter((page) => page.isIndex && !page.draftReason)
@@ -67,11 +68,6 @@ export function siteOf(notes: Notes, staysPublic: (page: Page) => boolean) {
     },
     liquidVariables: () => (variables ??= liquidVariables(ordered.filter(isInLists), files, project)),
   };
-}
-
-function cached<Value>(compute: (page: Page) => Value): (page: Page) => Value {
-  const values = new Map<Page, Value>();
-  return (page) => values.get(page) ?? values.set(page, compute(page)).get(page)!;
 }
 
 /** A folder such as `input/` that only surrounds the real folders of the notes is not a part of the course. */

@@ -1,4 +1,5 @@
 /** What follows from a play: its runs, their positions in the game, and the story. All functions are pure. */
+import { once } from "@lightcone/base";
 import { indexIn, readExecution } from "@lightcone/diagrams/executions";
 import { type Position, positionOf, resumed, startOf } from "@lightcone/diagrams/game";
 import {
@@ -31,16 +32,7 @@ export type Scene = {
   readonly runsOn: boolean;
 };
 
-/** A story is costly, and a view asks for it in every frame. */
-function memoized<Key extends object, Value>(compute: (key: Key) => Value): (key: Key) => Value {
-  const values = new WeakMap<Key, Value>();
-  return (key) => {
-    if (!values.has(key)) values.set(key, compute(key));
-    return values.get(key)!;
-  };
-}
-
-export const executionIn = memoized((data: object) => readExecution(data));
+export const executionIn = once((data: object) => readExecution(data));
 
 const MAX_RUNS = 4;
 
@@ -78,9 +70,9 @@ function readScene(
 }
 
 /** Null if one of the picture's runs is not an execution, or has no event. */
-export const sceneOfPicture = memoized((picture: Picture) => readScene(picture));
+export const sceneOfPicture = once((picture: Picture) => readScene(picture));
 
-const sceneOfPart = memoized((picture: Picture) => memoized((part: Part) => readScene(picture, part)));
+const sceneOfPart = once((picture: Picture) => once((part: Part) => readScene(picture, part)));
 
 /** The scene without any moves. */
 export const originalScene = ({ picture, part }: Play): Scene =>
@@ -102,10 +94,8 @@ function changedScene(scene: Scene, changes: Changes, caption: string | null): S
   return { ...scene, panels, positions, story: sharedStory(panels, caption), failing: null };
 }
 
-const sceneOfChanges = memoized(({ caption }: Picture) =>
-  memoized((original: Scene) =>
-    memoized((changes: Changes) => changedScene(original, changes, caption ?? null)),
-  ),
+const sceneOfChanges = once(({ caption }: Picture) =>
+  once((original: Scene) => once((changes: Changes) => changedScene(original, changes, caption ?? null))),
 );
 
 export const sceneOf = (play: Play): Scene =>
@@ -158,7 +148,7 @@ export function toldStory(play: Play): SharedStory {
 }
 
 /** The first step of a game stresses its task, and the last one may repeat it. A second round has its own, as a heading. */
-const withoutFirstTask = memoized(({ story, panels }: Scene): SharedStory => {
+const withoutFirstTask = once(({ story, panels }: Scene): SharedStory => {
   const { t } = panels[0]!.staging;
   const task = story.steps[0]!.stress?.text;
   const steps = story.steps.map((step) => {

@@ -1,6 +1,6 @@
 /** The nodes as cards around an ellipse. With more nodes or less room, the cards give up details, down to dots. */
+import { once } from "@lightcone/base";
 import { cos, sin } from "@lightcone/simulation/arithmetic";
-import { once } from "../../once.ts";
 import type { Point } from "../../space-time/drawing.ts";
 import { drawnServers } from "../drawn.ts";
 import type { Moment } from "../moment.ts";

@@ -1,6 +1,6 @@
 /** The intervals of all nodes on one time axis. */
+import { once } from "@lightcone/base";
 import type { IntervalView, StateView } from "@lightcone/simulation";
-import { once } from "../../once.ts";
 import { kindOf } from "../../state/figures.ts";
 import { marksOf, momentsOf } from "../../state/intervals.ts";
 import { classes, short } from "../../state/rows.ts";

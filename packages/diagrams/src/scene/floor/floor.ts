@@ -1,6 +1,6 @@
 /** The drawing of a scene, in two layers: what changes with an event, and what moves all the time. */
+import { once } from "@lightcone/base";
 import { cos, sin } from "@lightcone/simulation/arithmetic";
-import { once } from "../../once.ts";
 import { element, type SvgElement } from "../../svg/element.ts";
 import { nodeClass } from "../../svg/style-sheet.ts";
 import { drawnServers } from "../drawn.ts";

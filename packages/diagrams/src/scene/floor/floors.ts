@@ -1,5 +1,5 @@
 /** The sizes of a scene's drawings. The height depends only on the runs and on the width. */
-import { once } from "../../once.ts";
+import { once } from "@lightcone/base";
 import type { Staging } from "../staging.ts";
 import { BAND, clientsBySide, takenSides } from "./clients.ts";
 import { type Floor, type FloorSize, seatingIn, stateFloor } from "./floor.ts";

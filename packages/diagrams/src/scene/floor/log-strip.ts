@@ -1,7 +1,6 @@
 /** Aligned logs. A committed entry is filled, and one that has replaced another is marked. */
-import { inOneLanguage } from "@lightcone/base";
+import { inOneLanguage, once } from "@lightcone/base";
 import type { LogView, StateView } from "@lightcone/simulation";
-import { once } from "../../once.ts";
 import { kindOf } from "../../state/figures.ts";
 import { toneOf } from "../../state/role-label.ts";
 import { classes, partIn } from "../../state/rows.ts";

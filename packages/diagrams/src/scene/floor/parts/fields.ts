@@ -1,6 +1,6 @@
 /** Shares the lines of a card among its fields, and chooses the drawing of each. */
+import { once } from "@lightcone/base";
 import type { VersionsView, ViewPart } from "@lightcone/simulation";
-import { once } from "../../../once.ts";
 import { kindOf } from "../../../state/figures.ts";
 import { type Gauge, isGauge } from "../../../state/gauges.ts";
 import { partIn } from "../../../state/rows.ts";
