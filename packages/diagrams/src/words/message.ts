@@ -14,11 +14,8 @@ export function messageType(message: Value): string {
 /**
  * A message as a label beside its arrow, with arguments by position: `Ack(1)`. Large records are replaced by their own
  * fields.
- */
-export const messageLabel = (message: Value): string => messageLabels(message)[0]!;
-
-/**
- * The label of a message, and shorter ones in case there is no room: `Ack(1, 2, 3)`, `Ack(1, 2, …)`, `Ack(1, …)`, `Ack`.
+ *
+ * Shorter labels follow in case there is no room: `Ack(1, 2, 3)`, `Ack(1, 2, …)`, `Ack(1, …)`, `Ack`.
  * Messages of one type usually differ in their first arguments.
  */
 export function messageLabels(message: Value): readonly string[] {

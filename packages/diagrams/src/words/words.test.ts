@@ -3,10 +3,12 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { duration } from "./duration.ts";
 import { inspect } from "./inspect.ts";
-import { messageLabel, messageLabels, messageText, messageType } from "./message.ts";
+import { messageLabels, messageText, messageType } from "./message.ts";
 import { brief, clip, visible } from "./visible.ts";
 
 const text = fc.string({ unit: "binary", maxLength: 80 });
+
+const messageLabel = (message) => messageLabels(message)[0];
 
 describe("durations", () => {
   it.each([

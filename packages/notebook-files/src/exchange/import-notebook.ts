@@ -18,9 +18,6 @@ import { isZip } from "./read-zip.ts";
 import { Refusal, tooLong } from "./refusal.ts";
 import { textOfFile } from "./text-of-file.ts";
 
-/** For the attribute `accept` of a file input. */
-export const acceptedFiles = ".mdx,.md,.markdown,.ipynb,.nnb,.zip,.ts,.mts,.js,.mjs,.json,.txt";
-
 /** In bytes. The pictures in saved outputs make a file much larger than its notebook. */
 export const largestFile = 20_000_000;
 

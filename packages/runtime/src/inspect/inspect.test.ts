@@ -1,7 +1,8 @@
 import { deep } from "@lightcone/config/covered";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { inspect, longestInspection } from "./inspect.ts";
+import { inspect } from "./inspect.ts";
+import { limits } from "./limits.ts";
 
 class Point {
   x = 1;
@@ -13,6 +14,8 @@ class Point {
 class Refused extends Error {}
 const circle: Record<string, unknown> = { name: "circle" };
 circle["self"] = [circle];
+
+const longestInspection = limits.characters + 2;
 
 describe("notation", () => {
   const cases: readonly (readonly [unknown, string])[] = [

@@ -3,9 +3,6 @@ import { layout } from "./layout.ts";
 import { limits } from "./limits.ts";
 import { cut } from "./text.ts";
 
-/** The maximum length of the text that `inspect` returns. */
-export const longestInspection = limits.characters + 2;
-
 /**
  * Writes a value in JavaScript notation, on several lines if it is long. The same value gives the same text in every
  * engine. Depth, entries and length are limited, and getters are not called. It never throws.

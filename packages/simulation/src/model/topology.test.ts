@@ -3,10 +3,6 @@ import { describe, expect, it } from "vitest";
 import {
   adjacency,
   complete,
-  describeTopology,
-  diameter,
-  eccentricity,
-  edgeCount,
   grid,
   line,
   type Neighbors,
@@ -48,6 +44,28 @@ function messagesOfFlood(neighbors: Neighbors, isEchoed: boolean): number {
   return sent;
 }
 
+/** The number of linked pairs of nodes. A link in one direction counts as much as one in both. */
+const edgeCount = (neighbors: Neighbors): number =>
+  neighbors.flatMap((places, from) => places.filter((to) => from < to || !neighbors[to]!.includes(from)))
+    .length;
+
+/** The number of links from a node to the farthest one; Infinity if it cannot reach every node. */
+function eccentricity(neighbors: Neighbors, from: number): number {
+  const distances = neighbors.map((_, place) => (place === from ? 0 : Infinity));
+  const reached = [from];
+  for (const place of reached)
+    for (const next of neighbors[place]!)
+      if (distances[next] === Infinity) {
+        distances[next] = distances[place]! + 1;
+        reached.push(next);
+      }
+  return Math.max(...distances);
+}
+
+/** The largest eccentricity of all nodes. */
+const diameter = (neighbors: Neighbors): number =>
+  Math.max(...neighbors.map((_, place) => eccentricity(neighbors, place)));
+
 describe("shapes", () => {
   const nodes = ["A", "B", "C", "D", "E", "F"];
   it.each<[string, Topology, string]>([
@@ -71,15 +89,6 @@ describe("shapes", () => {
       Array(4).fill([[1], [0]]),
     );
     expect(placed(complete, 0)).toEqual([]);
-  });
-
-  it("are described in words", () => {
-    expect([complete, grid(2, 3), tree({ branching: 2 }), adjacency({})].map(describeTopology)).toEqual([
-      "complete",
-      "grid of 2 by 3",
-      "tree, branching 2",
-      "given links",
-    ]);
   });
 });
 

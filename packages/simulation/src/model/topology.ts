@@ -133,39 +133,3 @@ function indexOfNode(node: NodeId, nodes: readonly NodeId[]): number {
   const advice = didYouMean(node, nodes) ?? `the nodes are ${nodes.join(", ")}.`;
   throw new Mistake(`adjacency names the node "${node}", which does not exist: ${advice}`);
 }
-
-/** The number of linked pairs of nodes. A link in one direction counts as much as one in both. */
-export const edgeCount = (neighbors: Neighbors): number =>
-  neighbors.flatMap((places, from) => places.filter((to) => from < to || !neighbors[to]!.includes(from)))
-    .length;
-
-/** The number of links from a node to the farthest one; Infinity if it cannot reach every node. */
-export function eccentricity(neighbors: Neighbors, from: number): number {
-  const distances = neighbors.map((_, place) => (place === from ? 0 : Infinity));
-  const reached = [from];
-  for (const place of reached)
-    for (const next of neighbors[place]!)
-      if (distances[next] === Infinity) {
-        distances[next] = distances[place]! + 1;
-        reached.push(next);
-      }
-  return Math.max(...distances);
-}
-
-/** The largest eccentricity of all nodes. */
-export const diameter = (neighbors: Neighbors): number =>
-  Math.max(...neighbors.map((_, place) => eccentricity(neighbors, place)));
-
-/** Describes the topology in words, for captions. */
-export function describeTopology(topology: Topology): string {
-  switch (topology.kind) {
-    case "grid":
-      return `grid of ${topology.rows} by ${topology.columns}`;
-    case "tree":
-      return `tree, branching ${topology.branching}`;
-    case "adjacency":
-      return "given links";
-    default:
-      return topology.kind;
-  }
-}
