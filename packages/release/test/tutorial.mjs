@@ -25,10 +25,7 @@ export async function proveTutorial(terminal, source) {
     },
   });
   await proveTypes(terminal);
-  await terminal.run("git init --bare ../pages.git");
-  await follow(terminal, "Build and publish the site", {
-    adapt: (command) => command.replace(/https:\/\/github\.com\/\S+/, "../../pages.git"),
-  });
+  await publish(terminal);
   await follow(terminal, "Hand in as a student", {
     use: (url) => visit(url, (page) => handIn(terminal, page)),
   });
@@ -53,6 +50,16 @@ async function writeLesson(terminal, page) {
   await page
     .locator("#cell-lose-it .lc-scene-caption", { hasText: "A confirms the order at once" })
     .waitFor();
+}
+
+/** The tutorial builds the site, and links to the commands that push it. @param {Terminal} terminal */
+async function publish(terminal) {
+  await follow(terminal, "Build and publish the site");
+  await terminal.run("git init --bare ../pages.git");
+  const commands = section("GitHub Pages from a branch").commands();
+  for (const command of commands.filter((each) => each.startsWith("git ")))
+    await terminal.run(command.replace(/https:\/\/github\.com\/\S+/, "../../pages.git"));
+  await terminal.run("git --git-dir=../pages.git cat-file -e gh-pages:lessons/backups/index.html");
 }
 
 /** `dev` gives the names of a new cell to the lesson's exercises. @param {Terminal} terminal */
