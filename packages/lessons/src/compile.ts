@@ -9,7 +9,7 @@ import { withKnownListings } from "./text/known-listings.ts";
 import { lessonPlugin } from "./text/lesson-plugin.ts";
 import { type PageLayout, pageLayout } from "./text/page-layout.ts";
 import { themes } from "./theme/code-colors.ts";
-import type { Tree } from "./text/tree.ts";
+import type { Tree } from "./model/tree.ts";
 import { typeset } from "./text/typeset.ts";
 import { footnoteWords } from "./text/own-words.ts";
 

@@ -33,7 +33,7 @@ const replaced = {
   "packages/cli/src/site/site.ts": `/** The site builder, which only the commands use. */
 export type Site = object;
 `,
-  "packages/lessons/src/text/tree.ts": `/** The syntax tree of a lesson's text, in the format "mdast". */
+  "packages/lessons/src/model/tree.ts": `/** The syntax tree of a lesson's text, in the format "mdast". */
 export type Tree = { readonly type: "root"; readonly children: readonly { readonly type: string }[] };
 `,
 };

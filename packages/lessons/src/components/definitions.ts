@@ -8,7 +8,7 @@ import { namesIn } from "../diagnostics/code-names.ts";
 import type { CodeNode } from "../diagnostics/shown-value.ts";
 import { allElements } from "../text/element-names.ts";
 import type { LessonProblem, Position } from "../text/ir.ts";
-import type { Tree } from "../text/tree.ts";
+import type { Tree } from "../model/tree.ts";
 import { codeBlocksOf, importedNames, type Statement } from "./read-imports.ts";
 import type { ComponentDefinitions } from "./types.ts";
 

@@ -1,7 +1,7 @@
 /** Reading a lesson leaves marks in its tree, from which the compiler makes the elements for the page. */
 import { visit } from "unist-util-visit";
 import type { MdxElement } from "../text/elements.ts";
-import type { Tree, TreeNode } from "../text/tree.ts";
+import type { Tree, TreeNode } from "../model/tree.ts";
 import type { DataRead } from "./types.ts";
 
 /** The element that the page shows in place of an author's element, or of code in braces. */

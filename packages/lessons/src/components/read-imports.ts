@@ -2,7 +2,7 @@
 import { visit } from "unist-util-visit";
 import { allElements } from "../text/element-names.ts";
 import type { LessonProblem } from "../text/ir.ts";
-import type { Tree, TreeNode } from "../text/tree.ts";
+import type { Tree, TreeNode } from "../model/tree.ts";
 import type { ComponentImport } from "./types.ts";
 
 type CodeBlock = Extract<TreeNode, { type: "mdxjsEsm" }>;

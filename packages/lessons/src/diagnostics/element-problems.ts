@@ -5,7 +5,7 @@ import { allElements, isBlock, isHtmlElement, isVoid } from "../text/element-nam
 import type { MdxElement } from "../text/elements.ts";
 import type { LessonProblem } from "../text/ir.ts";
 import { didYouMean, misspelled, suggest } from "./nearest.ts";
-import type { Tree, TreeNode } from "../text/tree.ts";
+import type { Tree, TreeNode } from "../model/tree.ts";
 
 type Rule = {
   readonly attributes: readonly string[];

@@ -3,7 +3,7 @@ import { visit } from "unist-util-visit";
 import type { LessonProblem } from "../text/ir.ts";
 import { atStart, inText, openFormula, type Words } from "./markdown-marks.ts";
 import { theoremMarker } from "../text/theorems.ts";
-import type { Tree, TreeNode } from "../text/tree.ts";
+import type { Tree, TreeNode } from "../model/tree.ts";
 import { barsHint, hasCutFormula } from "./table-bars.ts";
 
 const boxMarker = new RegExp(`^\\[!(?:note|tip|important|warning|caution)\\]|${theoremMarker.source}`, "i");

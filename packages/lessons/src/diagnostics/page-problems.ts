@@ -4,7 +4,7 @@ import type { LessonProblem } from "../text/ir.ts";
 import { withoutExposedCode } from "./markdown-marks.ts";
 import { markdownProblems } from "./markdown-problems.ts";
 import { unknownNames } from "./text-names.ts";
-import type { Tree } from "../text/tree.ts";
+import type { Tree } from "../model/tree.ts";
 
 export function pageProblems(
   tree: Tree,

@@ -1,7 +1,7 @@
 /** In a table, `|` ends a cell even inside a formula, and its escape `\|` is also TeX's double bar. */
 import { visit } from "unist-util-visit";
 import type { LessonProblem } from "../text/ir.ts";
-import type { Tree, TreeNode } from "../text/tree.ts";
+import type { Tree, TreeNode } from "../model/tree.ts";
 import { asWarning, startOf } from "./problem.ts";
 
 export const barsHint =

@@ -7,7 +7,7 @@ import type { LessonProblem, Position } from "../text/ir.ts";
 import { namesIn } from "./code-names.ts";
 import { didYouMean } from "./nearest.ts";
 import { standardNames, valueShown, type CodeNode } from "./shown-value.ts";
-import type { Tree } from "../text/tree.ts";
+import type { Tree } from "../model/tree.ts";
 
 /**
  * The names in a lesson's text that would stop its page from being rendered: unknown elements, such as `<Note>`, and unknown

@@ -12,7 +12,7 @@ import { formulaSyntax } from "../text/formula-syntax.ts";
 import { adaptFormula, errorIn, formulasIn, markDisplayed, optionsWith } from "../text/notation.ts";
 import { quotes } from "../text/quotes.ts";
 import { nameReferences } from "../text/theorems.ts";
-import type { Tree } from "../text/tree.ts";
+import type { Tree } from "../model/tree.ts";
 import { typeset, type Typesetting } from "../text/typeset.ts";
 import { footnoteWords } from "../text/own-words.ts";
 

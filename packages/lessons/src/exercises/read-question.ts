@@ -4,7 +4,7 @@ import type { MdxElement } from "../text/elements.ts";
 import type { LessonCell, LessonProblem } from "../text/ir.ts";
 import { suggest } from "../diagnostics/nearest.ts";
 import { publicMdx } from "../markdown/private-text.ts";
-import type { Tree, TreeNode } from "../text/tree.ts";
+import type { Tree, TreeNode } from "../model/tree.ts";
 import { predictSchema, quizSchema, readBySchema } from "./schemas.ts";
 import type { LessonQuestion, NumberRange, QuestionOption } from "./types.ts";
 

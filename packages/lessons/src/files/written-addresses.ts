@@ -1,7 +1,7 @@
 /** Finds the links, pictures and videos of a text, and replaces their addresses. */
 import { visit } from "unist-util-visit";
 import { startOf } from "../diagnostics/problem.ts";
-import type { Tree, TreeNode } from "../text/tree.ts";
+import type { Tree, TreeNode } from "../model/tree.ts";
 import { elementFor } from "./media-element.ts";
 import { targetKey, type Linked, type Target, type WrittenAddress } from "./types.ts";
 

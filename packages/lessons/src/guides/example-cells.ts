@@ -1,7 +1,8 @@
 /** The `ts` examples of a guide are the cells of its page. */
 import { notebook, parseCell } from "@lightcone/notebook";
 import { slugOf } from "../text/headings.ts";
-import { textOf, type Tree } from "../text/tree.ts";
+import { textOf } from "../text/tree.ts";
+import type { Tree } from "../model/tree.ts";
 
 export type CanImport = (module: string) => boolean;
 type Cell = { readonly id: string; readonly source: string };

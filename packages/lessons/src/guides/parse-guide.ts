@@ -4,7 +4,8 @@ import { asWarning, startOf } from "../diagnostics/problem.ts";
 import { parseGitHubMarkdown } from "../markdown/syntax.ts";
 import type { LessonProblem } from "../text/ir.ts";
 import { type LessonReading, type LessonSource, readParsedLesson } from "../text/parse-lesson.ts";
-import { textOf, type Tree, type TreeNode } from "../text/tree.ts";
+import { textOf } from "../text/tree.ts";
+import type { Tree, TreeNode } from "../model/tree.ts";
 import { type CanImport, markExamples } from "./example-cells.ts";
 import { filesOfPreviews, framePreviews, insertPreviews } from "./previews.ts";
 

@@ -4,7 +4,8 @@ import { startOf } from "../diagnostics/problem.ts";
 import type { ExerciseFiles } from "../exercises/exercise-files.ts";
 import { splitFrontMatter } from "../text/front-matter.ts";
 import type { LessonProblem } from "../text/ir.ts";
-import { type Code, parseTree, type Tree, type TreeNode } from "../text/tree.ts";
+import { parseTree } from "../text/tree.ts";
+import type { Code, Tree, TreeNode } from "../model/tree.ts";
 
 type Preview = Code & { readonly lang: "mdx" };
 type Flow = Extract<TreeNode, { type: "mdxJsxFlowElement" }>;

@@ -2,7 +2,7 @@
 import { textMessages, type Translation, translator } from "@lightcone/base";
 import type rehypeRaw from "rehype-raw";
 import { visit } from "unist-util-visit";
-import type { Tree } from "../text/tree.ts";
+import type { Tree } from "../model/tree.ts";
 
 export type Html = ReturnType<ReturnType<typeof rehypeRaw>>;
 type HtmlNode = Html["children"][number];

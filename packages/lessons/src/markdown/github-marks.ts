@@ -3,7 +3,8 @@ import type { Translation } from "@lightcone/base";
 import remarkGemoji from "remark-gemoji";
 import { remarkAlert } from "remark-github-blockquote-alert";
 import { SKIP, visit } from "unist-util-visit";
-import { idOf, textOf, type Tree } from "../text/tree.ts";
+import { idOf, textOf } from "../text/tree.ts";
+import type { Tree } from "../model/tree.ts";
 import { boxName } from "../text/own-words.ts";
 
 /** The plugin gets only whole words. It would also find an emoji in the key `user:100:name` and the path `users/:id:`. */

@@ -1,6 +1,6 @@
 /** Comments that Markdown takes for content: those of Mermaid, and those in the description or title of a picture or link. */
 import { visit } from "unist-util-visit";
-import type { Tree, TreeNode } from "../text/tree.ts";
+import type { Tree, TreeNode } from "../model/tree.ts";
 
 /** In both patterns, the group is the comment. Mermaid's directives and labels may contain `%%` too. */
 const inDiagram = /%%\{[^]*?(?:\}\s*%%|$)|"[^"\n]*"|\[[^[\]\n]*\]|\([^()\n]*\)|(?<![^\s>;\])}])(%%.*)/g;

@@ -1,5 +1,5 @@
 /** Notes that would take the parser minutes, or exhaust its stack. */
-import type { TreeNode } from "../text/tree.ts";
+import type { TreeNode } from "../model/tree.ts";
 
 const mostCharacters = 2_000_000;
 const mostLevels = 100;

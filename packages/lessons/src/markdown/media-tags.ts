@@ -5,7 +5,7 @@ import { startOf, type Warn } from "../diagnostics/problem.ts";
 import { mediaElements } from "../text/element-names.ts";
 import { readElement, type MdxElement } from "../text/elements.ts";
 import type { LessonProblem } from "../text/ir.ts";
-import type { Tree, TreeNode } from "../text/tree.ts";
+import type { Tree, TreeNode } from "../model/tree.ts";
 import type { Content, HtmlElement } from "./from-html.ts";
 import { withSafeHtml } from "./safe-html.ts";
 

@@ -3,7 +3,7 @@ import { asWarning, startOf, type Warn } from "../diagnostics/problem.ts";
 import { readCells } from "../text/cells.ts";
 import type { LessonProblem } from "../text/ir.ts";
 import { markDisplayed } from "../text/notation.ts";
-import type { Tree } from "../text/tree.ts";
+import type { Tree } from "../model/tree.ts";
 import { removeInnerComments } from "./inner-comments.ts";
 import { publicText, withoutSplitComments } from "./private-text.ts";
 import { withSafeHtml } from "./safe-html.ts";

@@ -5,7 +5,8 @@ import { formulaAsText, headingText } from "../text/formulas.ts";
 import { hidesOnPage } from "../text/headings.ts";
 import type { Heading, Notation } from "../text/ir.ts";
 import { optionsWith } from "../text/notation.ts";
-import { idOf, textOf, type Tree, type TreeNode } from "../text/tree.ts";
+import { idOf, textOf } from "../text/tree.ts";
+import type { Tree, TreeNode } from "../model/tree.ts";
 
 type HeadingNode = Extract<TreeNode, { type: "heading" }>;
 type Found = {

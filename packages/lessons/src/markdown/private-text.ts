@@ -1,6 +1,6 @@
 /** The parts of a text that its readers must never get. */
 import { visit } from "unist-util-visit";
-import type { Tree, TreeNode } from "../text/tree.ts";
+import type { Tree, TreeNode } from "../model/tree.ts";
 import { innerComments } from "./inner-comments.ts";
 import { comments, lineBreaksOf } from "./tags.ts";
 

@@ -6,7 +6,7 @@ import { unified } from "unified";
 import { visit } from "unist-util-visit";
 import type { Warn } from "../diagnostics/problem.ts";
 import { isSeparator } from "../text/escaped-citations.ts";
-import type { Tree } from "../text/tree.ts";
+import type { Tree } from "../model/tree.ts";
 import { fromHtml, type Content, type Html, type HtmlElement } from "./from-html.ts";
 import { schema } from "./tags.ts";
 import { footnoteWords } from "../text/own-words.ts";

@@ -5,7 +5,7 @@ import remarkParse from "remark-parse";
 import { unified, type Processor } from "unified";
 import { escapedCitations } from "../text/escaped-citations.ts";
 import { texDelimiters, type Construct } from "../text/tex-delimiters.ts";
-import type { Tree } from "../text/tree.ts";
+import type { Tree } from "../model/tree.ts";
 
 const dollar = "$".charCodeAt(0);
 

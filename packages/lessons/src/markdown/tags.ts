@@ -3,7 +3,7 @@ import { defaultSchema, type Options } from "rehype-sanitize";
 import { visit } from "unist-util-visit";
 import { allElements, isVoid } from "../text/element-names.ts";
 import type { Warn } from "../diagnostics/problem.ts";
-import type { Tree } from "../text/tree.ts";
+import type { Tree } from "../model/tree.ts";
 
 const more =
   "abbr audio big caption center cite col colgroup dfn figcaption figure font iframe mark small track u video wbr";

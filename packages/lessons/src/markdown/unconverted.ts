@@ -2,7 +2,7 @@
 import { visit } from "unist-util-visit";
 import type { LessonProblem } from "../text/ir.ts";
 import { asWarning, startOf } from "../diagnostics/problem.ts";
-import type { Tree } from "../text/tree.ts";
+import type { Tree } from "../model/tree.ts";
 import { withoutCode } from "./private-text.ts";
 import { comments } from "./tags.ts";
 

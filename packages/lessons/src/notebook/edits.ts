@@ -1,7 +1,8 @@
 /** Changes the prose of a text and leaves its code and formulas as they are. */
 import { visit } from "unist-util-visit";
 import { isPrice } from "../diagnostics/markdown-marks.ts";
-import { parseMarkdown, type Tree, type TreeNode } from "../text/tree.ts";
+import { parseMarkdown } from "../text/tree.ts";
+import type { Tree, TreeNode } from "../model/tree.ts";
 import { textExcess } from "./markup-limits.ts";
 import { withinDepth } from "./parse-text.ts";
 

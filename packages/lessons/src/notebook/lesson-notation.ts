@@ -3,7 +3,8 @@ import { visit } from "unist-util-visit";
 import type { LessonIR } from "../text/ir.ts";
 import { forKatex } from "../text/tex.ts";
 import { markerOf } from "../text/theorems.ts";
-import { parseMarkdown, textOf, type TreeNode } from "../text/tree.ts";
+import { parseMarkdown, textOf } from "../text/tree.ts";
+import type { TreeNode } from "../model/tree.ts";
 import { edited, rangeOf, type Edit } from "./edits.ts";
 import { boxName } from "../text/own-words.ts";
 

@@ -1,7 +1,7 @@
 /** Makes any text valid in a notebook, without losing a character of it. */
 import { visit } from "unist-util-visit";
 import { isPrice } from "../diagnostics/markdown-marks.ts";
-import type { TreeNode } from "../text/tree.ts";
+import type { TreeNode } from "../model/tree.ts";
 import { edited, proseOf, rangeOf, tags, type Edit, type Prose } from "./edits.ts";
 import { closes, fenced, normalized, openedBy, trimmed } from "./fences.ts";
 import { textExcess } from "./markup-limits.ts";

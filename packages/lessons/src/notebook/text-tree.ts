@@ -3,7 +3,7 @@ import { visit } from "unist-util-visit";
 import { readElement } from "../text/elements.ts";
 import { isInputElement } from "../text/input-schemas.ts";
 import { quotes } from "../text/quotes.ts";
-import type { TreeNode } from "../text/tree.ts";
+import type { TreeNode } from "../model/tree.ts";
 import { normalized } from "./fences.ts";
 import { limits } from "./limits.ts";
 import { isElement, parseText } from "./parse-text.ts";

@@ -5,7 +5,7 @@ import { withoutExposedCode } from "../diagnostics/markdown-marks.ts";
 import { startOf } from "../diagnostics/problem.ts";
 import { allElements } from "../text/element-names.ts";
 import type { LessonIR, LessonProblem, Position } from "../text/ir.ts";
-import type { Tree } from "../text/tree.ts";
+import type { Tree } from "../model/tree.ts";
 import { lineIndex, type Slip } from "./slip.ts";
 
 /** `text` is as the author wrote it. */

@@ -4,7 +4,7 @@ import { strayEnd, unclosed, wrongEnd } from "../diagnostics/syntax-problem.ts";
 import { rangeOf } from "../markdown/private-text.ts";
 import { allElements, isHtmlElement, isVoid, selfClosing } from "../text/element-names.ts";
 import type { MdxElement } from "../text/elements.ts";
-import type { Tree, TreeNode } from "../text/tree.ts";
+import type { Tree, TreeNode } from "../model/tree.ts";
 import type { Slip } from "./slip.ts";
 
 type Parent = { readonly type: string; children: TreeNode[] };

@@ -3,7 +3,7 @@
  * alone decides whether a lesson is valid.
  */
 import { without } from "../markdown/private-text.ts";
-import type { Tree } from "../text/tree.ts";
+import type { Tree } from "../model/tree.ts";
 import { findOpenBlocks } from "./open-blocks.ts";
 import { pairTags } from "./pair-tags.ts";
 import type { Slip } from "./slip.ts";

@@ -2,7 +2,8 @@
 import type { Processor } from "unified";
 import type { Failure } from "../diagnostics/syntax-problem.ts";
 import type { Construct } from "../text/tex-delimiters.ts";
-import { createLessonMdx, type Tree } from "../text/tree.ts";
+import { createLessonMdx } from "../text/tree.ts";
+import type { Tree } from "../model/tree.ts";
 import { isOpenBrace } from "./unreadable.ts";
 
 type State = ReturnType<Construct["tokenize"]>;

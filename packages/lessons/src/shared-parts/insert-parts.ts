@@ -9,7 +9,7 @@ import { startOf } from "../diagnostics/problem.ts";
 import { publicMdx, rangeOf, type Replacement } from "../markdown/private-text.ts";
 import type { MdxElement } from "../text/elements.ts";
 import type { LessonProblem } from "../text/ir.ts";
-import type { Tree, TreeNode } from "../text/tree.ts";
+import type { Tree, TreeNode } from "../model/tree.ts";
 import { parsePart, type PartSettings } from "./parse-part.ts";
 import { importKey, isSharedPart, mostUses, type SharedPart, type SharedParts } from "./types.ts";
 

@@ -14,7 +14,8 @@ import type { LessonCell, LessonProblem } from "../text/ir.ts";
 import type { LessonSource } from "../text/parse-lesson.ts";
 import { prepareFile } from "../text/prepare-mdx.ts";
 import { withoutPrivateNotes } from "../text/private-notes.ts";
-import { parseTree, type Tree } from "../text/tree.ts";
+import { parseTree } from "../text/tree.ts";
+import type { Tree } from "../model/tree.ts";
 import { isSharedPart, type SharedPart } from "./types.ts";
 
 export type PartSettings = Pick<LessonSource, "elements" | "keepsPrivateNotes">;

@@ -4,7 +4,8 @@ import { slugOf } from "./headings.ts";
 import type { LessonProblem } from "./ir.ts";
 import { didYouMean } from "../diagnostics/nearest.ts";
 import { startOf } from "../diagnostics/problem.ts";
-import { idOf, textOf, type Tree, type TreeNode } from "./tree.ts";
+import { idOf, textOf } from "./tree.ts";
+import type { Tree, TreeNode } from "../model/tree.ts";
 
 /** The pages of the site besides those of lessons and terms. A test of the site compares them with its folders. */
 export const sitePages: readonly string[] = [

@@ -2,7 +2,7 @@ import { visit } from "unist-util-visit";
 import { readCellAttributes } from "./cell-attributes.ts";
 import type { LessonCell, LessonProblem } from "./ir.ts";
 import { typosBetween } from "../diagnostics/nearest.ts";
-import type { Code, Tree } from "./tree.ts";
+import type { Code, Tree } from "../model/tree.ts";
 
 const language = "ts";
 const kind = "cell";

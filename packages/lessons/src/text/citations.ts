@@ -14,7 +14,7 @@ import { isSeparator } from "./escaped-citations.ts";
 import type { LessonIR, LessonProblem } from "./ir.ts";
 import { readMentions } from "./mentions.ts";
 import { proseNumbers } from "./prose-numbers.ts";
-import type { TreeNode } from "./tree.ts";
+import type { TreeNode } from "../model/tree.ts";
 
 type Text = Extract<TreeNode, { type: "text" }>;
 type Inline = Extract<TreeNode, { type: "mdxJsxTextElement" }>;

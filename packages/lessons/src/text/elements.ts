@@ -1,5 +1,5 @@
 import type { LessonProblem, Position } from "./ir.ts";
-import type { TreeNode } from "./tree.ts";
+import type { TreeNode } from "../model/tree.ts";
 
 /** An element of MDX, such as `<Slider name="delta" />`, on lines of its own or inside a paragraph. */
 export type MdxElement = Extract<TreeNode, { type: "mdxJsxFlowElement" | "mdxJsxTextElement" }>;

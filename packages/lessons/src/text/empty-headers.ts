@@ -1,5 +1,5 @@
 import { visit } from "unist-util-visit";
-import type { Tree } from "./tree.ts";
+import type { Tree } from "../model/tree.ts";
 
 /** A remark plugin that makes the empty cells in the head of a table plain cells. Screen readers would announce a header without a name. */
 export const emptyHeaders = () => (tree: Tree) =>

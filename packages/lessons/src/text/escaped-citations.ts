@@ -4,7 +4,7 @@
  */
 import type { Data, Processor } from "unified";
 import { visit } from "unist-util-visit";
-import type { Tree, TreeNode } from "./tree.ts";
+import type { Tree, TreeNode } from "../model/tree.ts";
 
 type Extension = Exclude<NonNullable<Data["fromMarkdownExtensions"]>[number], unknown[]>;
 type Text = Extract<TreeNode, { type: "text" }>;

@@ -5,7 +5,8 @@ import { treeHtml } from "../exercises/markdown-html.ts";
 import type { Mentioned } from "../exercises/mentions-as-text.ts";
 import { withTargets, type Origin } from "../files/written-addresses.ts";
 import type { LessonIR } from "./ir.ts";
-import { idOf, textOf, type Tree, type TreeNode } from "./tree.ts";
+import { idOf, textOf } from "./tree.ts";
+import type { Tree, TreeNode } from "../model/tree.ts";
 import { workIn } from "../bibliography/work-in.ts";
 import { type CitationForm, citationParts } from "../bibliography/citation-text.ts";
 

@@ -7,7 +7,7 @@ import { startOf } from "../diagnostics/problem.ts";
 import { isGuess } from "./escaped-parentheses.ts";
 import { errorIn, formulasIn, optionsWith, prepareFormulas, type Formula } from "./notation.ts";
 import { forKatex, labelsIn } from "./tex.ts";
-import type { Tree, TreeNode } from "./tree.ts";
+import type { Tree, TreeNode } from "../model/tree.ts";
 
 /** Prepares the formulas of an MDX lesson for the page, and finds its macros, its labels and the mistakes. */
 export function readFormulas(tree: Tree, file: string) {

@@ -2,7 +2,8 @@ import { SKIP, visit } from "unist-util-visit";
 import { headingText } from "./formulas.ts";
 import type { Heading, Notation } from "./ir.ts";
 import { optionsWith } from "./notation.ts";
-import { idOf, textOf, type Tree } from "./tree.ts";
+import { idOf, textOf } from "./tree.ts";
+import type { Tree } from "../model/tree.ts";
 import { untranslatedText } from "./own-words.ts";
 
 /**

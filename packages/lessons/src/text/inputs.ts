@@ -4,7 +4,7 @@ import { inBraces, isComputed, readElement, type Attributes, type MdxElement } f
 import { inputSchemas, isInputElement } from "./input-schemas.ts";
 import type { LessonCell, LessonInput, LessonProblem } from "./ir.ts";
 import { misspelled, nearest, suggest } from "../diagnostics/nearest.ts";
-import type { Tree } from "./tree.ts";
+import type { Tree } from "../model/tree.ts";
 
 /** Reads the inputs of a lesson, and finds mistakes in their elements and names that a cell defines too. */
 export function readInputs(tree: Tree, cells: readonly LessonCell[], file: string, linesBefore = 0): Reading {

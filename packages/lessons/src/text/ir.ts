@@ -6,7 +6,7 @@ import type { LessonRepair } from "../exercises/repair.ts";
 import type { LessonExercise, LessonQuestion } from "../exercises/types.ts";
 import type { Reuse } from "../included/reuse.ts";
 import type { Linked, WrittenAddress } from "../files/types.ts";
-import type { Tree } from "./tree.ts";
+import type { Tree } from "../model/tree.ts";
 
 export type * from "../exercises/types.ts";
 

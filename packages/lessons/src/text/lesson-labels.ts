@@ -6,7 +6,7 @@ import { type MdxElement, readElement } from "./elements.ts";
 import type { LessonInput, LessonIR, LessonProblem, Position } from "./ir.ts";
 import { type Label, readLabel } from "./labels.ts";
 import { optionsWith } from "./notation.ts";
-import type { Tree } from "./tree.ts";
+import type { Tree } from "../model/tree.ts";
 
 type Attribute = Extract<MdxElement["attributes"][number], { type: "mdxJsxAttribute" }>;
 

@@ -4,7 +4,8 @@ import { removeImports } from "../components/read-imports.ts";
 import { readElement } from "./elements.ts";
 import { isInputElement } from "./input-schemas.ts";
 import type { LessonIR } from "./ir.ts";
-import { idOf, type Tree, type TreeNode } from "./tree.ts";
+import { idOf } from "./tree.ts";
+import type { Tree, TreeNode } from "../model/tree.ts";
 
 /**
  * A remark plugin that prepares the tree of a lesson for the page. A cell becomes `<Cell id="..."/>`, and a heading gets the anchors

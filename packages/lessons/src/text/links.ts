@@ -5,7 +5,7 @@ import type { Course, LessonIR, LessonLink, LessonProblem, Position } from "./ir
 import { didYouMean } from "../diagnostics/nearest.ts";
 import { asWarning, startOf } from "../diagnostics/problem.ts";
 import { anchorsOf } from "../course/successors.ts";
-import type { Tree } from "./tree.ts";
+import type { Tree } from "../model/tree.ts";
 
 /** The links in a text that lead to lessons: `[TCP](/lessons/tcp/)`. */
 export function readLinks(tree: Tree): readonly LessonLink[] {

@@ -2,7 +2,7 @@ import { visit } from "unist-util-visit";
 import type { Element, LessonIR, LessonProblem, Mention } from "./ir.ts";
 import { didYouMean } from "../diagnostics/nearest.ts";
 import { startOf } from "../diagnostics/problem.ts";
-import type { Tree } from "./tree.ts";
+import type { Tree } from "../model/tree.ts";
 
 const elements: readonly Element[] = ["Cite", "Term", "Claim"];
 

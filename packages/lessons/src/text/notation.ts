@@ -4,7 +4,7 @@ import { visit } from "unist-util-visit";
 import { isGuess, parenthesesOf, showAsText } from "./escaped-parentheses.ts";
 import type { Notation } from "./ir.ts";
 import { forKatex, labelsIn } from "./tex.ts";
-import type { Tree, TreeNode } from "./tree.ts";
+import type { Tree, TreeNode } from "../model/tree.ts";
 
 export type Formula = Extract<TreeNode, { type: "math" | "inlineMath" | "code" }>;
 

@@ -1,6 +1,7 @@
 /** The words that Lightcone adds to the tree of a text. */
 import { textMessages, type Translation, translator } from "@lightcone/base";
-import { textOf, type TreeNode } from "./tree.ts";
+import { textOf } from "./tree.ts";
+import type { TreeNode } from "../model/tree.ts";
 
 const theorems = ["definition", "theorem", "lemma", "proposition", "corollary", "proof"] as const;
 const alerts = ["note", "tip", "important", "warning", "caution"] as const;

@@ -1,5 +1,5 @@
 /** Groups the first blocks of the home page. The name of the group has an underscore, so no component of an author has it. */
-import type { Tree, TreeNode } from "./tree.ts";
+import type { Tree, TreeNode } from "../model/tree.ts";
 
 export type PageLayout = {
   /** Given for the home page: the cells with output. Its text then begins with `<_Lead>`, which may hold the first. */

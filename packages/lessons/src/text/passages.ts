@@ -1,7 +1,8 @@
 /** The text of a lesson as the search reads it. */
 import type { LessonIR, Mention } from "./ir.ts";
 import { labelOf } from "./lesson-labels.ts";
-import { idOf, type TreeNode } from "./tree.ts";
+import { idOf } from "./tree.ts";
+import type { TreeNode } from "../model/tree.ts";
 
 /** A paragraph, an item of a list, a row of a table, or the code of a cell. */
 export type Passage = {

@@ -10,7 +10,7 @@ import { nameMinorHeadings } from "./headings.ts";
 import type { LessonProblem, Notation } from "./ir.ts";
 import { markDisplayed } from "./notation.ts";
 import { readTheorems } from "./theorems.ts";
-import type { Tree } from "./tree.ts";
+import type { Tree } from "../model/tree.ts";
 
 type MdxFile = {
   readonly text: string;

@@ -12,7 +12,8 @@ import { beginsLine, endsLine } from "../markdown/tags.ts";
 import { findDoubtfulNotes, mayHaveDoubtfulNotes } from "./doubtful-notes.ts";
 import type { LessonProblem } from "./ir.ts";
 import { mayHaveMarks, type Mistake, readSlideMarks } from "./slide-marks.ts";
-import { parseTree, type Tree, type TreeNode } from "./tree.ts";
+import { parseTree } from "./tree.ts";
+import type { Tree, TreeNode } from "../model/tree.ts";
 import { elementsInHtml, elementsInMdx } from "./written-elements.ts";
 
 type Published = {

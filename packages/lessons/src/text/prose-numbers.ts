@@ -1,6 +1,6 @@
 import type { Position, ProseNumber } from "./ir.ts";
 import { startOf } from "../diagnostics/problem.ts";
-import type { Tree, TreeNode } from "./tree.ts";
+import type { Tree, TreeNode } from "../model/tree.ts";
 import { untranslatedText } from "./own-words.ts";
 
 /**

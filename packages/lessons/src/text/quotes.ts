@@ -1,5 +1,5 @@
 import { visit } from "unist-util-visit";
-import type { Tree } from "./tree.ts";
+import type { Tree } from "../model/tree.ts";
 
 /** A remark plugin that turns straight quotation marks in prose into “these”. It does not change code and formulas. */
 export function quotes() {

@@ -1,5 +1,5 @@
 import { visit } from "unist-util-visit";
-import type { Tree } from "./tree.ts";
+import type { Tree } from "../model/tree.ts";
 
 const wordsPerMinute = 230;
 const secondsPerCodeLine = 5;

@@ -9,7 +9,7 @@ import {
   type Pair,
   type Parentheses,
 } from "./escaped-parentheses.ts";
-import type { Tree, TreeNode } from "./tree.ts";
+import type { Tree, TreeNode } from "../model/tree.ts";
 
 type Extension = NonNullable<Data["micromarkExtensions"]>[number];
 export type Construct = Exclude<NonNullable<Extension["text"]>[string], undefined | unknown[]>;

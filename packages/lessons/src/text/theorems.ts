@@ -5,7 +5,8 @@ import type { Warn } from "../diagnostics/problem.ts";
 import { decoded } from "./addresses.ts";
 import { hidesOnPage, slugOf } from "./headings.ts";
 import type { Notation } from "./ir.ts";
-import { textOf, type Tree, type TreeNode } from "./tree.ts";
+import { textOf } from "./tree.ts";
+import type { Tree, TreeNode } from "../model/tree.ts";
 import { boxName } from "./own-words.ts";
 
 type Quotation = Extract<TreeNode, { type: "blockquote" }>;

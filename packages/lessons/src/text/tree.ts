@@ -9,6 +9,7 @@ import type { Parentheses } from "./escaped-parentheses.ts";
 import { formulaSyntax } from "./formula-syntax.ts";
 import type { LessonProblem } from "./ir.ts";
 import { type Failure, mdxProblem, type SyntaxCode } from "../diagnostics/syntax-problem.ts";
+import type { Tree, TreeNode } from "../model/tree.ts";
 
 /** Plain Markdown for texts that are not MDX yet: as in MDX, it has no HTML, no indented code and no addresses in `<...>`. */
 function withoutHtml(this: { data(): object }) {
@@ -24,11 +25,6 @@ const lessonMarkdown = markdown().use(formulaSyntax).use(escapedCitations);
 export const createLessonMdx = () => createMdx().use(formulaSyntax).use(escapedCitations);
 /** @internal */
 export const lessonMdx = createLessonMdx();
-
-/** The syntax tree of a lesson's text. */
-export type Tree = ReturnType<typeof markdown.parse>;
-export type TreeNode = Tree | Tree["children"][number];
-export type Code = Extract<TreeNode, { type: "code" }>;
 
 /** A notebook has formulas only between dollar signs. */
 type Dialect = "lesson" | "notebook";

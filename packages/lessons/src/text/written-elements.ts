@@ -4,7 +4,7 @@ import { type Range, rangeOf } from "../markdown/private-text.ts";
 import { isVoid } from "./element-names.ts";
 import { readElement } from "./elements.ts";
 import { attributesOf } from "./html-attributes.ts";
-import type { Tree } from "./tree.ts";
+import type { Tree } from "../model/tree.ts";
 
 export type WrittenElement = Range & {
   readonly name: string;
