@@ -1,16 +1,16 @@
 export type * from "./text/ir.ts";
 export { mentionsAsText, type Mentioned } from "./exercises/mentions-as-text.ts";
 export { parseLesson, type LessonReading } from "./text/parse-lesson.ts";
+export { readCourse } from "./course/course.ts";
 export {
   findLesson,
   findRenamedLesson,
   findSuccessors,
   languageOf,
   neighbors,
-  readCourse,
   textsOf,
   type CourseLesson,
-} from "./course/course.ts";
+} from "./model/contents.ts";
 export {
   anchorsOf,
   formerLessonsOf,

@@ -1,4 +1,4 @@
-import { textsOf } from "../course/course.ts";
+import { textsOf } from "../model/contents.ts";
 import type { Assignment, Course, LessonIR, LessonProblem } from "../text/ir.ts";
 import { labNames } from "../labs/names.ts";
 import type { Lab } from "../labs/types.ts";

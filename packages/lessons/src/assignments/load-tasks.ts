@@ -1,4 +1,4 @@
-import { textsOf } from "../course/course.ts";
+import { textsOf } from "../model/contents.ts";
 import type { Assignment } from "../text/ir.ts";
 import { labName } from "../labs/names.ts";
 import type { CourseReader } from "../load.ts";

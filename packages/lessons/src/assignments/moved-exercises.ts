@@ -1,7 +1,7 @@
 /** Assignments and the syllabus may name an exercise or a drill by the slug of a lesson that was renamed or split since. */
 import { posix } from "node:path";
 import type { CourseFolder } from "../course/course-folder.ts";
-import { findSuccessors } from "../course/course.ts";
+import { findSuccessors } from "../model/contents.ts";
 import { withChanges } from "../diagnostics/positions.ts";
 import type { Assignment, Course, Week } from "../text/ir.ts";
 import { ownerOf } from "./tasks.ts";

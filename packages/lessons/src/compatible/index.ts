@@ -8,17 +8,16 @@ export {
   readBibliography,
   type Work,
 } from "../course/bibliography.ts";
+export { type CourseReading, readCourse } from "../course/course.ts";
 export {
   type CourseLesson,
-  type CourseReading,
   findLesson,
   findRenamedLesson,
   findSuccessors,
   languageOf,
   neighbors,
-  readCourse,
   textsOf,
-} from "../course/course.ts";
+} from "../model/contents.ts";
 export { type Definition, type GlossaryReading, readGlossary } from "../course/glossary.ts";
 export { toKebabCase } from "../course/names.ts";
 export { needProblems, pathProblems } from "../course/order.ts";

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { findLesson, findRenamedLesson, findSuccessors, neighbors, readCourse, textsOf } from "./course.ts";
+import { readCourse } from "./course.ts";
+import { findLesson, findRenamedLesson, findSuccessors, neighbors, textsOf } from "../model/contents.ts";
 import type { Course } from "../text/ir.ts";
 
 const course: Course = {

@@ -2,7 +2,7 @@
 import { assignedSlugs, ownerOf } from "../assignments/tasks.ts";
 import type { CourseFolder } from "./course-folder.ts";
 import { readText } from "./course-texts.ts";
-import { textsOf } from "./course.ts";
+import { textsOf } from "../model/contents.ts";
 import type { Course, Week } from "../text/ir.ts";
 import type { WholeCourse } from "../load.ts";
 import { readNoteHead } from "../markdown/note-head.ts";

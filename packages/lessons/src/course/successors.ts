@@ -2,7 +2,7 @@
 import { escapeId } from "@lightcone/base";
 import { parseCell } from "@lightcone/notebook";
 import { inputId } from "@lightcone/notebook/inputs";
-import { findSuccessors, textsOf } from "./course.ts";
+import { findSuccessors, textsOf } from "../model/contents.ts";
 import type { Course, LessonCell, LessonIR } from "../text/ir.ts";
 
 /** The parts of a lesson that links and saved work refer to. */

@@ -1,5 +1,5 @@
 import { brokenWork, collectionWarnings, workIds } from "../bibliography/cited-works.ts";
-import { textsOf } from "../course/course.ts";
+import { textsOf } from "../model/contents.ts";
 import type { Course, LessonIR, LessonProblem, Position } from "../text/ir.ts";
 import { anchorProblems, linkProblems } from "../text/links.ts";
 import { unknownMentions } from "../text/mentions.ts";

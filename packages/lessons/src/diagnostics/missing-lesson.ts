@@ -1,4 +1,4 @@
-import type { CourseLesson } from "../course/course.ts";
+import type { CourseLesson } from "../model/contents.ts";
 import type { CourseFolder } from "../course/course-folder.ts";
 import type { LessonProblem } from "../text/ir.ts";
 import { didYouMean, typosBetween } from "./nearest.ts";

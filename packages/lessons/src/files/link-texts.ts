@@ -4,7 +4,7 @@ import { addressMistake } from "../text/addresses.ts";
 import { isGradedIn } from "../assignments/mark-graded.ts";
 import { ownerOf } from "../assignments/tasks.ts";
 import type { CourseFolder } from "../course/course-folder.ts";
-import { textsOf } from "../course/course.ts";
+import { textsOf } from "../model/contents.ts";
 import { markdown } from "../exercises/markdown-html.ts";
 import type { ExerciseSource } from "../exercises/types.ts";
 import type { Course, LessonIR, LessonLink, LessonProblem } from "../text/ir.ts";

@@ -2,7 +2,7 @@
  * A course may take any lessons in any order, so an unmet prerequisite is only a warning, and the page does not list it. The key
  * `assumes` of `course.json` turns the warning off.
  */
-import { findLesson, textsOf, type CourseLesson } from "../course/course.ts";
+import { findLesson, textsOf, type CourseLesson } from "../model/contents.ts";
 import type { LessonIR } from "../text/ir.ts";
 import type { Lab } from "../labs/types.ts";
 import { positionOf, remember } from "../diagnostics/positions.ts";

@@ -1,4 +1,5 @@
-import { findLesson, findSuccessors, textsOf, type CourseLesson, withoutLessons } from "../course/course.ts";
+import { withoutLessons } from "../course/course.ts";
+import { findLesson, findSuccessors, textsOf, type CourseLesson } from "../model/contents.ts";
 import type { Course, LessonProblem, Position } from "../text/ir.ts";
 import { labName, labNames } from "../labs/names.ts";
 import { suggest } from "../diagnostics/nearest.ts";

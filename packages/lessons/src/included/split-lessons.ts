@@ -1,5 +1,5 @@
 /** A course keeps the content of an included lesson that a release splits: the new lessons follow it, although nobody lists them. */
-import { findSuccessors, textsOf, type CourseLesson } from "../course/course.ts";
+import { findSuccessors, textsOf, type CourseLesson } from "../model/contents.ts";
 import { positionOf, remember, withChanges } from "../diagnostics/positions.ts";
 import type { Course } from "../text/ir.ts";
 import { withPath } from "./entries.ts";

@@ -1,5 +1,5 @@
 /** Lets a course reuse the lessons and labs that come with Lightcone. */
-import { textsOf } from "../course/course.ts";
+import { textsOf } from "../model/contents.ts";
 import { openFolder, type CourseFolder } from "../course/course-folder.ts";
 import { readText } from "../course/course-texts.ts";
 import type { Course } from "../text/ir.ts";

@@ -1,5 +1,5 @@
 /** Finds the settings that have no effect because of something else in the course. */
-import { textsOf } from "../course/course.ts";
+import { textsOf } from "../model/contents.ts";
 import type { References } from "../course/references.ts";
 import { positionOf } from "../diagnostics/positions.ts";
 import { isIncluded } from "../included/reuse.ts";

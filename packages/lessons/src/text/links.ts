@@ -1,6 +1,6 @@
 import { visit } from "unist-util-visit";
 import { decoded } from "./addresses.ts";
-import { findSuccessors } from "../course/course.ts";
+import { findSuccessors } from "../model/contents.ts";
 import type { Course, LessonIR, LessonLink, LessonProblem, Position } from "./ir.ts";
 import { didYouMean } from "../diagnostics/nearest.ts";
 import { asWarning, startOf } from "../diagnostics/problem.ts";

@@ -5,7 +5,7 @@
 import { counted, groupDigits, isEnglish, listed } from "@lightcone/base";
 import type { CourseFolder } from "../course/course-folder.ts";
 import { readText } from "../course/course-texts.ts";
-import { textsOf } from "../course/course.ts";
+import { textsOf } from "../model/contents.ts";
 import { asWarning } from "../diagnostics/problem.ts";
 import type { Course, LessonProblem } from "../text/ir.ts";
 import { appliesTo, englishMessages, formsOf, missingKeys, type OwnTranslations } from "./catalog.ts";
