@@ -1,24 +1,13 @@
 /** The keys of `course.json` that say how its lessons are written, and what they may load. */
 import { z } from "zod";
 import type { CourseOptions } from "../text/ir.ts";
+import { isLanguageTag } from "../translations/language-tag.ts";
 
 const flag = z.boolean({ error: "Write `true` or `false`." }).optional();
 const hosts =
   'Write `"allowedHosts"`, a list such as `["upload.wikimedia.org"]`, without https:// or a path.';
 
 const language = 'Write `"language"` as a language tag, such as "de", "pt-BR" or "zh-Hans".';
-
-export function isLanguageTag(tag: string): boolean {
-  try {
-    return (
-      new Intl.DisplayNames("en", { type: "language", fallback: "none" }).of(
-        new Intl.Locale(tag).language,
-      ) !== undefined
-    );
-  } catch {
-    return false;
-  }
-}
 
 export const languageTag = z.string({ error: language }).refine(isLanguageTag, { error: language });
 

@@ -1,7 +1,7 @@
 /** Reads the text of a file with messages, and finds all its mistakes. */
 import { isRecord, listed, type Message } from "@lightcone/base";
 import { getNodeValue, type Node, parseTree } from "jsonc-parser";
-import { isLanguageTag } from "../course/course-options.ts";
+import { isLanguageTag } from "./language-tag.ts";
 import { didYouMean } from "../diagnostics/nearest.ts";
 import { inFileOrder } from "../diagnostics/problem.ts";
 import type { LessonProblem, Position } from "../text/ir.ts";
