@@ -13,7 +13,7 @@ import { salvageCourse } from "./course/course.ts";
 import { languageOf, textsOf, type CourseLesson } from "./model/contents.ts";
 import { completeFolder, openFolder, type CourseFolder, type OwnFolder } from "./course/course-folder.ts";
 import { readText, readTexts } from "./course/course-texts.ts";
-import type { ExerciseFiles } from "./exercises/exercise-files.ts";
+import type { ExerciseFiles } from "./exercises/types.ts";
 import { textElements } from "./text/element-names.ts";
 import { leaveOut, readDrafts } from "./course/drafts.ts";
 import { openLinker } from "./files/link-texts.ts";

@@ -32,7 +32,6 @@ export {
 export { writtenProblemsOf } from "../course/written-problems.ts";
 export { didYouMean } from "../diagnostics/nearest.ts";
 export { isError } from "../diagnostics/problem.ts";
-export type { ExerciseFiles } from "../exercises/exercise-files.ts";
 export {
   ancestorsOf,
   exerciseTest,
@@ -49,6 +48,7 @@ export type {
   QuestionOption,
   RightAnswer,
   WrongAnswer,
+  ExerciseFiles,
 } from "../exercises/types.ts";
 export { targetKey } from "../files/types.ts";
 export { isIncluded, type Reuse } from "../included/reuse.ts";

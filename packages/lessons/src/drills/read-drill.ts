@@ -1,6 +1,6 @@
 import { hashOf } from "@lightcone/notebook/exercises";
 import { didYouMean } from "../diagnostics/nearest.ts";
-import type { ExerciseFiles } from "../exercises/exercise-files.ts";
+import type { ExerciseFiles } from "../exercises/types.ts";
 import { drillSchema, readBySchema } from "../exercises/schemas.ts";
 import type { MdxElement } from "../text/elements.ts";
 import type { LessonDrill, LessonProblem } from "../text/ir.ts";

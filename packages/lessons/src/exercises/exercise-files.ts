@@ -2,10 +2,7 @@ import type { LessonProblem, Notation } from "../text/ir.ts";
 import { nearest } from "../diagnostics/nearest.ts";
 import { meantBy, openAnswerFolder, readAnswers } from "./answer-folder.ts";
 import { asideWarnings } from "./hint-problems.ts";
-import type { LessonExercise } from "./types.ts";
-
-/** The texts in the folders `exercises`, `drills` and `repairs` of a lesson, by their paths from the lesson: `exercises/vote-once/start.ts`. */
-export type ExerciseFiles = Readonly<Record<string, string>>;
+import type { LessonExercise, ExerciseFiles } from "./types.ts";
 
 type Texts = Pick<
   LessonExercise,

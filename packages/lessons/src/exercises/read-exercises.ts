@@ -9,10 +9,10 @@ import { declaredNames } from "../recovery/sound-parts.ts";
 import type { MdxElement } from "../text/elements.ts";
 import { idOf } from "../text/tree.ts";
 import type { Tree } from "../model/tree.ts";
-import { readExerciseFolder, strayFolders, type ExerciseFiles } from "./exercise-files.ts";
+import { readExerciseFolder, strayFolders } from "./exercise-files.ts";
 import { type QuestionContext, readQuestion } from "./read-question.ts";
 import { exerciseSchema, readBySchema } from "./schemas.ts";
-import type { LessonExercise, LessonQuestion } from "./types.ts";
+import type { LessonExercise, LessonQuestion, ExerciseFiles } from "./types.ts";
 
 export type ExerciseReading = {
   readonly exercises: readonly LessonExercise[];

@@ -2,7 +2,7 @@
 import { didYouMean } from "../diagnostics/nearest.ts";
 import type { LessonCell, LessonProblem, Notation } from "../text/ir.ts";
 import { openAnswerFolder, readAnswers } from "./answer-folder.ts";
-import type { ExerciseFiles } from "./exercise-files.ts";
+import type { ExerciseFiles } from "./types.ts";
 import type { LessonRepair } from "./repair.ts";
 
 type Lesson = {

@@ -93,3 +93,6 @@ export type NumberRange = {
   readonly tolerance: number;
   readonly unit: string | null;
 };
+
+/** The texts in the folders `exercises`, `drills` and `repairs` of a lesson, by their paths from the lesson: `exercises/vote-once/start.ts`. */
+export type ExerciseFiles = Readonly<Record<string, string>>;

@@ -2,7 +2,7 @@
 import { parseCell } from "@lightcone/notebook";
 import { visit } from "unist-util-visit";
 import { startOf } from "../diagnostics/problem.ts";
-import type { ExerciseFiles } from "../exercises/exercise-files.ts";
+import type { ExerciseFiles } from "../exercises/types.ts";
 import type { LessonExercise, LessonIR, LessonProblem } from "../text/ir.ts";
 import { type BrokenText, findWords } from "./causes.ts";
 

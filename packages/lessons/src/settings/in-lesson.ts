@@ -1,6 +1,6 @@
 /** Finds the attributes of elements and cells that have no effect. */
 import { visit } from "unist-util-visit";
-import type { ExerciseFiles } from "../exercises/exercise-files.ts";
+import type { ExerciseFiles } from "../exercises/types.ts";
 import { defaults } from "../text/cell-attributes.ts";
 import { readElement, type Attributes } from "../text/elements.ts";
 import type { LessonIR, LessonProblem } from "../text/ir.ts";
