@@ -38,14 +38,15 @@ import {
   withProblems,
 } from "./diagnostics/problem.ts";
 import { onceForEachText } from "./course/read-once.ts";
-import { readReferences, type References } from "./course/references.ts";
+import { readReferences } from "./course/references.ts";
 import { loadSharedParts } from "./shared-parts/load-parts.ts";
 import { type SharedParts, textsByFile } from "./shared-parts/types.ts";
-import { readTheme, type Theme } from "./theme/read-theme.ts";
+import { readTheme } from "./theme/read-theme.ts";
 import { withChanges } from "./diagnostics/positions.ts";
 import { type OwnTranslations, translationFor } from "./translations/catalog.ts";
 import { readTranslations } from "./translations/read-translations.ts";
 import { unknownCourse } from "./course/gaps.ts";
+import type { CourseReader, WholeCourse } from "./course/reader.ts";
 
 export { assetOf, type Asset } from "./files/assets.ts";
 export { examSeedFile } from "./files/publishable.ts";
@@ -67,6 +68,7 @@ export { passiveSvg } from "./files/passive-svg.ts";
 export { gap, passagesOf, type Passage } from "./text/passages.ts";
 export { type Loaded, readablePart, readingProblems } from "./diagnostics/problem.ts";
 export { isGuessed, isStandIn } from "./course/gaps.ts";
+export type { CourseReader, WholeCourse } from "./course/reader.ts";
 export type { References } from "./course/references.ts";
 export { readRecording, recordingsFolder, recordingVersion } from "./course/recordings.ts";
 export type { TextElement } from "./text/element-names.ts";
@@ -86,47 +88,6 @@ export type LessonTexts = {
 
 /** Parses a lesson, or gives the result from an earlier time when the texts were the same. */
 export type ParseMemory = (texts: LessonTexts, parse: () => LessonReading) => LessonReading;
-
-/** The files of a course. A reader reads each file once, when it is first needed; a new reader sees later changes. */
-export type CourseReader = {
-  /** The path of its folder on this machine. */
-  readonly folder: string;
-  /** `course.json`. */
-  course(): Promise<Loaded<Course>>;
-  /** The lesson of an entry in `course.json`, with its exercises. */
-  lesson(entry: CourseLesson): Promise<Loaded<LessonIR>>;
-  /** The slugs of the lessons with `draft: true`. */
-  drafts(): Promise<readonly string[]>;
-  /** The lab in a folder that `course.json` lists. */
-  lab(path: string): Promise<Loaded<Lab>>;
-  /** The bibliography, the glossary, the further reading and the recorded claims. A course may lack any of them. */
-  references(): Promise<Loaded<References>>;
-  /** `theme.json` with its files, and the pictures of the parts. A course may lack both. */
-  theme(): Promise<Loaded<Theme>>;
-  /** The components of the lessons that have been read and import any, by slug. */
-  readonly bundles: ReadonlyMap<string, Bundle>;
-  /** The name of a file in messages, such as `content/course.json`. */
-  nameOf(path: string): string;
-  /** The path on this machine of a file that has this name in messages. */
-  pathOf(name: string): string;
-  /** The text of another file, given from the folder of the course; null if there is no such file. */
-  text(path: string): Promise<string | null>;
-  /** The content of such a file, for example of a picture. */
-  bytes(path: string): Promise<Uint8Array | null>;
-};
-
-/** The whole course, as the pages of the site need it. */
-export type WholeCourse = {
-  readonly course: Course;
-  /** The text of the home page, then the lessons in their order. */
-  readonly texts: readonly LessonIR[];
-  readonly labs: readonly Lab[];
-  readonly references: References;
-  readonly theme: Theme;
-  readonly bundles: CourseReader["bundles"];
-  /** The errors of the lessons and labs that a preview leaves out, by the addresses of their pages. */
-  readonly broken: ReadonlyMap<string, readonly LessonProblem[]>;
-};
 
 /**
  * Opens the course in a folder. Nothing is read yet. `shownAs` is the folder in messages; by default, only its own name. Entries

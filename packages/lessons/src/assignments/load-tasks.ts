@@ -1,7 +1,7 @@
 import { textsOf } from "../model/contents.ts";
 import type { Assignment } from "../text/ir.ts";
 import { labName } from "../labs/names.ts";
-import type { CourseReader } from "../load.ts";
+import type { CourseReader } from "../course/reader.ts";
 import type { Loaded } from "../diagnostics/problem.ts";
 import { assignmentProblems } from "./assignment-problems.ts";
 import { assignedSlugs, ownerOf, tasksOf, type Task } from "./tasks.ts";

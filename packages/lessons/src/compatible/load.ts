@@ -13,14 +13,13 @@ export { examSeedFile } from "../files/publishable.ts";
 export { textCopier } from "../included/with-included.ts";
 export {
   assignmentProblems,
-  type CourseReader,
   labProblems,
   type LessonTexts,
   loadWhole,
   openCourse,
   type ParseMemory,
-  type WholeCourse,
 } from "../load.ts";
+export type { CourseReader, WholeCourse } from "../course/reader.ts";
 export { sitePages } from "../text/addresses.ts";
 export type { TextElement } from "../text/element-names.ts";
 export { gap, type Passage, passagesOf } from "../text/passages.ts";

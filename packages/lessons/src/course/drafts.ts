@@ -4,7 +4,7 @@ import type { CourseFolder } from "./course-folder.ts";
 import { readText } from "./course-texts.ts";
 import { textsOf } from "../model/contents.ts";
 import type { Course, Week } from "../text/ir.ts";
-import type { WholeCourse } from "../load.ts";
+import type { WholeCourse } from "./reader.ts";
 import { readNoteHead } from "../markdown/note-head.ts";
 
 /** The slugs of the drafts. Only the front matter is read, because the rest may be unfinished. */

@@ -3,7 +3,7 @@ import { citedKeysIn } from "../bibliography/cited-works.ts";
 import { openFolder } from "../course/course-folder.ts";
 import { anchorsOf } from "../course/successors.ts";
 import type { Loaded } from "../diagnostics/problem.ts";
-import type { CourseReader } from "../load.ts";
+import type { CourseReader } from "../course/reader.ts";
 import { textElements } from "../text/element-names.ts";
 import { slugOf } from "../text/headings.ts";
 import type { LessonIR } from "../text/ir.ts";

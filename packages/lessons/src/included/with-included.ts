@@ -3,7 +3,7 @@ import { textsOf } from "../model/contents.ts";
 import { openFolder, type CourseFolder } from "../course/course-folder.ts";
 import { readText } from "../course/course-texts.ts";
 import type { Course } from "../text/ir.ts";
-import type { CourseReader } from "../load.ts";
+import type { CourseReader } from "../course/reader.ts";
 import {
   type Loaded,
   readablePart,

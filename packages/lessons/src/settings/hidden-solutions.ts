@@ -3,7 +3,7 @@ import { ownerOf } from "../assignments/tasks.ts";
 import { positionOf } from "../diagnostics/positions.ts";
 import { asWarning } from "../diagnostics/problem.ts";
 import { labName } from "../labs/names.ts";
-import type { CourseReader } from "../load.ts";
+import type { CourseReader } from "../course/reader.ts";
 import type { Assignment, LessonIR, LessonProblem } from "../text/ir.ts";
 
 type HiddenTask = {

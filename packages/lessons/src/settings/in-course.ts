@@ -3,7 +3,7 @@ import { textsOf } from "../model/contents.ts";
 import type { References } from "../course/references.ts";
 import { positionOf } from "../diagnostics/positions.ts";
 import { isIncluded } from "../included/reuse.ts";
-import type { CourseReader } from "../load.ts";
+import type { CourseReader } from "../course/reader.ts";
 import type { Course, LessonIR, LessonProblem } from "../text/ir.ts";
 import { hiddenSolutionWarnings } from "./hidden-solutions.ts";
 import { noEffectWarning, type IneffectiveSetting } from "./no-effect.ts";
