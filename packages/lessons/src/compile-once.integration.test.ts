@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
 import { compileLesson } from "./compile.ts";
-import { loadHighlighter } from "./text/highlighter.ts";
-import { parseLesson } from "./text/parse-lesson.ts";
+import { loadHighlighter } from "./render/highlighter.ts";
+import { parseLesson } from "./lesson/parse-lesson.ts";
 
 function lessonWith(body: string) {
   const text = `---\ntitle: A\nsummary: B\nobjectives: [c]\n---\n${body}`;

@@ -1,7 +1,7 @@
 import { getMDXComponent } from "mdx-bundler/client/index.js";
 import { describe, expect, test } from "vitest";
 import { compileLesson } from "./compile.ts";
-import { type LessonReading, parseLesson } from "./text/parse-lesson.ts";
+import { type LessonReading, parseLesson } from "./lesson/parse-lesson.ts";
 
 type Rendered = { type: unknown; props: { children?: unknown; [name: string]: unknown } };
 

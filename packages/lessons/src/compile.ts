@@ -3,22 +3,22 @@ import { type LineElement, rehypePrettyCode } from "rehype-pretty-code";
 import type { Processor } from "unified";
 import { withTargets } from "./files/written-addresses.ts";
 import { emptyHeaders } from "./text/empty-headers.ts";
-import { loadHighlighter } from "./text/highlighter.ts";
-import type { LessonIR } from "./text/ir.ts";
-import { withKnownListings } from "./text/known-listings.ts";
-import { lessonPlugin } from "./text/lesson-plugin.ts";
-import { type PageLayout, pageLayout } from "./text/page-layout.ts";
+import { loadHighlighter } from "./render/highlighter.ts";
+import type { LessonIR } from "./model/ir.ts";
+import { withKnownListings } from "./render/known-listings.ts";
+import { lessonPlugin } from "./render/lesson-plugin.ts";
+import { type PageLayout, pageLayout } from "./render/page-layout.ts";
 import { themes } from "./theme/code-colors.ts";
 import type { Tree } from "./model/tree.ts";
 import { typeset } from "./text/typeset.ts";
 import { footnoteWords } from "./text/own-words.ts";
 
 export { labHtml, paragraphsOf } from "./labs/lab-text.ts";
-export { orderOfCells } from "./exercises/lesson-code.ts";
+export { orderOfCells } from "./model/lesson-code.ts";
 export { markdownHtml } from "./exercises/markdown-html.ts";
-export { keyPointsHtml, leadHtml, taskHtml } from "./text/extracts.ts";
-export { foldedImports } from "./text/folded-imports.ts";
-export { highlight } from "./text/highlight.ts";
+export { keyPointsHtml, leadHtml, taskHtml } from "./render/extracts.ts";
+export { foldedImports } from "./render/folded-imports.ts";
+export { highlight } from "./render/highlight.ts";
 
 type Compiled = Pick<LessonIR, "tree" | "formerAnchors"> &
   Partial<Pick<LessonIR, "inputs" | "file" | "targets" | "format" | "notation" | "translation">>;

@@ -1,6 +1,6 @@
-export type * from "./text/ir.ts";
+export type * from "./model/ir.ts";
 export { mentionsAsText, type Mentioned } from "./exercises/mentions-as-text.ts";
-export { parseLesson, type LessonReading } from "./text/parse-lesson.ts";
+export { parseLesson, type LessonReading } from "./lesson/parse-lesson.ts";
 export { readCourse } from "./course/course.ts";
 export {
   findLesson,
@@ -17,12 +17,12 @@ export {
   movedAnchors,
   successorsIn,
   type FormerLesson,
-} from "./course/successors.ts";
-export { inListOrder, type Work } from "./course/bibliography.ts";
-export type { Definition } from "./course/glossary.ts";
-export { readClaims, type RecordedClaim } from "./course/recorded-claims.ts";
-export { toKebabCase } from "./course/names.ts";
-export { targetKey } from "./files/types.ts";
+} from "./model/successors.ts";
+export { inListOrder, type Work } from "./bibliography/bibliography.ts";
+export type { Definition } from "./references/glossary.ts";
+export { readClaims, type RecordedClaim } from "./references/recorded-claims.ts";
+export { toKebabCase } from "./syntax/names.ts";
+export { targetKey } from "./model/addresses.ts";
 export { didYouMean } from "./diagnostics/nearest.ts";
 export { plantedBugs } from "./labs/bugs.ts";
 export { labNames } from "./labs/names.ts";
@@ -33,6 +33,6 @@ export { outlineTests } from "@lightcone/notebook/labs";
 export { isError } from "./diagnostics/problem.ts";
 export { ownerOf, tasksOf, type Task } from "./assignments/tasks.ts";
 export { combinationsOf, type Combination } from "./text/choices.ts";
-export { exerciseTest, piecesOf, publishedCode, publishedSolution } from "./exercises/lesson-code.ts";
-export { isIncluded, type Reuse } from "./included/reuse.ts";
+export { exerciseTest, piecesOf, publishedCode, publishedSolution } from "./model/lesson-code.ts";
+export { isIncluded, type Reuse } from "./model/reuse.ts";
 export { writtenProblemsOf } from "./course/written-problems.ts";

@@ -1,11 +1,11 @@
 import { textsOf } from "../model/contents.ts";
-import type { Assignment, Course, LessonIR, LessonProblem } from "../text/ir.ts";
+import type { Assignment, Course, LessonIR, LessonProblem } from "../model/ir.ts";
 import { labNames } from "../labs/names.ts";
 import type { Lab } from "../labs/types.ts";
 import { didYouMean } from "../diagnostics/nearest.ts";
 import { positionOf } from "../diagnostics/positions.ts";
 import { ownerOf } from "./tasks.ts";
-import { isIntact, isStandIn, knowsAllLessons } from "../course/gaps.ts";
+import { isIntact, isStandIn, knowsAllLessons } from "../model/gaps.ts";
 
 /** Unknown and repeated names in assignments. `lessons` and `labs` may lack unreadable ones, whose parts are then not checked. */
 export const assignmentProblems = (

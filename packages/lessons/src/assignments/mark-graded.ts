@@ -1,6 +1,6 @@
 /** An assignment makes its exercises and labs graded, so that nobody has to edit their files. */
 import { gradedProblems } from "../exercises/graded.ts";
-import type { Course, LessonIR } from "../text/ir.ts";
+import type { Course, LessonIR } from "../model/ir.ts";
 import type { Lab } from "../labs/types.ts";
 import { withChanges } from "../diagnostics/positions.ts";
 import {
@@ -12,7 +12,7 @@ import {
 } from "../diagnostics/problem.ts";
 import { misspellingsOf } from "./assignment-problems.ts";
 import { ownerOf } from "./tasks.ts";
-import { isIntact, knowsAllLessons } from "../course/gaps.ts";
+import { isIntact, knowsAllLessons } from "../model/gaps.ts";
 
 const secretNames = ({ assignments = [] }: Course, key: "exercises" | "labs") =>
   assignments.flatMap((assignment) => (assignment.showSolutions ? [] : Object.keys(assignment[key])));

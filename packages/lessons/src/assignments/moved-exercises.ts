@@ -1,9 +1,9 @@
 /** Assignments and the syllabus may name an exercise or a drill by the slug of a lesson that was renamed or split since. */
 import { posix } from "node:path";
-import type { CourseFolder } from "../course/course-folder.ts";
+import type { CourseFolder } from "../files/course-folder.ts";
 import { findSuccessors } from "../model/contents.ts";
 import { withChanges } from "../diagnostics/positions.ts";
-import type { Assignment, Course, Week } from "../text/ir.ts";
+import type { Assignment, Course, Week } from "../model/ir.ts";
 import { ownerOf } from "./tasks.ts";
 
 /** Gives these exercises their present names. It looks for their folders, because reading a lesson needs the assignments. */

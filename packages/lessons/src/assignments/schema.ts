@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { kebabCase } from "../course/names.ts";
+import { kebabCase } from "../syntax/names.ts";
 
 const text = (hint: string) => z.string({ error: hint }).min(1, { error: hint });
 

@@ -1,6 +1,6 @@
 import { siteMessages, type Translation, translator } from "@lightcone/base";
 import { labAnswer, labSlug, type DrillTerms } from "@lightcone/notebook/exercises";
-import type { Assignment, LessonDrill, LessonExercise, LessonIR } from "../text/ir.ts";
+import type { Assignment, LessonDrill, LessonExercise, LessonIR } from "../model/ir.ts";
 import type { Lab, LabStage } from "../labs/types.ts";
 
 /** A part of an assignment that has points: an exercise, a stage of a lab, a whole lab, or a drill. */

@@ -1,4 +1,4 @@
-import type { Work } from "../course/bibliography.ts";
+import type { Work } from "./bibliography.ts";
 
 /** "(Gray 1978)", "Gray (1978)", and inside shared parentheses "Gray 1978" or "1978". */
 export type CitationForm = "whole" | "inText" | "bare" | "year";

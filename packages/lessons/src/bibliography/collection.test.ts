@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { courseWith } from "../../test/mistakes/mistake.ts";
-import { courseProblems } from "../diagnostics/course-problems.ts";
+import { courseProblems } from "../course/course-problems.ts";
 import { loadWhole, openCourse } from "../load.ts";
-import type { LessonProblem } from "../text/ir.ts";
+import type { LessonProblem } from "../model/ir.ts";
 
 type Files = Readonly<Record<string, string | Uint8Array>>;
 

@@ -1,10 +1,10 @@
 /** The works that a reference manager has exported. There may be thousands, and a course takes only those that it cites. */
 import { groupBy } from "@lightcone/base";
-import type { Work } from "../course/bibliography.ts";
-import type { CourseFolder } from "../course/course-folder.ts";
-import { encodingOf } from "../decode-text.ts";
+import type { Work } from "./bibliography.ts";
+import type { CourseFolder } from "../files/course-folder.ts";
+import { encodingOf } from "../files/decode-text.ts";
 import { asWarning, type Loaded } from "../diagnostics/problem.ts";
-import type { LessonProblem } from "../text/ir.ts";
+import type { LessonProblem } from "../model/ir.ts";
 import { readCsl } from "./csl.ts";
 import { type Entry, type ExportedFile, type Words, workOf } from "./publication.ts";
 

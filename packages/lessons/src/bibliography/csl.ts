@@ -4,7 +4,7 @@ import { parseTree } from "jsonc-parser";
 import { z } from "zod";
 import { mendJson } from "../diagnostics/json.ts";
 import { asWarning, type Loaded } from "../diagnostics/problem.ts";
-import type { LessonProblem, Position } from "../text/ir.ts";
+import type { LessonProblem, Position } from "../model/ir.ts";
 import type { Entry, EntryReading, ExportedFile, Name } from "./publication.ts";
 
 /** Programs write numbers in place of texts, and Crossref writes a title as a list. */

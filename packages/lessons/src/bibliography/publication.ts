@@ -1,6 +1,6 @@
 /** The public facts about a work, in the same form for BibTeX and CSL JSON. No other field of an entry is ever read. */
-import { authorsInShort, type Work } from "../course/bibliography.ts";
-import type { LessonProblem, Position } from "../text/ir.ts";
+import { authorsInShort, type Work } from "./bibliography.ts";
+import type { LessonProblem, Position } from "../model/ir.ts";
 import { readLabel } from "../text/labels.ts";
 
 export type Words = Pick<LessonProblem, "message" | "hint">;

@@ -1,5 +1,5 @@
 import { listedIn, textMessages, type Translation, translator } from "@lightcone/base";
-import type { Work } from "../course/bibliography.ts";
+import type { Work } from "./bibliography.ts";
 
 /** Names as a phrase. The last one may be "others". */
 export function namesIn(translation: Translation | undefined, all: readonly string[]): string {

@@ -7,7 +7,7 @@ export {
   inListOrder,
   readBibliography,
   type Work,
-} from "../course/bibliography.ts";
+} from "../bibliography/bibliography.ts";
 export { type CourseReading, readCourse } from "../course/course.ts";
 export {
   type CourseLesson,
@@ -18,17 +18,17 @@ export {
   neighbors,
   textsOf,
 } from "../model/contents.ts";
-export { type Definition, type GlossaryReading, readGlossary } from "../course/glossary.ts";
-export { toKebabCase } from "../course/names.ts";
+export { type Definition, type GlossaryReading, readGlossary } from "../references/glossary.ts";
+export { toKebabCase } from "../syntax/names.ts";
 export { needProblems, pathProblems } from "../course/order.ts";
-export { type ClaimsReading, readClaims, type RecordedClaim } from "../course/recorded-claims.ts";
+export { type ClaimsReading, readClaims, type RecordedClaim } from "../references/recorded-claims.ts";
 export {
   anchorsOf,
   type FormerLesson,
   formerLessonsOf,
   movedAnchors,
   successorsIn,
-} from "../course/successors.ts";
+} from "../model/successors.ts";
 export { writtenProblemsOf } from "../course/written-problems.ts";
 export { didYouMean } from "../diagnostics/nearest.ts";
 export { isError } from "../diagnostics/problem.ts";
@@ -38,7 +38,7 @@ export {
   piecesOf,
   publishedCode,
   publishedSolution,
-} from "../exercises/lesson-code.ts";
+} from "../model/lesson-code.ts";
 export { type Mentioned, mentionsAsText } from "../exercises/mentions-as-text.ts";
 export type {
   ExerciseSource,
@@ -49,9 +49,9 @@ export type {
   RightAnswer,
   WrongAnswer,
   ExerciseFiles,
-} from "../exercises/types.ts";
-export { targetKey } from "../files/types.ts";
-export { isIncluded, type Reuse } from "../included/reuse.ts";
+} from "../model/exercises.ts";
+export { targetKey } from "../model/addresses.ts";
+export { isIncluded, type Reuse } from "../model/reuse.ts";
 export { plantedBugs } from "../labs/bugs.ts";
 export { labNames } from "../labs/names.ts";
 export type { Lab, LabStage } from "../labs/types.ts";
@@ -75,7 +75,7 @@ export type {
   ProseNumber,
   Textbook,
   Week,
-} from "../text/ir.ts";
+} from "../model/ir.ts";
 export { linkProblems } from "../text/links.ts";
 export { type Known, unknownMentions } from "../text/mentions.ts";
-export { type LessonReading, parseLesson } from "../text/parse-lesson.ts";
+export { type LessonReading, parseLesson } from "../lesson/parse-lesson.ts";

@@ -1,11 +1,11 @@
 /** The released names of `lightcone/lessons/load`. This list is frozen: only its paths may change. */
-export { loadTasks } from "../assignments/load-tasks.ts";
+export { loadTasks } from "../course/load-tasks.ts";
 export type { Bundle } from "../components/bundle.ts";
 export { type CourseList, loadCourseList } from "../course/course-list.ts";
 export { readRecording, recordingsFolder, recordingVersion } from "../course/recordings.ts";
-export type { References } from "../course/references.ts";
-export { decodeText, encodingOf } from "../decode-text.ts";
-export { courseProblems, nameProblems } from "../diagnostics/course-problems.ts";
+export type { References } from "../references/references.ts";
+export { decodeText, encodingOf } from "../files/decode-text.ts";
+export { courseProblems, nameProblems } from "../course/course-problems.ts";
 export type { Loaded } from "../diagnostics/problem.ts";
 export { type Asset, assetOf } from "../files/assets.ts";
 export { passiveSvg } from "../files/passive-svg.ts";

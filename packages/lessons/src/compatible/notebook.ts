@@ -1,5 +1,5 @@
 /** The released names of `lightcone/lessons/notebook`. This list is frozen: only its paths may change. */
-export { decodeText, encodingOf } from "../decode-text.ts";
+export { decodeText, encodingOf } from "../files/decode-text.ts";
 export { lessonOf, withDependencies } from "../notebook/dataflow.ts";
 export { notebookOfLesson } from "../notebook/from-lesson.ts";
 export { freeId, isNotebook, notebookMistake } from "../notebook/is-notebook.ts";

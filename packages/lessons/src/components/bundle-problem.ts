@@ -1,6 +1,6 @@
 import type { Message } from "esbuild";
-import type { CourseFolder } from "../course/course-folder.ts";
-import type { LessonProblem } from "../text/ir.ts";
+import type { CourseFolder } from "../files/course-folder.ts";
+import type { LessonProblem } from "../model/ir.ts";
 import { missingPackage, namespace } from "./course-files-plugin.ts";
 import type { Place } from "./place.ts";
 

@@ -2,16 +2,16 @@
 import { basename, posix } from "node:path";
 import { build, type BuildFailure, type BuildOptions, type Message } from "esbuild";
 import { assetOf, type Asset } from "../files/assets.ts";
-import type { CourseFolder } from "../course/course-folder.ts";
+import type { CourseFolder } from "../files/course-folder.ts";
 import type { Loaded } from "../diagnostics/problem.ts";
-import type { LessonIR, LessonProblem } from "../text/ir.ts";
+import type { LessonIR, LessonProblem } from "../model/ir.ts";
 import { bundleProblem } from "./bundle-problem.ts";
 import type { Place } from "./place.ts";
 import { courseFiles, mediaLoaders } from "./course-files-plugin.ts";
 import { evaluate, type Evaluate } from "./evaluate.ts";
 import { packageNotices, type PackageNotice } from "./package-notices.ts";
 import { tryComponents } from "./try-components.ts";
-import type { CellData, ComponentImport } from "./types.ts";
+import type { CellData, ComponentImport } from "../model/components.ts";
 
 export type Bundle = {
   /** A module for the browser. Its default export does the same as `evaluate` on the server. */

@@ -2,9 +2,9 @@
 import { isBuiltin } from "node:module";
 import { join, posix } from "node:path";
 import type { Loader, OnLoadResult, OnResolveArgs, OnResolveResult, Plugin } from "esbuild";
-import type { CourseFolder } from "../course/course-folder.ts";
-import { decodeText } from "../decode-text.ts";
-import { similarFile } from "../diagnostics/similar-file.ts";
+import type { CourseFolder } from "../files/course-folder.ts";
+import { decodeText } from "../files/decode-text.ts";
+import { similarFile } from "../files/similar-file.ts";
 
 /** esbuild writes this word and a colon before the paths of the course's own files. */
 export const namespace = "course";

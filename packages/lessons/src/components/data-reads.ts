@@ -1,9 +1,9 @@
 /** `{inputs.delay}` and `{cells.election}`: the data that a lesson's text takes from its inputs and cells. */
 import { didYouMean } from "../diagnostics/nearest.ts";
-import type { CodeNode } from "../diagnostics/shown-value.ts";
-import { namesIn } from "../diagnostics/code-names.ts";
-import type { LessonCell, LessonInput, LessonProblem } from "../text/ir.ts";
-import type { DataRead, LessonComponents } from "./types.ts";
+import type { CodeNode } from "./shown-value.ts";
+import { namesIn } from "./code-names.ts";
+import type { LessonCell, LessonInput, LessonProblem } from "../model/ir.ts";
+import type { DataRead, LessonComponents } from "../model/components.ts";
 
 type Words = Pick<LessonProblem, "message" | "hint">;
 

@@ -6,10 +6,10 @@ import * as runtime from "react/jsx-runtime";
 import { expect, test } from "vitest";
 import { head } from "../../test/mistakes/texts.ts";
 import { compileLesson } from "../compile.ts";
-import { openFolder } from "../course/course-folder.ts";
+import { openFolder } from "../files/course-folder.ts";
 import { readBlocks } from "../notebook/index.ts";
 import { textElements } from "../text/element-names.ts";
-import { parseLesson } from "../text/parse-lesson.ts";
+import { parseLesson } from "../lesson/parse-lesson.ts";
 import { loadComponents } from "./load-components.ts";
 
 const rule = "export const Rule = ({ children }) => <strong>Rule: {children}</strong>;";

@@ -4,13 +4,13 @@
  */
 import { groupBy } from "@lightcone/base";
 import { visit } from "unist-util-visit";
-import { namesIn } from "../diagnostics/code-names.ts";
-import type { CodeNode } from "../diagnostics/shown-value.ts";
+import { namesIn } from "./code-names.ts";
+import type { CodeNode } from "./shown-value.ts";
 import { allElements } from "../text/element-names.ts";
-import type { LessonProblem, Position } from "../text/ir.ts";
+import type { LessonProblem, Position } from "../model/ir.ts";
 import type { Tree } from "../model/tree.ts";
 import { codeBlocksOf, importedNames, type Statement } from "./read-imports.ts";
-import type { ComponentDefinitions } from "./types.ts";
+import type { ComponentDefinitions } from "../model/components.ts";
 
 /** Code for the module of the definitions, with its place in the lesson. */
 type Piece = { readonly code: string; readonly position: Position };

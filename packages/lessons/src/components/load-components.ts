@@ -1,9 +1,9 @@
-import type { CourseFolder } from "../course/course-folder.ts";
-import type { LessonProblem } from "../text/ir.ts";
+import type { CourseFolder } from "../files/course-folder.ts";
+import type { LessonProblem } from "../model/ir.ts";
 import type { Loaded } from "../diagnostics/problem.ts";
 import { bundleOf, type Bundle, type FoundImport } from "./bundle.ts";
 import { findFile } from "./course-files-plugin.ts";
-import type { LessonComponents } from "./types.ts";
+import type { LessonComponents } from "../model/components.ts";
 
 /** The last trial of each lesson. It is repeated only if the lesson or its bundle has changed. */
 const trials = new WeakMap<LessonComponents, { bundle: Bundle; problems: readonly LessonProblem[] }>();

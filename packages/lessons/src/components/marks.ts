@@ -2,7 +2,7 @@
 import { visit } from "unist-util-visit";
 import type { MdxElement } from "../text/elements.ts";
 import type { Tree, TreeNode } from "../model/tree.ts";
-import type { DataRead } from "./types.ts";
+import type { DataRead } from "../model/components.ts";
 
 /** The element that the page shows in place of an author's element, or of code in braces. */
 type Mark = {

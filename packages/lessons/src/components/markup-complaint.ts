@@ -1,6 +1,6 @@
 import { isBlock } from "../text/element-names.ts";
 import { writtenName } from "./marks.ts";
-import type { ComponentUse } from "./types.ts";
+import type { ComponentUse } from "../model/components.ts";
 
 /** The reason why a browser could not show or start a component, from the results of rendering it twice; null if it can. */
 export function markupComplaint({ name: inBundle, isInline }: ComponentUse, html: string, again: string) {

@@ -1,4 +1,4 @@
-import type { CourseFolder } from "../course/course-folder.ts";
+import type { CourseFolder } from "../files/course-folder.ts";
 
 export type PackageNotice = {
   readonly name: string;

@@ -1,14 +1,14 @@
 import { visit } from "unist-util-visit";
 import { startOf } from "../diagnostics/problem.ts";
 import { readElement, type MdxElement } from "../text/elements.ts";
-import type { LessonIR, LessonProblem, Position } from "../text/ir.ts";
+import type { LessonIR, LessonProblem, Position } from "../model/ir.ts";
 import { idOf, textOf } from "../text/tree.ts";
 import type { Tree, TreeNode } from "../model/tree.ts";
 import { readIn, sourceIn } from "./data-reads.ts";
 import { elementComplaint, moduleOf, takeDefinitions } from "./definitions.ts";
 import { markOf, setMark, valueElement } from "./marks.ts";
 import { readImports } from "./read-imports.ts";
-import type { ComponentUse, DataRead, LessonComponents, Outline } from "./types.ts";
+import type { ComponentUse, DataRead, LessonComponents, Outline } from "../model/components.ts";
 
 type Attribute = MdxElement["attributes"][number];
 type Braces = Extract<TreeNode, { type: "mdxFlowExpression" | "mdxTextExpression" }>;

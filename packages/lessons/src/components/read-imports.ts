@@ -1,9 +1,9 @@
 /** The imports of components in a lesson's text. */
 import { visit } from "unist-util-visit";
 import { allElements } from "../text/element-names.ts";
-import type { LessonProblem } from "../text/ir.ts";
+import type { LessonProblem } from "../model/ir.ts";
 import type { Tree, TreeNode } from "../model/tree.ts";
-import type { ComponentImport } from "./types.ts";
+import type { ComponentImport } from "../model/components.ts";
 
 type CodeBlock = Extract<TreeNode, { type: "mdxjsEsm" }>;
 type Module = NonNullable<NonNullable<CodeBlock["data"]>["estree"]>;

@@ -2,15 +2,15 @@
 import { SourceMap } from "node:module";
 import { createContext, runInContext } from "node:vm";
 import { isObject } from "@lightcone/base";
-import type { CourseFolder } from "../course/course-folder.ts";
-import type { LessonIR, LessonProblem, Position } from "../text/ir.ts";
+import type { CourseFolder } from "../files/course-folder.ts";
+import type { LessonIR, LessonProblem, Position } from "../model/ir.ts";
 import type { Bundle } from "./bundle.ts";
 import { namespace } from "./course-files-plugin.ts";
 import { bundleName } from "./evaluate.ts";
 import { writtenName } from "./marks.ts";
 import { markupComplaint } from "./markup-complaint.ts";
 import { createElement, renderToString, requireReact } from "./plain-react.ts";
-import type { CellData, DataRead, Outline } from "./types.ts";
+import type { CellData, DataRead, Outline } from "../model/components.ts";
 
 const limitSeconds = 10;
 const timed = createContext();

@@ -1,10 +1,10 @@
 /** Reads `courses.json`, which joins several courses into one site. */
 import { z } from "zod";
-import { openFolder, type CourseFolder } from "./course-folder.ts";
+import { openFolder, type CourseFolder } from "../files/course-folder.ts";
 import { salvageCourse } from "./course.ts";
-import { unknownCourse } from "./gaps.ts";
-import { decodeText } from "../decode-text.ts";
-import type { Course, LessonProblem } from "../text/ir.ts";
+import { unknownCourse } from "../model/gaps.ts";
+import { decodeText } from "../files/decode-text.ts";
+import type { Course, LessonProblem } from "../model/ir.ts";
 import { readJson, schemaAddress } from "../diagnostics/json.ts";
 import { type Loaded, readablePart, withProblems } from "../diagnostics/problem.ts";
 

@@ -1,6 +1,6 @@
 /** The keys of `course.json` that say how its lessons are written, and what they may load. */
 import { z } from "zod";
-import type { CourseOptions } from "../text/ir.ts";
+import type { CourseOptions } from "../model/ir.ts";
 import { isLanguageTag } from "../translations/language-tag.ts";
 
 const flag = z.boolean({ error: "Write `true` or `false`." }).optional();

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { readCourse } from "./course.ts";
 import { findLesson, findRenamedLesson, findSuccessors, neighbors, textsOf } from "../model/contents.ts";
-import type { Course } from "../text/ir.ts";
+import type { Course } from "../model/ir.ts";
 
 const course: Course = {
   title: "Distributed systems",

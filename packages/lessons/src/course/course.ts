@@ -1,15 +1,15 @@
 import { z } from "zod";
 import { courseOptions, languageTag } from "./course-options.ts";
 import { assignmentsSchema } from "../assignments/schema.ts";
-import { from, labEntries, labFolders, withPath } from "../included/entries.ts";
-import { isIncluded } from "../included/reuse.ts";
-import type { Course, LessonProblem, Position } from "../text/ir.ts";
+import { from, labEntries, labFolders, withPath } from "./included-entries.ts";
+import { isIncluded } from "../model/reuse.ts";
+import type { Course, LessonProblem, Position } from "../model/ir.ts";
 import { readJson, schemaAddress } from "../diagnostics/json.ts";
-import { kebabCase } from "./names.ts";
+import { kebabCase } from "../syntax/names.ts";
 import { remember, withChanges } from "../diagnostics/positions.ts";
 import { inFileOrder, type Salvageable } from "../diagnostics/problem.ts";
 import { salvageJson } from "../diagnostics/salvage.ts";
-import { isGuessed, unknownCourse } from "./gaps.ts";
+import { isGuessed, unknownCourse } from "../model/gaps.ts";
 import type { CourseLesson } from "../model/contents.ts";
 
 const text = (hint: string) => z.string({ error: hint }).min(1, { error: hint });

@@ -1,9 +1,9 @@
 /** The lessons that a site leaves out: drafts, and broken lessons and labs while their author writes. */
 import { assignedSlugs, ownerOf } from "../assignments/tasks.ts";
-import type { CourseFolder } from "./course-folder.ts";
-import { readText } from "./course-texts.ts";
+import type { CourseFolder } from "../files/course-folder.ts";
+import { readText } from "../files/course-texts.ts";
 import { textsOf } from "../model/contents.ts";
-import type { Course, Week } from "../text/ir.ts";
+import type { Course, Week } from "../model/ir.ts";
 import type { WholeCourse } from "./reader.ts";
 import { readNoteHead } from "../markdown/note-head.ts";
 

@@ -1,5 +1,5 @@
 import { withChanges } from "../diagnostics/positions.ts";
-import type { Course } from "../text/ir.ts";
+import type { Course } from "../model/ir.ts";
 
 /** The course as if it ended after its first `count` lessons. Tests of how the site is served need no more. */
 export function firstLessons(course: Course, count: number): Course {

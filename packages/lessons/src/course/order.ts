@@ -1,4 +1,4 @@
-import type { Course, LessonIR, LessonProblem } from "../text/ir.ts";
+import type { Course, LessonIR, LessonProblem } from "../model/ir.ts";
 import { didYouMean } from "../diagnostics/nearest.ts";
 import { positionOf, remember } from "../diagnostics/positions.ts";
 

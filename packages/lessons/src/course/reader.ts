@@ -1,10 +1,10 @@
 /** A course as the entry point `load` returns it. */
 import type { Bundle } from "../components/bundle.ts";
 import type { CourseLesson } from "../model/contents.ts";
-import type { Course, LessonIR, LessonProblem } from "../text/ir.ts";
+import type { Course, LessonIR, LessonProblem } from "../model/ir.ts";
 import type { Lab } from "../labs/types.ts";
 import type { Loaded } from "../diagnostics/problem.ts";
-import type { References } from "./references.ts";
+import type { References } from "../references/references.ts";
 import type { Theme } from "../theme/read-theme.ts";
 
 /** The files of a course. A reader reads each file once, when it is first needed; a new reader sees later changes. */

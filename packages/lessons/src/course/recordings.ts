@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { LessonIR } from "../text/ir.ts";
+import type { LessonIR } from "../model/ir.ts";
 import { syntaxProblem } from "../diagnostics/json.ts";
 import type { Loaded } from "../diagnostics/problem.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { courseProblems } from "../diagnostics/course-problems.ts";
+import { courseProblems } from "./course-problems.ts";
 import { readCourse } from "./course.ts";
 import { firstLessons } from "./first-lessons.ts";
 import { defaultPlanProblems, syllabusProblems, textbookProblems } from "./teaching.ts";

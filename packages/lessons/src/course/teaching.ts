@@ -1,6 +1,6 @@
 /** Checks the parts of `course.json` that instructors use: the syllabus, the chapters of textbooks, and the home page. */
 import { assignedSlugs } from "../assignments/tasks.ts";
-import type { Course, LessonIR, LessonProblem } from "../text/ir.ts";
+import type { Course, LessonIR, LessonProblem } from "../model/ir.ts";
 import { didYouMean } from "../diagnostics/nearest.ts";
 import { positionOf } from "../diagnostics/positions.ts";
 

@@ -1,4 +1,4 @@
-import type { Course } from "../text/ir.ts";
+import type { Course } from "../model/ir.ts";
 
 /** The written problems of the syllabus, in its order. A problem that names no lessons belongs to all of its week. */
 export const writtenProblemsOf = ({ syllabus }: Pick<Course, "syllabus">) =>

@@ -1,7 +1,7 @@
 import { groupBy } from "@lightcone/base";
 import { isMap, isScalar, isSeq, LineCounter, parseDocument, type Document, type Node } from "yaml";
 import * as z from "zod";
-import type { LessonProblem, Position } from "../text/ir.ts";
+import type { LessonProblem, Position } from "../model/ir.ts";
 import { misspelled, suggest } from "./nearest.ts";
 
 type Path = readonly PropertyKey[];

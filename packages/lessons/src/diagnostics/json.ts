@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { readDocument, type Reading } from "./document.ts";
-import type { LessonProblem } from "../text/ir.ts";
+import type { LessonProblem } from "../model/ir.ts";
 import { type JsonMistake, jsonMistake } from "./json-mistake.ts";
 
 /** The key `$schema` of a file that authors write. Only their editors read it. */

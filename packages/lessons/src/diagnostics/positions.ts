@@ -1,4 +1,4 @@
-import type { Position } from "../text/ir.ts";
+import type { Position } from "../model/ir.ts";
 
 type Locate = (path: readonly PropertyKey[]) => Position;
 

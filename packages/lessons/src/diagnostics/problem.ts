@@ -1,4 +1,4 @@
-import type { LessonProblem, Position } from "../text/ir.ts";
+import type { LessonProblem, Position } from "../model/ir.ts";
 
 /** A value that was read, or the problems that keep it from being read. */
 export type Loaded<T> =

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { parseLesson } from "../text/parse-lesson.ts";
+import { parseLesson } from "../lesson/parse-lesson.ts";
 
 const frontMatter = [
   "---",

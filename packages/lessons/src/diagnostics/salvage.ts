@@ -2,9 +2,9 @@
 import { parse } from "jsonc-parser";
 import { type Document, isCollection, isMap, isScalar } from "yaml";
 import type { z } from "zod";
-import { standIn } from "../course/gaps.ts";
-import { toKebabCase } from "../course/names.ts";
-import type { Gaps, Position } from "../text/ir.ts";
+import { standIn } from "../model/gaps.ts";
+import { toKebabCase } from "../syntax/names.ts";
+import type { Gaps, Position } from "../model/ir.ts";
 import { keysAt, openDocument } from "./document.ts";
 import { mendJson } from "./json.ts";
 import { nearest, typosBetween } from "./nearest.ts";

@@ -1,7 +1,7 @@
 /** Declares the elements of lessons for the language server of MDX, from the schemas and rules that check them. */
 import type { z } from "zod";
-import type { References } from "../course/references.ts";
-import { rules } from "../diagnostics/element-problems.ts";
+import type { References } from "../references/references.ts";
+import { rules } from "../lesson/element-problems.ts";
 import { drillSchema, exerciseSchema, predictSchema, quizSchema } from "../exercises/schemas.ts";
 import { textElements } from "../text/element-names.ts";
 import { inputSchemas } from "../text/input-schemas.ts";

@@ -1,10 +1,10 @@
 /** JSON Schemas of the files that authors write, made from the schemas that read these files. */
 import { z } from "zod";
-import { bibliographySchema } from "../course/bibliography.ts";
+import { bibliographySchema } from "../bibliography/bibliography.ts";
 import { courseListSchema } from "../course/course-list.ts";
 import { courseSchema } from "../course/course.ts";
-import { glossarySchema } from "../course/glossary.ts";
-import { furtherReadingSchema } from "../course/references.ts";
+import { glossarySchema } from "../references/glossary.ts";
+import { furtherReadingSchema } from "../references/references.ts";
 import { themeSchema } from "../theme/schema.ts";
 import { courseDescriptions } from "./course-descriptions.ts";
 import { keysOf, type JsonSchema, type SchemaKey } from "./schema-keys.ts";

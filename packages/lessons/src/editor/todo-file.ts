@@ -1,7 +1,7 @@
 /** Makes the file that a translator translates. It has the form of `translations.json`, with one line for each message. */
 import { counted, type Message } from "@lightcone/base";
 import type { Loaded } from "../diagnostics/problem.ts";
-import type { Course, LessonProblem } from "../text/ir.ts";
+import type { Course, LessonProblem } from "../model/ir.ts";
 import { appliesTo, englishMessages, placeholdersFor, pluralForms } from "../translations/catalog.ts";
 import { translatorNote } from "../translations/examples.ts";
 import { keysByPriority } from "../translations/priority.ts";

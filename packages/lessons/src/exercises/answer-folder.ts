@@ -1,9 +1,9 @@
 /** Reads the files that the folders of exercises and of repairs have in common. */
-import { isKebabCase, toKebabCase } from "../course/names.ts";
+import { isKebabCase, toKebabCase } from "../syntax/names.ts";
 import { nearest } from "../diagnostics/nearest.ts";
-import type { LessonProblem, Notation } from "../text/ir.ts";
+import type { LessonProblem, Notation } from "../model/ir.ts";
 import { explanationProblems, hintProblems } from "./hint-problems.ts";
-import type { RightAnswer, WrongAnswer } from "./types.ts";
+import type { RightAnswer, WrongAnswer } from "../model/exercises.ts";
 
 const kinds = {
   exercise: {

@@ -1,8 +1,8 @@
-import type { LessonProblem, Notation } from "../text/ir.ts";
+import type { LessonProblem, Notation } from "../model/ir.ts";
 import { nearest } from "../diagnostics/nearest.ts";
 import { meantBy, openAnswerFolder, readAnswers } from "./answer-folder.ts";
 import { asideWarnings } from "./hint-problems.ts";
-import type { LessonExercise, ExerciseFiles } from "./types.ts";
+import type { LessonExercise, ExerciseFiles } from "../model/exercises.ts";
 
 type Texts = Pick<
   LessonExercise,

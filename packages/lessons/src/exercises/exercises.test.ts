@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { parseLesson } from "../text/parse-lesson.ts";
-import type { ExerciseFiles } from "./types.ts";
+import { parseLesson } from "../lesson/parse-lesson.ts";
+import type { ExerciseFiles } from "../model/exercises.ts";
 import { markdownHtml } from "./markdown-html.ts";
 
 const frontMatter = ["---", "title: Votes", "summary: Who leads.", "objectives: [vote]", "---", ""];

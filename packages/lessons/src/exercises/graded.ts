@@ -1,7 +1,7 @@
 /** The page does not have the solution of a graded exercise. The student's answer takes its place, so other code may use only the starter's names. */
 import { notebook, parseCell } from "@lightcone/notebook";
-import type { LessonCell, LessonProblem } from "../text/ir.ts";
-import type { ExerciseSource, LessonExercise } from "./types.ts";
+import type { LessonCell, LessonProblem } from "../model/ir.ts";
+import type { ExerciseSource, LessonExercise } from "../model/exercises.ts";
 
 /**
  * Finds the code of a lesson that would not work in the page without the solutions of its graded exercises.

@@ -1,6 +1,6 @@
 import { escapeId, type Translation } from "@lightcone/base";
-import type { Work } from "../course/bibliography.ts";
-import type { Definition } from "../course/glossary.ts";
+import type { Work } from "../bibliography/bibliography.ts";
+import type { Definition } from "../references/glossary.ts";
 import { workIn } from "../bibliography/work-in.ts";
 import { SKIP, visit } from "unist-util-visit";
 import {
@@ -12,7 +12,7 @@ import {
   readIds,
 } from "../bibliography/citation-syntax.ts";
 import { citationParts } from "../bibliography/citation-text.ts";
-import { isVerbatim } from "../text/citations.ts";
+import { isVerbatim } from "../bibliography/citations.ts";
 import { parseMarkdown } from "../text/tree.ts";
 
 /** What the elements in a question refer to, by its id. */

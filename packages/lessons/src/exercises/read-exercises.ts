@@ -1,8 +1,8 @@
 import { notebook } from "@lightcone/notebook";
 import { visit } from "unist-util-visit";
 import { codeBlocksOf, importedNames } from "../components/read-imports.ts";
-import { readDrill } from "../drills/read-drill.ts";
-import type { LessonCell, LessonDrill, LessonProblem, Notation } from "../text/ir.ts";
+import { readDrill } from "./read-drill.ts";
+import type { LessonCell, LessonDrill, LessonProblem, Notation } from "../model/ir.ts";
 import { didYouMean, nearest, typosBetween } from "../diagnostics/nearest.ts";
 import { findWords } from "../recovery/causes.ts";
 import { declaredNames } from "../recovery/sound-parts.ts";
@@ -12,7 +12,7 @@ import type { Tree } from "../model/tree.ts";
 import { readExerciseFolder, strayFolders } from "./exercise-files.ts";
 import { type QuestionContext, readQuestion } from "./read-question.ts";
 import { exerciseSchema, readBySchema } from "./schemas.ts";
-import type { LessonExercise, LessonQuestion, ExerciseFiles } from "./types.ts";
+import type { LessonExercise, LessonQuestion, ExerciseFiles } from "../model/exercises.ts";
 
 export type ExerciseReading = {
   readonly exercises: readonly LessonExercise[];

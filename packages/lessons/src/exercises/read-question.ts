@@ -1,12 +1,12 @@
 import { fixedShuffle } from "@lightcone/base";
 import { visit } from "unist-util-visit";
 import type { MdxElement } from "../text/elements.ts";
-import type { LessonCell, LessonProblem } from "../text/ir.ts";
+import type { LessonCell, LessonProblem } from "../model/ir.ts";
 import { suggest } from "../diagnostics/nearest.ts";
 import { publicMdx } from "../markdown/private-text.ts";
 import type { Tree, TreeNode } from "../model/tree.ts";
 import { predictSchema, quizSchema, readBySchema } from "./schemas.ts";
-import type { LessonQuestion, NumberRange, QuestionOption } from "./types.ts";
+import type { LessonQuestion, NumberRange, QuestionOption } from "../model/exercises.ts";
 
 type List = Extract<TreeNode, { type: "list" }>;
 type Placed = { readonly position?: { start: Point; end: Point } | undefined };

@@ -1,9 +1,9 @@
 /** Reads the folder `repairs` of a lesson. Only a run shows which cells have a second round, so `check` verifies that. */
 import { didYouMean } from "../diagnostics/nearest.ts";
-import type { LessonCell, LessonProblem, Notation } from "../text/ir.ts";
+import type { LessonCell, LessonProblem, Notation } from "../model/ir.ts";
 import { openAnswerFolder, readAnswers } from "./answer-folder.ts";
-import type { ExerciseFiles } from "./types.ts";
-import type { LessonRepair } from "./repair.ts";
+import type { ExerciseFiles } from "../model/exercises.ts";
+import type { LessonRepair } from "../model/repair.ts";
 
 type Lesson = {
   readonly file: string;

@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { inBraces, isComputed, readElement, type MdxElement } from "../text/elements.ts";
-import type { LessonProblem, Position } from "../text/ir.ts";
-import { isKebabCase } from "../course/names.ts";
+import type { LessonProblem, Position } from "../model/ir.ts";
+import { isKebabCase } from "../syntax/names.ts";
 import { misspelled, suggest } from "../diagnostics/nearest.ts";
-import { soundFields } from "../recovery/sound-fields.ts";
+import { soundFields } from "../diagnostics/sound-fields.ts";
 
 const text = (hint: string) =>
   z.string({ error: hint }).refine((value) => value.trim() !== "", { error: hint });

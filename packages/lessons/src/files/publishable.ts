@@ -1,6 +1,6 @@
 /** Which files of a course a text may publish by naming them, and under which names. */
 import { posix } from "node:path";
-import type { CourseFolder } from "../course/course-folder.ts";
+import type { CourseFolder } from "./course-folder.ts";
 
 const mostMegabytes = 200;
 

@@ -3,7 +3,7 @@ import { visit } from "unist-util-visit";
 import { startOf } from "../diagnostics/problem.ts";
 import type { Tree, TreeNode } from "../model/tree.ts";
 import { elementFor } from "./media-element.ts";
-import { targetKey, type Linked, type Target, type WrittenAddress } from "./types.ts";
+import { targetKey, type Linked, type Target, type WrittenAddress } from "../model/addresses.ts";
 
 type Image = Extract<TreeNode, { type: "image" }>;
 type Found = Pick<WrittenAddress, "url" | "kind"> & {

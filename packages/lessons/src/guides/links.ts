@@ -1,12 +1,12 @@
 /** The links and pictures of guides. They are written as paths in the repository. */
 import { posix } from "node:path";
 import { visit } from "unist-util-visit";
-import type { CourseFolder } from "../course/course-folder.ts";
+import type { CourseFolder } from "../files/course-folder.ts";
 import { didYouMean } from "../diagnostics/nearest.ts";
 import { asWarning } from "../diagnostics/problem.ts";
 import { type Asset, assetOf } from "../files/assets.ts";
-import { type Target, targetKey } from "../files/types.ts";
-import type { LessonIR, LessonProblem } from "../text/ir.ts";
+import { type Target, targetKey } from "../model/addresses.ts";
+import type { LessonIR, LessonProblem } from "../model/ir.ts";
 import { pictureSize } from "./picture-size.ts";
 
 /** A page below `/docs/`, and an anchor in it, which may be empty. */

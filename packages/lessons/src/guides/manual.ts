@@ -1,13 +1,13 @@
 /** Reads the folder of the manual. The site and the recorder both use this reader. */
-import { citedKeysIn } from "../bibliography/cited-works.ts";
-import { openFolder } from "../course/course-folder.ts";
-import { anchorsOf } from "../course/successors.ts";
+import { citedKeysIn } from "../references/cited-works.ts";
+import { openFolder } from "../files/course-folder.ts";
+import { anchorsOf } from "../model/successors.ts";
 import type { Loaded } from "../diagnostics/problem.ts";
 import type { CourseReader } from "../course/reader.ts";
 import { textElements } from "../text/element-names.ts";
 import { slugOf } from "../text/headings.ts";
-import type { LessonIR } from "../text/ir.ts";
-import type { LessonReading } from "../text/parse-lesson.ts";
+import type { LessonIR } from "../model/ir.ts";
+import type { LessonReading } from "../lesson/parse-lesson.ts";
 import { idOf, textOf } from "../text/tree.ts";
 import { linkGuide, picturesIn, type Place } from "./links.ts";
 import { parseGuide } from "./parse-guide.ts";

@@ -2,8 +2,8 @@
 import { visit } from "unist-util-visit";
 import { asWarning, startOf } from "../diagnostics/problem.ts";
 import { parseGitHubMarkdown } from "../markdown/syntax.ts";
-import type { LessonProblem } from "../text/ir.ts";
-import { type LessonReading, type LessonSource, readParsedLesson } from "../text/parse-lesson.ts";
+import type { LessonProblem } from "../model/ir.ts";
+import { type LessonReading, type LessonSource, readParsedLesson } from "../lesson/parse-lesson.ts";
 import { textOf } from "../text/tree.ts";
 import type { Tree, TreeNode } from "../model/tree.ts";
 import { type CanImport, markExamples } from "./example-cells.ts";

@@ -1,9 +1,9 @@
 /** A block with the fence `mdx preview` is shown as source, and then as a part of a lesson. */
 import { visit } from "unist-util-visit";
 import { startOf } from "../diagnostics/problem.ts";
-import type { ExerciseFiles } from "../exercises/types.ts";
+import type { ExerciseFiles } from "../model/exercises.ts";
 import { splitFrontMatter } from "../text/front-matter.ts";
-import type { LessonProblem } from "../text/ir.ts";
+import type { LessonProblem } from "../model/ir.ts";
 import { parseTree } from "../text/tree.ts";
 import type { Code, Tree, TreeNode } from "../model/tree.ts";
 

@@ -1,7 +1,7 @@
 /** Adapts the links of a reused text before it is parsed, so that pages, questions, notebooks and the search all agree. */
 import { findLesson } from "../model/contents.ts";
 import { labNames } from "../labs/names.ts";
-import type { Reuse } from "./reuse.ts";
+import type { Reuse } from "../model/reuse.ts";
 import type { Selection } from "./selection.ts";
 
 type Kind = "lessons" | "labs";

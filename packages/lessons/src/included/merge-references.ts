@@ -1,11 +1,11 @@
 /** Adds the works, terms and claims of reused lessons to those of a course. If both use an id differently, ours gets a prefix. */
 import { isDeepStrictEqual } from "node:util";
-import { findWork } from "../bibliography/cited-works.ts";
-import { withYears } from "../course/bibliography.ts";
-import { inGlossaryOrder } from "../course/glossary.ts";
-import type { Element } from "../text/ir.ts";
-import type { References } from "../course/references.ts";
-import { prefix } from "./reuse.ts";
+import { findWork } from "../references/cited-works.ts";
+import { withYears } from "../bibliography/bibliography.ts";
+import { inGlossaryOrder } from "../references/glossary.ts";
+import type { Element } from "../model/ir.ts";
+import type { References } from "../references/references.ts";
+import { prefix } from "../model/reuse.ts";
 
 export type BothReferences = { readonly own: References; readonly builtIn: References };
 

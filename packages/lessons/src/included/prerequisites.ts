@@ -3,12 +3,12 @@
  * `assumes` of `course.json` turns the warning off.
  */
 import { findLesson, textsOf, type CourseLesson } from "../model/contents.ts";
-import type { LessonIR } from "../text/ir.ts";
+import type { LessonIR } from "../model/ir.ts";
 import type { Lab } from "../labs/types.ts";
 import { positionOf, remember } from "../diagnostics/positions.ts";
 import { asWarning } from "../diagnostics/problem.ts";
 import { targetOf } from "./adapt-links.ts";
-import { reuseOf } from "./reuse.ts";
+import { reuseOf } from "../model/reuse.ts";
 import { positionOfLab, type Selection } from "./selection.ts";
 
 const absent = (subject: string, needed: string) => ({

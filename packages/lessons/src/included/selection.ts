@@ -1,13 +1,13 @@
 import { withoutLessons } from "../course/course.ts";
 import { findLesson, findSuccessors, textsOf, type CourseLesson } from "../model/contents.ts";
-import type { Course, LessonProblem, Position } from "../text/ir.ts";
+import type { Course, LessonProblem, Position } from "../model/ir.ts";
 import { labName, labNames } from "../labs/names.ts";
 import { suggest } from "../diagnostics/nearest.ts";
 import { positionOf, withChanges } from "../diagnostics/positions.ts";
 import { type Salvageable, withProblems } from "../diagnostics/problem.ts";
-import { builtInFolder, isIncluded, prefix } from "./reuse.ts";
+import { builtInFolder, isIncluded, prefix } from "../model/reuse.ts";
 import { originalsOf, withSplitLessons, withSplitWeeks } from "./split-lessons.ts";
-import { knowsAllLessons } from "../course/gaps.ts";
+import { knowsAllLessons } from "../model/gaps.ts";
 
 /** The lessons and labs that a course takes from the built-in one. */
 export type Selection = {

@@ -1,9 +1,9 @@
 /** A course keeps the content of an included lesson that a release splits: the new lessons follow it, although nobody lists them. */
 import { findSuccessors, textsOf, type CourseLesson } from "../model/contents.ts";
 import { positionOf, remember, withChanges } from "../diagnostics/positions.ts";
-import type { Course } from "../text/ir.ts";
-import { withPath } from "./entries.ts";
-import { isIncluded, prefix } from "./reuse.ts";
+import type { Course } from "../model/ir.ts";
+import { withPath } from "../course/included-entries.ts";
+import { isIncluded, prefix } from "../model/reuse.ts";
 
 /** These splits are older than `"from": "lightcone"`, so no course has included the undivided lessons. */
 const earlySplits = new Map([

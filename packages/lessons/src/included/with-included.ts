@@ -1,8 +1,8 @@
 /** Lets a course reuse the lessons and labs that come with Lightcone. */
 import { textsOf } from "../model/contents.ts";
-import { openFolder, type CourseFolder } from "../course/course-folder.ts";
-import { readText } from "../course/course-texts.ts";
-import type { Course } from "../text/ir.ts";
+import { openFolder, type CourseFolder } from "../files/course-folder.ts";
+import { readText } from "../files/course-texts.ts";
+import type { Course } from "../model/ir.ts";
 import type { CourseReader } from "../course/reader.ts";
 import {
   type Loaded,
@@ -11,13 +11,13 @@ import {
   type Salvageable,
   withProblems,
 } from "../diagnostics/problem.ts";
-import { readReferences, type References } from "../course/references.ts";
+import { readReferences, type References } from "../references/references.ts";
 import { adaptLinks, linksForCopy } from "./adapt-links.ts";
-import { builtInFolder, isIncluded, reuseOf } from "./reuse.ts";
+import { builtInFolder, isIncluded, reuseOf } from "../model/reuse.ts";
 import { adaptMentions, mergeReferences, type BothReferences } from "./merge-references.ts";
 import { reusedLab, reusedLesson } from "./prerequisites.ts";
 import { select, type Selection } from "./selection.ts";
-import { isIntact, knowsAllLessons } from "../course/gaps.ts";
+import { isIntact, knowsAllLessons } from "../model/gaps.ts";
 import { withChanges } from "../diagnostics/positions.ts";
 
 const reusedTexts = (course: Course) => textsOf(course).filter(({ from }) => from !== undefined);

@@ -1,4 +1,4 @@
-import type { LessonProblem } from "../text/ir.ts";
+import type { LessonProblem } from "../model/ir.ts";
 import type { Lab, LabStage } from "./types.ts";
 
 /** A small change to a solution. The result must pass the earlier stages, and fail its own. */

@@ -1,11 +1,11 @@
 import { markdown } from "../exercises/markdown-html.ts";
-import type { Course, LessonIR, LessonProblem } from "../text/ir.ts";
+import type { Course, LessonIR, LessonProblem } from "../model/ir.ts";
 import { anchorProblems, linkProblems, readLinks } from "../text/links.ts";
 import { didYouMean } from "../diagnostics/nearest.ts";
 import { positionOf } from "../diagnostics/positions.ts";
 import { labNames } from "./names.ts";
 import type { Lab } from "./types.ts";
-import { isIntact, knowsAllLessons } from "../course/gaps.ts";
+import { isIntact, knowsAllLessons } from "../model/gaps.ts";
 
 /** Labs that name or link to unknown lessons, and paths and weeks that name unknown labs. `labs` may lack unreadable ones. */
 export function labProblems(

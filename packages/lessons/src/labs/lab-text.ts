@@ -3,7 +3,7 @@ import { escapeHtml, textMessages, type Translation, translator } from "@lightco
 import { visit } from "unist-util-visit";
 import { markdown, parseAside, treeHtml } from "../exercises/markdown-html.ts";
 import { withTargets, type Origin } from "../files/written-addresses.ts";
-import { loadHighlighter } from "../text/highlighter.ts";
+import { loadHighlighter } from "../render/highlighter.ts";
 import { themes } from "../theme/code-colors.ts";
 import { textOf } from "../text/tree.ts";
 

@@ -1,4 +1,4 @@
-import type { Course } from "../text/ir.ts";
+import type { Course } from "../model/ir.ts";
 
 /** The name of the lab in a folder that `course.json` lists. */
 export const labName = (path: string): string => path.split("/").at(-1)!;

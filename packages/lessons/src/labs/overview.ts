@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { readDocument } from "../diagnostics/document.ts";
-import type { ExerciseSource } from "../exercises/types.ts";
+import type { ExerciseSource } from "../model/exercises.ts";
 import type { Loaded } from "../diagnostics/problem.ts";
 
 const text = (error: string) => z.string({ error }).min(1, { error });

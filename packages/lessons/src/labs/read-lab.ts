@@ -1,13 +1,13 @@
 import { filesNeededBy, readModule, type FileProblem } from "@lightcone/notebook/labs";
-import type { CourseFolder } from "../course/course-folder.ts";
-import { readTexts } from "../course/course-texts.ts";
+import type { CourseFolder } from "../files/course-folder.ts";
+import { readTexts } from "../files/course-texts.ts";
 import { asideWarnings, hintProblems } from "../exercises/hint-problems.ts";
 import { markdown } from "../exercises/markdown-html.ts";
-import type { LessonProblem } from "../text/ir.ts";
+import type { LessonProblem } from "../model/ir.ts";
 import { withoutComments } from "../markdown/private-text.ts";
-import { isKebabCase } from "../course/names.ts";
+import { isKebabCase } from "../syntax/names.ts";
 import { didYouMean } from "../diagnostics/nearest.ts";
-import { withoutPrivateNotes } from "../text/private-notes.ts";
+import { withoutPrivateNotes } from "../private-notes/private-notes.ts";
 import { asWarning, type Loaded, readingProblems } from "../diagnostics/problem.ts";
 import { labName } from "./names.ts";
 import { readOverview } from "./overview.ts";

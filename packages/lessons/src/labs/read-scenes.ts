@@ -1,6 +1,6 @@
 import { isObject } from "@lightcone/base";
-import type { CourseFolder } from "../course/course-folder.ts";
-import { readText } from "../course/course-texts.ts";
+import type { CourseFolder } from "../files/course-folder.ts";
+import { readText } from "../files/course-texts.ts";
 import type { Lab } from "./types.ts";
 
 /** The recording of a stage's scene, from the lab's folder. */

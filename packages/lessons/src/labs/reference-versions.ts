@@ -1,4 +1,4 @@
-import type { ExerciseSource } from "../exercises/types.ts";
+import type { ExerciseSource } from "../model/exercises.ts";
 import type { Loaded } from "../diagnostics/problem.ts";
 
 type Block = { readonly from: number; readonly line: number; isElse: boolean };

@@ -1,8 +1,8 @@
 import type { LabTests } from "@lightcone/notebook/exercises";
-import type { Linked } from "../files/types.ts";
-import type { ExerciseSource, RightAnswer } from "../exercises/types.ts";
-import type { Reuse } from "../included/reuse.ts";
-import type { LessonProblem } from "../text/ir.ts";
+import type { Linked } from "../model/addresses.ts";
+import type { ExerciseSource, RightAnswer } from "../model/exercises.ts";
+import type { Reuse } from "../model/reuse.ts";
+import type { LessonProblem } from "../model/ir.ts";
 
 /** One program that grows through stages. */
 export type Lab = Linked & {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { parseLesson } from "../text/parse-lesson.ts";
+import { parseLesson } from "../lesson/parse-lesson.ts";
 
 test.each([
   [String.raw`# The bound $\Delta < 2$`, "The bound Δ<2"],

@@ -4,7 +4,7 @@ import { SKIP, visit } from "unist-util-visit";
 import { startOf, type Warn } from "../diagnostics/problem.ts";
 import { mediaElements } from "../text/element-names.ts";
 import { readElement, type MdxElement } from "../text/elements.ts";
-import type { LessonProblem } from "../text/ir.ts";
+import type { LessonProblem } from "../model/ir.ts";
 import type { Tree, TreeNode } from "../model/tree.ts";
 import type { Content, HtmlElement } from "./from-html.ts";
 import { withSafeHtml } from "./safe-html.ts";

@@ -1,7 +1,7 @@
 import type { Translation } from "@lightcone/base";
 import { asWarning, startOf, type Warn } from "../diagnostics/problem.ts";
 import { readCells } from "../text/cells.ts";
-import type { LessonProblem } from "../text/ir.ts";
+import type { LessonProblem } from "../model/ir.ts";
 import { markDisplayed } from "../text/notation.ts";
 import type { Tree } from "../model/tree.ts";
 import { removeInnerComments } from "./inner-comments.ts";

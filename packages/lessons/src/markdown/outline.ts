@@ -3,7 +3,7 @@ import type { KatexOptions } from "katex";
 import { visit } from "unist-util-visit";
 import { formulaAsText, headingText } from "../text/formulas.ts";
 import { hidesOnPage } from "../text/headings.ts";
-import type { Heading, Notation } from "../text/ir.ts";
+import type { Heading, Notation } from "../model/ir.ts";
 import { optionsWith } from "../text/notation.ts";
 import { idOf, textOf } from "../text/tree.ts";
 import type { Tree, TreeNode } from "../model/tree.ts";

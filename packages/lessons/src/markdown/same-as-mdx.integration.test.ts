@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { rendered } from "../../test/rendered.ts";
 import { textElements } from "../text/element-names.ts";
-import { parseLesson } from "../text/parse-lesson.ts";
+import { parseLesson } from "../lesson/parse-lesson.ts";
 
 async function page(text: string, ending: string): Promise<string> {
   const source = { file: `clocks.${ending}`, slug: "clocks", elements: textElements, language: "de" };

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { parseLesson } from "../text/parse-lesson.ts";
+import { parseLesson } from "../lesson/parse-lesson.ts";
 
 function warningsOf(text: string) {
   const reading = parseLesson(`---\ntitle: T\n---\n\n~~~\ncode\n~~~\n\n${text}\n`, {

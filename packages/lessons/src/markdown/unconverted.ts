@@ -1,6 +1,6 @@
 /** Other tools hide some parts of a note with markers that mean nothing in Markdown, so the page would show those parts. */
 import { visit } from "unist-util-visit";
-import type { LessonProblem } from "../text/ir.ts";
+import type { LessonProblem } from "../model/ir.ts";
 import { asWarning, startOf } from "../diagnostics/problem.ts";
 import type { Tree } from "../model/tree.ts";
 import { withoutCode } from "./private-text.ts";

@@ -1,5 +1,5 @@
 /** Finds lessons in the table of contents. */
-import type { Course } from "../text/ir.ts";
+import type { Course } from "./ir.ts";
 
 export type CourseLesson = Course["parts"][number]["lessons"][number];
 

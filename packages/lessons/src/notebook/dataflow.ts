@@ -1,6 +1,6 @@
 import { inputCell, inputId, notebook } from "@lightcone/notebook";
 import { placeInputs } from "../text/input-places.ts";
-import type { LessonCell, LessonInput } from "../text/ir.ts";
+import type { LessonCell, LessonInput } from "../model/ir.ts";
 import type { NotebookDocument } from "./types.ts";
 
 /** The cells and inputs of a notebook as those of a lesson. The line of each position is the number of the block. */

@@ -1,6 +1,6 @@
 /** Changes the prose of a text and leaves its code and formulas as they are. */
 import { visit } from "unist-util-visit";
-import { isPrice } from "../diagnostics/markdown-marks.ts";
+import { isPrice } from "../text/markdown-marks.ts";
 import { parseMarkdown } from "../text/tree.ts";
 import type { Tree, TreeNode } from "../model/tree.ts";
 import { textExcess } from "./markup-limits.ts";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { textElements } from "../text/element-names.ts";
-import { parseLesson } from "../text/parse-lesson.ts";
+import { parseLesson } from "../lesson/parse-lesson.ts";
 import { code, problemsOf, ring, slider, text, valueOf } from "./fixtures/blocks.ts";
 import {
   limits,

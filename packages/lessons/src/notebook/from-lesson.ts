@@ -1,9 +1,9 @@
 /** Makes a notebook from a lesson, for "Open in notebook". */
 import { parseCell } from "@lightcone/notebook";
 import { mentionsAsText, type Mentioned } from "../exercises/mentions-as-text.ts";
-import { targetKey } from "../files/types.ts";
-import type { LessonExercise, LessonIR, LessonQuestion } from "../text/ir.ts";
-import { fenced, piecesOf, textBreak } from "./fences.ts";
+import { targetKey } from "../model/addresses.ts";
+import type { LessonExercise, LessonIR, LessonQuestion } from "../model/ir.ts";
+import { fenced, piecesOf, textBreak } from "../syntax/fences.ts";
 import { attributeOf } from "./loose-tags.ts";
 import { notationWriter } from "./lesson-notation.ts";
 import { looseBlocks } from "./loose.ts";

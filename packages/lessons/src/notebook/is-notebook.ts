@@ -2,7 +2,7 @@
 import { groupDigits } from "@lightcone/base";
 import * as z from "zod";
 import { inputSchemas } from "../text/input-schemas.ts";
-import { isKebabCase, toKebabCase } from "../course/names.ts";
+import { isKebabCase, toKebabCase } from "../syntax/names.ts";
 import { limits } from "./limits.ts";
 import type { Block, InputBlock, NotebookDocument } from "./types.ts";
 

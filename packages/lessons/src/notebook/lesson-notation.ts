@@ -1,6 +1,6 @@
 /** A notebook sets each formula by itself and has no boxes, so a lesson's macros, labels and theorems are written out. */
 import { visit } from "unist-util-visit";
-import type { LessonIR } from "../text/ir.ts";
+import type { LessonIR } from "../model/ir.ts";
 import { forKatex } from "../text/tex.ts";
 import { markerOf } from "../text/theorems.ts";
 import { parseMarkdown, textOf } from "../text/tree.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { parseLesson } from "../text/parse-lesson.ts";
+import { parseLesson } from "../lesson/parse-lesson.ts";
 import { code, problemsOf, slider, text } from "./fixtures/blocks.ts";
 import {
   isNotebook,

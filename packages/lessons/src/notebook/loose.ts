@@ -13,7 +13,7 @@ import {
   piecesOf,
   trimmed,
   type Piece,
-} from "./fences.ts";
+} from "../syntax/fences.ts";
 import { freeId, isBlock, isUsableName, sizeOf } from "./is-notebook.ts";
 import { limits } from "./limits.ts";
 import { tagsIn, withoutForeignParts, type Report } from "./loose-tags.ts";

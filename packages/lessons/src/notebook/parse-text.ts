@@ -1,14 +1,14 @@
 /** Parses the text between two cells, and finds everything in it that a notebook does not allow. */
 import { visit } from "unist-util-visit";
 import { readCells } from "../text/cells.ts";
-import { elementProblems } from "../diagnostics/element-problems.ts";
+import { elementProblems } from "../lesson/element-problems.ts";
 import { readElement, type MdxElement } from "../text/elements.ts";
 import { isInputElement } from "../text/input-schemas.ts";
 import type { Parentheses } from "../text/escaped-parentheses.ts";
-import type { LessonProblem } from "../text/ir.ts";
-import { isPrice, openFormula, price, type Words } from "../diagnostics/markdown-marks.ts";
+import type { LessonProblem } from "../model/ir.ts";
+import { isPrice, openFormula, price, type Words } from "../text/markdown-marks.ts";
 import { inFileOrder, startOf } from "../diagnostics/problem.ts";
-import type { SyntaxCode } from "../diagnostics/syntax-problem.ts";
+import type { SyntaxCode } from "../text/syntax-problem.ts";
 import { parseTree } from "../text/tree.ts";
 import type { Tree, TreeNode } from "../model/tree.ts";
 import { limits } from "./limits.ts";

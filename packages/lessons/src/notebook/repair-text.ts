@@ -1,9 +1,9 @@
 /** Makes any text valid in a notebook, without losing a character of it. */
 import { visit } from "unist-util-visit";
-import { isPrice } from "../diagnostics/markdown-marks.ts";
+import { isPrice } from "../text/markdown-marks.ts";
 import type { TreeNode } from "../model/tree.ts";
 import { edited, proseOf, rangeOf, tags, type Edit, type Prose } from "./edits.ts";
-import { closes, fenced, normalized, openedBy, trimmed } from "./fences.ts";
+import { closes, fenced, normalized, openedBy, trimmed } from "../syntax/fences.ts";
 import { textExcess } from "./markup-limits.ts";
 import { isSafeAddress, notebookElements } from "./parse-text.ts";
 import { readBlocks } from "./read.ts";

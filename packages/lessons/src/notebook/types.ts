@@ -1,5 +1,5 @@
 /** A reader's notebook. Its file is a strict subset of `lesson.mdx`. */
-import type { LessonCell, LessonInput } from "../text/ir.ts";
+import type { LessonCell, LessonInput } from "../model/ir.ts";
 import type { Loaded } from "../diagnostics/problem.ts";
 
 /** Markdown, with the elements that a notebook allows. */

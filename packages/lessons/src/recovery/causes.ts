@@ -1,10 +1,10 @@
 /** Distinguishes the mistakes of a broken text from the problems that only follow from them. */
 import { visit } from "unist-util-visit";
-import { toKebabCase } from "../course/names.ts";
-import { withoutExposedCode } from "../diagnostics/markdown-marks.ts";
+import { toKebabCase } from "../syntax/names.ts";
+import { withoutExposedCode } from "../text/markdown-marks.ts";
 import { startOf } from "../diagnostics/problem.ts";
 import { allElements } from "../text/element-names.ts";
-import type { LessonIR, LessonProblem, Position } from "../text/ir.ts";
+import type { LessonIR, LessonProblem, Position } from "../model/ir.ts";
 import type { Tree } from "../model/tree.ts";
 import { lineIndex, type Slip } from "./slip.ts";
 

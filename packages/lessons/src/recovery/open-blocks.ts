@@ -3,8 +3,8 @@
  * code for prose, so this file reads lines instead of a tree.
  */
 import { parseCell } from "@lightcone/notebook";
-import { atStart, openFormula, type Words } from "../diagnostics/markdown-marks.ts";
-import { closes } from "../notebook/fences.ts";
+import { atStart, openFormula, type Words } from "../text/markdown-marks.ts";
+import { closes } from "../syntax/fences.ts";
 import { readCells } from "../text/cells.ts";
 import { parseMarkdown } from "../text/tree.ts";
 import { blank, filler, lineIndex, type Slip } from "./slip.ts";

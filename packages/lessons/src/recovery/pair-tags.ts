@@ -1,6 +1,6 @@
 /** Makes elements of the single tags of the tolerant parser, and reports the tags without a counterpart. */
 import { visit } from "unist-util-visit";
-import { strayEnd, unclosed, wrongEnd } from "../diagnostics/syntax-problem.ts";
+import { strayEnd, unclosed, wrongEnd } from "../text/syntax-problem.ts";
 import { rangeOf } from "../markdown/private-text.ts";
 import { allElements, isHtmlElement, isVoid, selfClosing } from "../text/element-names.ts";
 import type { MdxElement } from "../text/elements.ts";

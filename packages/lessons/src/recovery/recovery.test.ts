@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { lessonWithSlips, passages } from "../../test/mistakes/independent.ts";
 import { head, quiz, task } from "../../test/mistakes/texts.ts";
 import { textElements } from "../text/element-names.ts";
-import { type LessonSource, parseLesson } from "../text/parse-lesson.ts";
+import { type LessonSource, parseLesson } from "../lesson/parse-lesson.ts";
 
 const files = {
   "exercises/vote/start.ts": "const vote = 0;",

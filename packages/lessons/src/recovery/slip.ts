@@ -1,6 +1,6 @@
-import type { Words } from "../diagnostics/markdown-marks.ts";
+import type { Words } from "../text/markdown-marks.ts";
 import type { Range } from "../markdown/private-text.ts";
-import type { Position } from "../text/ir.ts";
+import type { Position } from "../model/ir.ts";
 
 /** A mistake in the syntax of a text. Any other problem in its range follows from it. */
 export type Slip = Range & {

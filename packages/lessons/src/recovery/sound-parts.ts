@@ -2,8 +2,8 @@
 import { parseCell } from "@lightcone/notebook";
 import { visit } from "unist-util-visit";
 import { startOf } from "../diagnostics/problem.ts";
-import type { ExerciseFiles } from "../exercises/types.ts";
-import type { LessonExercise, LessonIR, LessonProblem } from "../text/ir.ts";
+import type { ExerciseFiles } from "../model/exercises.ts";
+import type { LessonExercise, LessonIR, LessonProblem } from "../model/ir.ts";
 import { type BrokenText, findWords } from "./causes.ts";
 
 /** A cell or an exercise. `source` defines its names, and all of `code` may use others. */

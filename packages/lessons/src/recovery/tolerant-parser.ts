@@ -1,6 +1,6 @@
 /** MDX's own parser, changed so that one pass finds all tags, braces and imports that it cannot read. */
 import type { Processor } from "unified";
-import type { Failure } from "../diagnostics/syntax-problem.ts";
+import type { Failure } from "../text/syntax-problem.ts";
 import type { Construct } from "../text/tex-delimiters.ts";
 import { createLessonMdx } from "../text/tree.ts";
 import type { Tree } from "../model/tree.ts";

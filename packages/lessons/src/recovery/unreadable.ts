@@ -1,5 +1,5 @@
 /** Decides where an unreadable tag, brace or import was meant to end, and what replaces it. */
-import { explainFailure, type Failure } from "../diagnostics/syntax-problem.ts";
+import { explainFailure, type Failure } from "../text/syntax-problem.ts";
 import { allElements, isHtmlElement, isVoid, selfClosing } from "../text/element-names.ts";
 import { lessonMdx } from "../text/tree.ts";
 import { blank, filler, type Slip } from "./slip.ts";

@@ -1,7 +1,7 @@
 /** The addresses of links in a lesson. */
 import { SKIP, visit } from "unist-util-visit";
 import { slugOf } from "./headings.ts";
-import type { LessonProblem } from "./ir.ts";
+import type { LessonProblem } from "../model/ir.ts";
 import { didYouMean } from "../diagnostics/nearest.ts";
 import { startOf } from "../diagnostics/problem.ts";
 import { idOf, textOf } from "./tree.ts";

@@ -1,6 +1,6 @@
-import { pairs, readAttributes, type Attribute, type Flaw } from "./info-string.ts";
-import type { LessonCell } from "./ir.ts";
-import { isKebabCase, toKebabCase } from "../course/names.ts";
+import { pairs, readAttributes, type Attribute, type Flaw } from "../syntax/info-string.ts";
+import type { LessonCell } from "../model/ir.ts";
+import { isKebabCase, toKebabCase } from "../syntax/names.ts";
 import { nearest, suggest } from "../diagnostics/nearest.ts";
 
 /** The values of attributes that a fence leaves out. */

@@ -1,6 +1,6 @@
 import { visit } from "unist-util-visit";
 import { readCellAttributes } from "./cell-attributes.ts";
-import type { LessonCell, LessonProblem } from "./ir.ts";
+import type { LessonCell, LessonProblem } from "../model/ir.ts";
 import { typosBetween } from "../diagnostics/nearest.ts";
 import type { Code, Tree } from "../model/tree.ts";
 

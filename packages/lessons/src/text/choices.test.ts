@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { readNotebook } from "../notebook/read.ts";
 import { combinationsOf } from "./choices.ts";
-import { parseLesson } from "./parse-lesson.ts";
+import { parseLesson } from "../lesson/parse-lesson.ts";
 
 const toggle = (name) => `<Toggle name="${name}" label="On" value={true} />`;
 const size = '<Choice name="size" label="Size" options={["S", "L"]} value="L" />';

@@ -1,7 +1,7 @@
 /** The combinations of inputs for which a cell with `record=choices` is recorded in advance. */
 import { inputId, type InputValue } from "@lightcone/notebook/inputs";
-import { ancestorsOf } from "../exercises/lesson-code.ts";
-import type { LessonCell, LessonInput, LessonIR, LessonProblem } from "./ir.ts";
+import { ancestorsOf } from "../model/lesson-code.ts";
+import type { LessonCell, LessonInput, LessonIR, LessonProblem } from "../model/ir.ts";
 
 /** A page downloads all combinations, and `check` runs them all. */
 const mostCombinations = 32;

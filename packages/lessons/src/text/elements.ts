@@ -1,4 +1,4 @@
-import type { LessonProblem, Position } from "./ir.ts";
+import type { LessonProblem, Position } from "../model/ir.ts";
 import type { TreeNode } from "../model/tree.ts";
 
 /** An element of MDX, such as `<Slider name="delta" />`, on lines of its own or inside a paragraph. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { compileLesson, markdownHtml } from "../compile.ts";
-import { parseLesson } from "./parse-lesson.ts";
+import { parseLesson } from "../lesson/parse-lesson.ts";
 
 const table = "| | Raft |\n| --- | --- |\n| leader | yes |\n";
 const head = /<td><\/td>\s*<th>Raft<\/th>/;

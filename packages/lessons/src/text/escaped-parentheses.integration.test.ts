@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { rendered } from "../../test/rendered.ts";
 import { markdownHtml } from "../exercises/markdown-html.ts";
-import { importKey } from "../shared-parts/types.ts";
+import { importKey } from "../lesson/shared-parts/types.ts";
 import { textElements } from "./element-names.ts";
-import { parseLesson } from "./parse-lesson.ts";
+import { parseLesson } from "../lesson/parse-lesson.ts";
 
 const raw = String.raw;
 

@@ -1,6 +1,6 @@
 /** Some tools export every parenthesis as `\(` or `\)`. A single pair may not reveal that, so the whole file decides. */
 import { asWarning } from "../diagnostics/problem.ts";
-import type { LessonProblem, Notation, Position } from "./ir.ts";
+import type { LessonProblem, Notation, Position } from "../model/ir.ts";
 
 export type Parentheses = Notation["parentheses"];
 

@@ -1,5 +1,5 @@
 import type { Processor } from "unified";
-import { isPrice } from "../diagnostics/markdown-marks.ts";
+import { isPrice } from "./markdown-marks.ts";
 import { texDelimiters, type Construct } from "./tex-delimiters.ts";
 
 const dollar = "$".charCodeAt(0);

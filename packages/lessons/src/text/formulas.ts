@@ -1,7 +1,7 @@
 import katex, { type KatexOptions } from "katex";
 import { visit } from "unist-util-visit";
-import type { LessonProblem, Notation } from "./ir.ts";
-import { isPrice, price, type Words } from "../diagnostics/markdown-marks.ts";
+import type { LessonProblem, Notation } from "../model/ir.ts";
+import { isPrice, price, type Words } from "./markdown-marks.ts";
 import { didYouMean } from "../diagnostics/nearest.ts";
 import { startOf } from "../diagnostics/problem.ts";
 import { isGuess } from "./escaped-parentheses.ts";

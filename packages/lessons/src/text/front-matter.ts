@@ -1,9 +1,9 @@
 import { parseDocument } from "yaml";
 import * as z from "zod";
 import { readDocument } from "../diagnostics/document.ts";
-import type { LessonProblem } from "./ir.ts";
+import type { LessonProblem } from "../model/ir.ts";
 import { misspelled } from "../diagnostics/nearest.ts";
-import { soundFields } from "../recovery/sound-fields.ts";
+import { soundFields } from "../diagnostics/sound-fields.ts";
 import { yamlMistakes } from "../diagnostics/yaml-mistakes.ts";
 
 const sentence = (hint: string) => z.string({ error: hint }).min(1, { error: hint });

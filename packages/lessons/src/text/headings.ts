@@ -1,6 +1,6 @@
 import { SKIP, visit } from "unist-util-visit";
 import { headingText } from "./formulas.ts";
-import type { Heading, Notation } from "./ir.ts";
+import type { Heading, Notation } from "../model/ir.ts";
 import { optionsWith } from "./notation.ts";
 import { idOf, textOf } from "./tree.ts";
 import type { Tree } from "../model/tree.ts";

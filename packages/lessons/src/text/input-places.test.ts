@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { parseLesson } from "./parse-lesson.ts";
+import { parseLesson } from "../lesson/parse-lesson.ts";
 
 /** The cell that shows the input `n`, in a lesson with these parts: `n` for the input, or the source of a cell. */
 function cellOf(...parts: readonly string[]): string | undefined {

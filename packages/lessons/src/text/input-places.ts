@@ -1,5 +1,5 @@
 import { inputCell, inputId, notebook, parseCell } from "@lightcone/notebook";
-import type { LessonCell, LessonExercise, LessonInput } from "./ir.ts";
+import type { LessonCell, LessonExercise, LessonInput } from "../model/ir.ts";
 
 /**
  * Gives each input the cell beside whose output the page shows it: the first cell after the input whose output depends on

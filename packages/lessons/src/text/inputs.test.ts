@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { parseLesson } from "./parse-lesson.ts";
+import { parseLesson } from "../lesson/parse-lesson.ts";
 
 const frontMatter = ["---", "title: Clocks", "summary: Why clocks lie.", "objectives: [x]", "---"];
 

@@ -2,7 +2,7 @@ import { parseCell } from "@lightcone/notebook";
 import { visit } from "unist-util-visit";
 import { inBraces, isComputed, readElement, type Attributes, type MdxElement } from "./elements.ts";
 import { inputSchemas, isInputElement } from "./input-schemas.ts";
-import type { LessonCell, LessonInput, LessonProblem } from "./ir.ts";
+import type { LessonCell, LessonInput, LessonProblem } from "../model/ir.ts";
 import { misspelled, nearest, suggest } from "../diagnostics/nearest.ts";
 import type { Tree } from "../model/tree.ts";
 

@@ -3,7 +3,7 @@ import { createElement, type ReactNode } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { compileLesson } from "../compile.ts";
-import { parseLesson } from "./parse-lesson.ts";
+import { parseLesson } from "../lesson/parse-lesson.ts";
 import { gap, passagesOf } from "./passages.ts";
 
 /** The lines begin at line 5. */

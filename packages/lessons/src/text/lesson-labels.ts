@@ -3,7 +3,7 @@ import { labelParts } from "@lightcone/base";
 import { visit } from "unist-util-visit";
 import { asWarning, inFileOrder, startOf } from "../diagnostics/problem.ts";
 import { type MdxElement, readElement } from "./elements.ts";
-import type { LessonInput, LessonIR, LessonProblem, Position } from "./ir.ts";
+import type { LessonInput, LessonIR, LessonProblem, Position } from "../model/ir.ts";
 import { type Label, readLabel } from "./labels.ts";
 import { optionsWith } from "./notation.ts";
 import type { Tree } from "../model/tree.ts";

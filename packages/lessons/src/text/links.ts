@@ -1,10 +1,10 @@
 import { visit } from "unist-util-visit";
 import { decoded } from "./addresses.ts";
 import { findSuccessors } from "../model/contents.ts";
-import type { Course, LessonIR, LessonLink, LessonProblem, Position } from "./ir.ts";
+import type { Course, LessonIR, LessonLink, LessonProblem, Position } from "../model/ir.ts";
 import { didYouMean } from "../diagnostics/nearest.ts";
 import { asWarning, startOf } from "../diagnostics/problem.ts";
-import { anchorsOf } from "../course/successors.ts";
+import { anchorsOf } from "../model/successors.ts";
 import type { Tree } from "../model/tree.ts";
 
 /** The links in a text that lead to lessons: `[TCP](/lessons/tcp/)`. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { parseLesson } from "./parse-lesson.ts";
+import { parseLesson } from "../lesson/parse-lesson.ts";
 
 function warningsOf(text: string, file = "lesson.mdx") {
   const reading = parseLesson(text, { file, slug: "clocks" });

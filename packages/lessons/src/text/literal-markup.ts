@@ -2,7 +2,7 @@
 import { labelParts } from "@lightcone/base";
 import { asWarning } from "../diagnostics/problem.ts";
 import { formulaAsText } from "./formulas.ts";
-import type { LessonIR, LessonProblem } from "./ir.ts";
+import type { LessonIR, LessonProblem } from "../model/ir.ts";
 
 /** Each pattern spares ordinary text, such as `2*n*3`, `snake_case` and `Set<T>`. */
 const markup = [

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { unknownMentions } from "./mentions.ts";
-import { parseLesson } from "./parse-lesson.ts";
+import { parseLesson } from "../lesson/parse-lesson.ts";
 
 const reading = (...body: readonly string[]) => {
   const front = ["---", "title: A", "summary: B", "objectives: [c]", "needs: [first]", "---"];

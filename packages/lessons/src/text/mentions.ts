@@ -1,5 +1,5 @@
 import { visit } from "unist-util-visit";
-import type { Element, LessonIR, LessonProblem, Mention } from "./ir.ts";
+import type { Element, LessonIR, LessonProblem, Mention } from "../model/ir.ts";
 import { didYouMean } from "../diagnostics/nearest.ts";
 import { startOf } from "../diagnostics/problem.ts";
 import type { Tree } from "../model/tree.ts";

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { rendered } from "../../test/rendered.ts";
-import { anchorsOf } from "../course/successors.ts";
+import { anchorsOf } from "../model/successors.ts";
 import { markdownHtml } from "../exercises/markdown-html.ts";
 import { notebookOfLesson } from "../notebook/from-lesson.ts";
 import { textElements } from "./element-names.ts";
-import { keyPointsHtml, taskHtml } from "./extracts.ts";
-import { parseLesson } from "./parse-lesson.ts";
+import { keyPointsHtml, taskHtml } from "../render/extracts.ts";
+import { parseLesson } from "../lesson/parse-lesson.ts";
 
 const nothing = { works: new Map(), definitions: new Map() };
 

@@ -2,7 +2,7 @@
 import katex, { type KatexOptions } from "katex";
 import { visit } from "unist-util-visit";
 import { isGuess, parenthesesOf, showAsText } from "./escaped-parentheses.ts";
-import type { Notation } from "./ir.ts";
+import type { Notation } from "../model/ir.ts";
 import { forKatex, labelsIn } from "./tex.ts";
 import type { Tree, TreeNode } from "../model/tree.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { parseLesson } from "./parse-lesson.ts";
+import { parseLesson } from "../lesson/parse-lesson.ts";
 import { gap, type Passage, passagesOf } from "./passages.ts";
 
 const nameOf = ({ id }: { readonly id: string }) => `the ${id}`;

@@ -1,5 +1,5 @@
 /** The text of a lesson as the search reads it. */
-import type { LessonIR, Mention } from "./ir.ts";
+import type { LessonIR, Mention } from "../model/ir.ts";
 import { labelOf } from "./lesson-labels.ts";
 import { idOf } from "./tree.ts";
 import type { TreeNode } from "../model/tree.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { parseLesson } from "./parse-lesson.ts";
+import { parseLesson } from "../lesson/parse-lesson.ts";
 
 function numbersOf(...body: readonly string[]) {
   const text = ["---", "title: A", "summary: B", "objectives: [c]", "---", ...body].join("\n");

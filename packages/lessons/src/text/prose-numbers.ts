@@ -1,4 +1,4 @@
-import type { Position, ProseNumber } from "./ir.ts";
+import type { Position, ProseNumber } from "../model/ir.ts";
 import { startOf } from "../diagnostics/problem.ts";
 import type { Tree, TreeNode } from "../model/tree.ts";
 import { untranslatedText } from "./own-words.ts";

@@ -4,7 +4,7 @@ import { SKIP, visit } from "unist-util-visit";
 import type { Warn } from "../diagnostics/problem.ts";
 import { decoded } from "./addresses.ts";
 import { hidesOnPage, slugOf } from "./headings.ts";
-import type { Notation } from "./ir.ts";
+import type { Notation } from "../model/ir.ts";
 import { textOf } from "./tree.ts";
 import type { Tree, TreeNode } from "../model/tree.ts";
 import { boxName } from "./own-words.ts";

@@ -7,8 +7,8 @@ import { visit } from "unist-util-visit";
 import { escapedCitations } from "./escaped-citations.ts";
 import type { Parentheses } from "./escaped-parentheses.ts";
 import { formulaSyntax } from "./formula-syntax.ts";
-import type { LessonProblem } from "./ir.ts";
-import { type Failure, mdxProblem, type SyntaxCode } from "../diagnostics/syntax-problem.ts";
+import type { LessonProblem } from "../model/ir.ts";
+import { type Failure, mdxProblem, type SyntaxCode } from "./syntax-problem.ts";
 import type { Tree, TreeNode } from "../model/tree.ts";
 
 /** Plain Markdown for texts that are not MDX yet: as in MDX, it has no HTML, no indented code and no addresses in `<...>`. */

@@ -1,6 +1,6 @@
 import rehypeKatex from "rehype-katex";
 import { visit } from "unist-util-visit";
-import type { LessonIR } from "./ir.ts";
+import type { LessonIR } from "../model/ir.ts";
 import { optionsWith } from "./notation.ts";
 
 export type Typesetting = {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { loadHighlighter } from "../text/highlighter.ts";
+import { loadHighlighter } from "../render/highlighter.ts";
 import { backgrounds, palettes, themes } from "./code-colors.ts";
 
 test("highlighted code has only the colors of the palettes", async () => {

@@ -1,12 +1,12 @@
 /** The pictures that `course.json` names for its parts. */
 import { didYouMean } from "../diagnostics/nearest.ts";
-import type { CourseFolder } from "../course/course-folder.ts";
+import type { CourseFolder } from "../files/course-folder.ts";
 import { positionOf } from "../diagnostics/positions.ts";
 import type { Loaded } from "../diagnostics/problem.ts";
 import { assetOf, type Asset } from "../files/assets.ts";
 import { passiveSvg } from "../files/passive-svg.ts";
 import { hidingReasons, reasonToHide } from "../files/publishable.ts";
-import type { Course, LessonProblem } from "../text/ir.ts";
+import type { Course, LessonProblem } from "../model/ir.ts";
 import { readThemeFile, themePath } from "./theme-file.ts";
 
 const drawings = [

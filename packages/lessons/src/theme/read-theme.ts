@@ -1,8 +1,8 @@
 /** Reads `theme.json`: the colors, the logo and the fonts of a course. The pictures of its parts complete the theme. */
 import type { Asset } from "../files/assets.ts";
-import type { CourseFolder } from "../course/course-folder.ts";
-import { readText } from "../course/course-texts.ts";
-import type { Course, LessonProblem } from "../text/ir.ts";
+import type { CourseFolder } from "../files/course-folder.ts";
+import { readText } from "../files/course-texts.ts";
+import type { Course, LessonProblem } from "../model/ir.ts";
 import { readJson } from "../diagnostics/json.ts";
 import { inFileOrder, type Loaded } from "../diagnostics/problem.ts";
 import { completeColors, schemes, type Colors, type Scheme } from "./colors.ts";

@@ -1,10 +1,10 @@
 /** Reads a picture or a font of a theme. The content tells its format, because a failed download has the right name too. */
 import { posix } from "node:path";
 import { assetOf, type Asset } from "../files/assets.ts";
-import type { CourseFolder } from "../course/course-folder.ts";
-import { decodeText } from "../decode-text.ts";
-import type { LessonProblem } from "../text/ir.ts";
-import { similarFile } from "../diagnostics/similar-file.ts";
+import type { CourseFolder } from "../files/course-folder.ts";
+import { decodeText } from "../files/decode-text.ts";
+import type { LessonProblem } from "../model/ir.ts";
+import { similarFile } from "../files/similar-file.ts";
 
 /** The formats, each with its first bytes in hexadecimal. SVG has no fixed beginning. */
 const kinds = {

@@ -1,6 +1,6 @@
 /** Finds markup that a page would show as it is. Releases have accepted it, so it causes only warnings. */
 import { asWarning } from "../diagnostics/problem.ts";
-import type { LessonProblem } from "../text/ir.ts";
+import type { LessonProblem } from "../model/ir.ts";
 import { formsOf } from "./catalog.ts";
 import type { Entry } from "./parse-messages.ts";
 

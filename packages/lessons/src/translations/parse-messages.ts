@@ -4,7 +4,7 @@ import { getNodeValue, type Node, parseTree } from "jsonc-parser";
 import { isLanguageTag } from "./language-tag.ts";
 import { didYouMean } from "../diagnostics/nearest.ts";
 import { inFileOrder } from "../diagnostics/problem.ts";
-import type { LessonProblem, Position } from "../text/ir.ts";
+import type { LessonProblem, Position } from "../model/ir.ts";
 import {
   catalog,
   englishMessages,

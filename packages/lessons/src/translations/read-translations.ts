@@ -1,10 +1,10 @@
 /** Reads `translations.json`, with which a course replaces messages or adds a language. */
 import { isRecord } from "@lightcone/base";
-import { readText } from "../course/course-texts.ts";
-import { knowsLanguages } from "../course/gaps.ts";
+import { readText } from "../files/course-texts.ts";
+import { knowsLanguages } from "../model/gaps.ts";
 import { syntaxProblem } from "../diagnostics/json.ts";
 import { asWarning, inFileOrder, type Loaded } from "../diagnostics/problem.ts";
-import type { Course, LessonProblem } from "../text/ir.ts";
+import type { Course, LessonProblem } from "../model/ir.ts";
 import { appliesTo, byArea, englishMessages, type OwnTranslations, splitKey } from "./catalog.ts";
 import { markupWarnings } from "./markup-warnings.ts";
 import { type Entry, type MessageFile, parseMessages } from "./parse-messages.ts";

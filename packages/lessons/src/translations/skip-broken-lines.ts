@@ -1,5 +1,5 @@
 import { syntaxProblem } from "../diagnostics/json.ts";
-import type { LessonProblem } from "../text/ir.ts";
+import type { LessonProblem } from "../model/ir.ts";
 
 /** Each mistake costs another pass over the text. */
 const MAX_PROBLEMS = 20;

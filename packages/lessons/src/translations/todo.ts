@@ -3,11 +3,11 @@
  * some words are the same in two languages, and a release may reword the English.
  */
 import { counted, groupDigits, isEnglish, listed } from "@lightcone/base";
-import type { CourseFolder } from "../course/course-folder.ts";
-import { readText } from "../course/course-texts.ts";
+import type { CourseFolder } from "../files/course-folder.ts";
+import { readText } from "../files/course-texts.ts";
 import { textsOf } from "../model/contents.ts";
 import { asWarning } from "../diagnostics/problem.ts";
-import type { Course, LessonProblem } from "../text/ir.ts";
+import type { Course, LessonProblem } from "../model/ir.ts";
 import { appliesTo, englishMessages, formsOf, missingKeys, type OwnTranslations } from "./catalog.ts";
 import { type Entry, parseMessages } from "./parse-messages.ts";
 

@@ -1,6 +1,6 @@
-import type { CourseFolder } from "../../src/course/course-folder.ts";
+import type { CourseFolder } from "../../src/files/course-folder.ts";
 import { loadWhole, openCourse, type ParseMemory } from "../../src/load.ts";
-import type { LessonReading } from "../../src/text/parse-lesson.ts";
+import type { LessonReading } from "../../src/lesson/parse-lesson.ts";
 import { courseWith, type Texts } from "./mistake.ts";
 
 const readings = new Map<string, LessonReading>();

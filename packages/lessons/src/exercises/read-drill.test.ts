@@ -1,0 +1,34 @@
+import { expect, test } from "vitest";
+import { notebookOfLesson } from "../notebook/from-lesson.ts";
+import { textElements } from "../text/element-names.ts";
+import { parseLesson } from "../lesson/parse-lesson.ts";
+
+const read = (body: string) =>
+  parseLesson(`---\ntitle: A\nsummary: A lesson.\nobjectives: [practice]\n---\n\n${body}\n`, {
+    file: "a/lesson.mdx",
+    slug: "a",
+    files: { "drills/clocks.ts": "export default defineDrill(make);" },
+    elements: textElements,
+  });
+
+test("a drill has an anchor, and becomes a link to it in a notebook", () => {
+  const { lesson } = read('[Try it](#drill-clocks).\n\n<Drill id="clocks" />');
+  const notebook = notebookOfLesson(lesson, { works: new Map(), definitions: new Map() });
+  expect(JSON.stringify(notebook)).toContain("**Practice:** [Clocks](/lessons/a/#drill-clocks)");
+});
+
+test("a course keeps its own component of this name", () => {
+  const { lesson } = read('import { Drill } from "./drill.tsx";\n\n<Drill depth={3}>Oil</Drill>');
+  expect(lesson).not.toHaveProperty("drills");
+});
+
+test.each([
+  ['<Drill id="clock" />', "Did you mean `drills/clocks.ts`"],
+  ["<Drill />", "has no id"],
+  ['Try <Drill id="clocks" />.', "inside a line"],
+  ['<Drill id="clocks" />\n\n<Drill id="clocks" />', "already taken"],
+])("%s is one mistake", (body, words) => {
+  expect(read(body).problems.map(({ message, hint }) => message + hint)).toEqual([
+    expect.stringContaining(words),
+  ]);
+});

@@ -1,0 +1,78 @@
+/** Finds the attributes of elements and cells that have no effect. */
+import { visit } from "unist-util-visit";
+import type { ExerciseFiles } from "../model/exercises.ts";
+import { defaults } from "../text/cell-attributes.ts";
+import { readElement, type Attributes } from "../text/elements.ts";
+import type { LessonIR, LessonProblem } from "../model/ir.ts";
+import { noEffectWarning, type IneffectiveSetting } from "../diagnostics/no-effect.ts";
+
+type AttributeRule = Pick<IneffectiveSetting, "reason" | "hint"> & {
+  readonly attributes: readonly string[];
+  readonly applies: (values: Attributes["values"]) => boolean;
+};
+
+const questionRules: readonly AttributeRule[] = [
+  {
+    attributes: ["min", "max", "step", "tolerance", "unit"],
+    applies: ({ kind }) => kind !== "number",
+    reason: "this question does not ask for a number",
+    hint: 'Write `kind="number"`, or remove the attributes for numbers.',
+  },
+  {
+    attributes: ["keepOrder"],
+    applies: ({ kind, keepOrder }) => keepOrder === true && (kind === "order" || kind === "number"),
+    reason: "readers do not choose among the options of this kind of question",
+    hint: "Remove it.",
+  },
+  {
+    attributes: ["context"],
+    applies: ({ review }) => review === false,
+    reason: "`review={false}` keeps this question off the Review page and out of exams",
+    hint: "Remove one of the two.",
+  },
+];
+
+export function attributeWarnings(lesson: LessonIR, files: ExerciseFiles = {}): LessonProblem[] {
+  const code = [...lesson.cells.map(({ source }) => source), ...Object.values(files)].join("\n");
+  return [inQuestions, unreadInputs, unusedSeeds]
+    .flatMap((rule) => rule(lesson, code))
+    .map((found) => noEffectWarning(lesson.file, found));
+}
+
+function inQuestions({ tree, questions, file }: LessonIR): IneffectiveSetting[] {
+  if (tree === null || questions.length === 0) return [];
+  const found: IneffectiveSetting[] = [];
+  visit(tree, "mdxJsxFlowElement", (element) => {
+    if (element.name !== "Quiz" && element.name !== "Predict") return;
+    const { values, places } = readElement(element, file);
+    for (const { attributes, applies, reason, hint } of questionRules) {
+      const [first] = Object.entries(places).filter(([name]) => attributes.includes(name));
+      if (first && applies(values)) found.push({ setting: first[0], at: first[1], reason, hint });
+    }
+  });
+  return found;
+}
+
+const unreadInputs = ({ inputs, components }: LessonIR, code: string): IneffectiveSetting[] =>
+  inputs
+    .filter(({ name }) => !new RegExp(`\\b${name}\\b`).test(code))
+    .filter(({ name }) => !components?.reads?.some((read) => read.from === "inputs" && read.name === name))
+    .map(({ name, position }) => ({
+      at: position,
+      setting: name,
+      reason: "nothing reads this input",
+      hint: "Use its name in a cell, or remove the input.",
+    }));
+
+function unusedSeeds({ cells }: LessonIR, code: string): IneffectiveSetting[] {
+  const importsOwnCode = /\bfrom\s*["'](?!@?lightcone)/.test(code); // it may draw numbers too
+  if (importsOwnCode || /\brandom\b/.test(code)) return [];
+  return cells
+    .filter(({ seed }) => seed !== defaults.seed)
+    .map(({ seed, position }) => ({
+      at: { line: position.line - 1, column: 1 },
+      setting: `seed=${seed}`,
+      reason: "it seeds only `Math.random`, which this lesson does not call",
+      hint: `Remove it. For another run, write \`seed: ${seed}\` among the options of \`simulate\`.`,
+    }));
+}

@@ -1,0 +1,41 @@
+/** The front matter of a note is read leniently. This file finds our keys whose values were dropped. */
+import type { readNoteHead } from "../markdown/note-head.ts";
+import type { LessonProblem } from "../model/ir.ts";
+import { noEffectWarning } from "../diagnostics/no-effect.ts";
+
+export function noteHeadWarnings(
+  text: string,
+  head: ReturnType<typeof readNoteHead>,
+  file: string,
+): LessonProblem[] {
+  const rules = [
+    { key: "draft", isRead: head.isDraft, example: "true" },
+    { key: "needs", isRead: head.needs.length > 0, example: "[slug]" },
+    { key: "objectives", isRead: head.objectives.length > 0, example: '["Explain quorums."]' },
+    { key: "formerAnchors", isRead: Object.keys(head.formerAnchors).length > 0, example: "{ old: new }" },
+  ];
+  const lines = text.split("\n", head.rest.search(/[^\n]|$/));
+  return rules.flatMap(({ key, isRead, example }) => {
+    const index = lines.findIndex((line) => line.startsWith(`${key}:`));
+    if (
+      isRead ||
+      index < 0 ||
+      emptyValue.test(
+        lines
+          .slice(index)
+          .join("\n")
+          .slice(key.length + 1),
+      )
+    )
+      return [];
+    return noEffectWarning(file, {
+      at: { line: index + 1, column: 1 },
+      setting: key,
+      reason: "its value cannot be read",
+      hint: `Write it like \`${key}: ${example}\`, and put each text of the front matter that contains a colon in quotes.`,
+    });
+  });
+}
+
+/** A value that asks for nothing, or a key with nothing below it. */
+const emptyValue = /^\s*(?:["']?(?:false|no|off|null|0)\b|\[\s*\]|\{\s*\}|~|$|\n(?:---|[^\s-]))/i;

@@ -1,0 +1,56 @@
+import { inputCell, notebook, type ExerciseTest, type PublishedCode } from "@lightcone/notebook";
+import type { Piece } from "@lightcone/notebook/exercises";
+import type { LessonExercise, LessonIR } from "./ir.ts";
+
+/** All code of a lesson: first the inputs, then cells and solutions in the order of the text. */
+export function piecesOf(
+  { inputs, cells, exercises }: Pick<LessonIR, "inputs" | "cells" | "exercises">,
+  solutionOf = ({ solution }: LessonExercise) => solution.text,
+): Piece[] {
+  const answers = exercises.map((exercise) => ({ ...exercise, source: solutionOf(exercise) }));
+  const inText = [...cells, ...answers].sort((a, b) => a.position.line - b.position.line);
+  return [...inputs.map((input) => inputCell(input)), ...inText.map(({ id, source }) => ({ id, source }))];
+}
+
+/** The site never has the solution of a graded exercise. Its starter takes that place. */
+export const publishedSolution = ({ isGraded, start, solution }: LessonExercise): string =>
+  (isGraded ? start : solution).text;
+
+/** For each cell and exercise, the ids of the inputs, cells and exercises that run before it, in that order. */
+export function ancestorsOf(
+  lesson: Pick<LessonIR, "inputs" | "cells" | "exercises">,
+  solutionOf?: (exercise: LessonExercise) => string,
+): Readonly<Record<string, readonly string[]>> {
+  const { chainOf } = notebook(piecesOf(lesson, solutionOf));
+  const ids = [...lesson.cells, ...lesson.exercises].map(({ id }) => id);
+  return Object.fromEntries(ids.map((id) => [id, chainOf(id).filter((other) => other !== id)]));
+}
+
+/** What a page needs to run the author's cells without a parser. */
+export const orderOfCells = (lesson: LessonIR) => ({
+  ancestors: ancestorsOf(lesson, publishedSolution),
+  fitsTogether: notebook(piecesOf(lesson, publishedSolution)).problems.length === 0,
+});
+
+export const publishedCode = (lesson: LessonIR): PublishedCode => ({
+  pieces: piecesOf(lesson, publishedSolution),
+  graded: lesson.exercises.filter(({ isGraded }) => isGraded).map(exerciseTest),
+});
+
+export const exerciseTest = ({
+  id,
+  title,
+  test,
+  seed,
+  budget,
+  imports,
+  forbids,
+}: LessonExercise): ExerciseTest => ({
+  id,
+  title,
+  test: test.text,
+  seed,
+  budget,
+  ...(imports && { imports }),
+  ...(forbids && { forbids }),
+});
