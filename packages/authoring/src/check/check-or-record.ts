@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { counted, groupBy } from "@lightcone/base";
 import { type CourseLesson, textsOf } from "@lightcone/lessons";
 import { isGuessed, isStandIn, readablePart, readingProblems } from "@lightcone/lessons/load";
-import type { CommandContext, LessonCommand } from "../commands.ts";
+import type { CommandContext, LessonCommand } from "../command/arguments.ts";
 import { hasClaims } from "../course/course-files.ts";
 import type { OpenContext } from "./run-lesson.ts";
 import type { Runner } from "../execute/execute.ts";

@@ -1,6 +1,6 @@
 /** The table at the top of the key, which is enough to mark everything but the written problems. */
 import { numberIn } from "@lightcone/base";
-import type { ExamCommand } from "../commands.ts";
+import type { ExamCommand } from "../command/arguments.ts";
 import type { Printed } from "./answer-space.ts";
 import { languageAttributes, type Wording } from "./wording.ts";
 

@@ -1,7 +1,7 @@
 import { isSketch, type DrillVariant } from "@lightcone/diagrams/drill";
 import type { CourseReader } from "@lightcone/lessons/load";
 import { executeOptions } from "../check/run-lesson.ts";
-import type { CommandContext } from "../commands.ts";
+import type { CommandContext } from "../command/arguments.ts";
 import { surveyProblems } from "../drills/check-drills.ts";
 import { drillVariant } from "../drills/run-drill.ts";
 import type { Runner } from "../execute/execute.ts";

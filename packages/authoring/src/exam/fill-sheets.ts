@@ -2,7 +2,7 @@
 import { createHmac } from "node:crypto";
 import { lastPracticeSeed } from "@lightcone/diagrams/drill";
 import type { CourseReader } from "@lightcone/lessons/load";
-import type { ExamCommand } from "../commands.ts";
+import type { ExamCommand } from "../command/arguments.ts";
 import { Refusal } from "../grade/refusal.ts";
 import type { Printed } from "./answer-space.ts";
 import type { Entry } from "./catalog.ts";

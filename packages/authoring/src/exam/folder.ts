@@ -5,7 +5,7 @@ import { basename, dirname, join, resolve } from "node:path";
 import { listed } from "@lightcone/base";
 import { textsOf } from "@lightcone/lessons";
 import { decodeText, examSeedFile, type CourseReader } from "@lightcone/lessons/load";
-import type { CommandContext, ExamCommand } from "../commands.ts";
+import type { CommandContext, ExamCommand } from "../command/arguments.ts";
 import { Refusal } from "../grade/refusal.ts";
 import { loaded } from "../grade/subjects.ts";
 import { modulesFolder } from "../modules/module-files.ts";

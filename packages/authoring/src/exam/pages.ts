@@ -5,7 +5,7 @@ import { escapeHtml, examMessages } from "@lightcone/base";
 import type { Course } from "@lightcone/lessons";
 import { sumOfPoints } from "@lightcone/notebook/exercises";
 import { builtFile } from "../built/built.ts";
-import type { ExamCommand } from "../commands.ts";
+import type { ExamCommand } from "../command/arguments.ts";
 import { blankHtml, type Printed } from "./answer-space.ts";
 import { answerTable } from "./answer-table.ts";
 import { codeOf, codesToKeep, withIdentity } from "./codes.ts";

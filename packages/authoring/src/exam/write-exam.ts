@@ -1,6 +1,6 @@
 import { groupBy, listed } from "@lightcone/base";
 import { examSeedFile, type CourseReader } from "@lightcone/lessons/load";
-import type { CommandContext, ExamCommand } from "../commands.ts";
+import type { CommandContext, ExamCommand } from "../command/arguments.ts";
 import { openCourseAt } from "../course/load.ts";
 import { refuse } from "../grade/command.ts";
 import { Refusal } from "../grade/refusal.ts";

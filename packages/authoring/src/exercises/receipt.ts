@@ -4,7 +4,7 @@ import { judgeAnswers } from "../grade/judge-answers.ts";
 import { openRun, subjectFinder } from "../grade/subjects.ts";
 import { verdictsOf } from "../grade/verdicts.ts";
 import { openCourseAt } from "../course/load.ts";
-import type { CommandContext } from "../commands.ts";
+import type { CommandContext } from "../command/arguments.ts";
 import { readReceipt } from "./read-receipt.ts";
 
 /**

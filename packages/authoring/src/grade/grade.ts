@@ -1,5 +1,5 @@
 import { feedbackMessages, translator } from "@lightcone/base";
-import type { CommandContext, GradeCommand } from "../commands.ts";
+import type { CommandContext, GradeCommand } from "../command/arguments.ts";
 import { openCourseAt } from "../course/load.ts";
 import { attentionList } from "./attention.ts";
 import { refuse } from "./command.ts";

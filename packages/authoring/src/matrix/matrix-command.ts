@@ -5,7 +5,7 @@ import { availableParallelism } from "node:os";
 import { dirname, join } from "node:path";
 import Tinypool from "tinypool";
 import { builtFile } from "../built/built.ts";
-import type { MatrixCommand } from "../commands.ts";
+import type { MatrixCommand } from "../command/arguments.ts";
 
 const file = "packages/matrix/src/recorded/matrix.json";
 

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { LessonIR } from "@lightcone/lessons";
 import { hiddenSolutionWarnings, openCourse, type CourseReader } from "@lightcone/lessons/load";
 import { libraryProblem } from "../check/run-lesson.ts";
-import type { CommandContext } from "../commands.ts";
+import type { CommandContext } from "../command/arguments.ts";
 import { isCheckedByRelease, libraryFile } from "../course/course-files.ts";
 import { formatProblem } from "../course/problem.ts";
 import type { Runner } from "../execute/execute.ts";

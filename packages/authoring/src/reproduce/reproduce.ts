@@ -5,7 +5,7 @@ import { chosen, noClaims, withParameters } from "./choose.ts";
 import { loadShownClaims } from "./shown-claims.ts";
 import { isFailure, outcomesOf, withoutRepetition, type ClaimResult } from "./outcomes.ts";
 import { startComputers } from "./over-cores.ts";
-import type { CommandContext, ReproduceCommand } from "../commands.ts";
+import type { CommandContext, ReproduceCommand } from "../command/arguments.ts";
 import { describeClaim } from "./describe-claim.ts";
 
 /**

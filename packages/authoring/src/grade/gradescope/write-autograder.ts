@@ -4,7 +4,7 @@ import { sumOfPoints } from "@lightcone/notebook/exercises";
 import { TextReader, Uint8ArrayWriter, ZipWriter } from "@zip.js/zip.js/lib/zip-core-native.js";
 import { build } from "esbuild";
 import { builtFile } from "../../built/built.ts";
-import type { CommandContext, GradescopeCommand } from "../../commands.ts";
+import type { CommandContext, GradescopeCommand } from "../../command/arguments.ts";
 import { wholeBundle } from "../../contained/bundle.ts";
 import { libraryFile } from "../../course/course-files.ts";
 import { openCourseAt } from "../../course/load.ts";
