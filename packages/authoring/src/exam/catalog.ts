@@ -15,7 +15,7 @@ import {
 } from "@lightcone/lessons";
 import { decodeText, type CourseReader } from "@lightcone/lessons/load";
 import { Refusal } from "../grade/refusal.ts";
-import { loaded } from "../grade/subjects.ts";
+import { loaded } from "../grade/command.ts";
 import { seedNameOf } from "./seed-name.ts";
 
 export type Entry = {

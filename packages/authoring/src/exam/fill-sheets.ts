@@ -11,7 +11,7 @@ import { drawOrder } from "./draw-orders.ts";
 import type { Draws } from "./draw-variants.ts";
 import { printDrill } from "./print-drill.ts";
 import { printProblem, printQuiz } from "./print-texts.ts";
-import { loaded } from "../grade/subjects.ts";
+import { loaded } from "../grade/command.ts";
 import { type Wording, wordingOf } from "./wording.ts";
 
 type Sources = { readonly secret: string; readonly draws: Draws; readonly reader: CourseReader };

@@ -7,7 +7,7 @@ import { textsOf } from "@lightcone/lessons";
 import { decodeText, examSeedFile, type CourseReader } from "@lightcone/lessons/load";
 import type { CommandContext, ExamCommand } from "../command/arguments.ts";
 import { Refusal } from "../grade/refusal.ts";
-import { loaded } from "../grade/subjects.ts";
+import { loaded } from "../grade/command.ts";
 import { modulesFolder } from "../modules/module-files.ts";
 import { identityOf, randomSeed } from "./codes.ts";
 

@@ -6,7 +6,7 @@ import { mentionsAsText } from "@lightcone/lessons";
 import type { CourseReader } from "@lightcone/lessons/load";
 import { markdownHtml } from "@lightcone/lessons/markdown-html";
 import { Refusal } from "../grade/refusal.ts";
-import { loaded } from "../grade/subjects.ts";
+import { loaded } from "../grade/command.ts";
 import { blankHtml, linesHtml, markedHtml, optionsHtml, type Printed } from "./answer-space.ts";
 import type { Entry } from "./catalog.ts";
 import { paragraphsHtml } from "./print-drill.ts";

@@ -1,10 +1,11 @@
 /** What the commands `grade`, `gradescope` and `exam` share. */
-import type { CourseReader } from "@lightcone/lessons/load";
+import type { CourseReader, Loaded } from "@lightcone/lessons/load";
 import type { ResultCache } from "../cache/result-cache.ts";
 import type { CommandContext } from "../command/arguments.ts";
 import { LibraryError } from "../execute/run-in-thread.ts";
 import type { Locate } from "../course/locate.ts";
 import { Refusal } from "./refusal.ts";
+import { formatProblem } from "../course/problem.ts";
 
 export type GradingContext = {
   readonly course: CourseReader;
@@ -24,4 +25,10 @@ export function refuse(error: unknown, { print }: CommandContext): number {
   else if (syscall !== undefined) say(`${message}.`); // a spreadsheet program may have locked the file
   else throw error;
   return 2;
+}
+
+/** @throws {Refusal} with the problems. */
+export function loaded<Value>(result: Loaded<Value>): Value {
+  if (result.ok) return result.value;
+  throw new Refusal(`The course cannot be read.\n${result.problems.map(formatProblem).join("\n")}`);
 }

@@ -2,7 +2,7 @@ import { feedbackMessages, translator } from "@lightcone/base";
 import type { CommandContext, GradeCommand } from "../command/arguments.ts";
 import { openCourseAt } from "../course/load.ts";
 import { attentionList } from "./attention.ts";
-import { refuse } from "./command.ts";
+import { refuse, loaded } from "./command.ts";
 import { commentLines } from "./comment-lines.ts";
 import { applyCorrections } from "./corrections/apply.ts";
 import { readCorrections } from "./corrections/read.ts";
@@ -16,7 +16,7 @@ import { judgeClass } from "./judge-class.ts";
 import { marksOf, type Mark } from "./marks.ts";
 import { openOutputs } from "./outputs.ts";
 import { counted } from "./sentence.ts";
-import { loaded, openRun } from "./subjects.ts";
+import { openRun } from "./subjects.ts";
 
 /**
  * Judges all receipts of a class, and writes tables and feedback. The exit status is 0 if all answers pass, 1 if one fails, and 2 if

@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { join } from "node:path";
 import { groupBy } from "@lightcone/base";
 import { didYouMean, findLesson, type Assignment, type Course } from "@lightcone/lessons";
-import { loadTasks, type CourseReader, type Loaded } from "@lightcone/lessons/load";
+import { loadTasks, type CourseReader } from "@lightcone/lessons/load";
 import { labOfSlug, type ReceiptAnswer } from "@lightcone/notebook/exercises";
 import { openBundles } from "../contained/bundle.ts";
 import { runContained } from "../contained/run-contained.ts";
@@ -11,8 +11,7 @@ import { libraryFile } from "../course/course-files.ts";
 import { findExercise } from "../exercises/find-exercise.ts";
 import { findLab } from "../labs/find-lab.ts";
 import { modulesOf } from "../modules/course-modules.ts";
-import { formatProblem } from "../course/problem.ts";
-import type { GradingContext } from "./command.ts";
+import { type GradingContext, loaded } from "./command.ts";
 import {
   countTests,
   isDrillOf,
@@ -67,12 +66,6 @@ async function findDrill(reader: CourseReader, given: GivenDrill): Promise<Subje
   const found = subjects.find((subject) => isDrillOf(given, subject));
   if (found !== undefined) return { ...found, tasks: [] };
   return `the course has no assignment "${given.assignment}" with the drill ${given.lesson}/${given.exercise}.`;
-}
-
-/** @throws {Refusal} with the problems. */
-export function loaded<Value>(result: Loaded<Value>): Value {
-  if (result.ok) return result.value;
-  throw new Refusal(`The course cannot be read.\n${result.problems.map(formatProblem).join("\n")}`);
 }
 
 /** @throws {Refusal} if the course has no such assignment. */
