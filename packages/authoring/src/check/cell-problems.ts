@@ -1,7 +1,7 @@
 import { readChart } from "@lightcone/diagrams";
 import type { LessonCell, LessonIR } from "@lightcone/lessons";
 import type { CellError, CellResult } from "@lightcone/runtime";
-import { inputId } from "@lightcone/notebook";
+import { inputId, type Notebook } from "@lightcone/notebook";
 import type { Execution } from "@lightcone/simulation";
 import { placed } from "../games/finding.ts";
 import { inCell, inPiece, type Place } from "./in-cell.ts";
@@ -9,6 +9,7 @@ import { drawnRuns, lostCaptions } from "./lost-captions.ts";
 import { adviceOnImport, isOurs } from "../modules/advice.ts";
 import { foldByCause, type Problem } from "../course/problem.ts";
 import type { TypeProblem } from "../types/type-check.ts";
+import type { LibraryError } from "../execute/run-in-thread.ts";
 
 const start: Place = { line: 1, column: 1 };
 
@@ -204,3 +205,22 @@ const forAuthors: Readonly<Partial<Record<CellError["kind"], readonly [string]>>
   name: [declare],
   budget: ["Or raise `budget` on the fence."],
 };
+
+export const libraryProblem = ({ message }: LibraryError, file: string): Problem => ({
+  file,
+  line: 1,
+  column: 1,
+  message: `the library of the cells cannot be loaded: ${message}`,
+  hint: "Correct it: it must export `library`, the modules that cells may import.",
+});
+
+export function dependencyProblems(lesson: LessonIR, { problems }: Notebook): Problem[] {
+  return problems.map(({ kind, cell, message, hint, ...place }) => {
+    const words = {
+      message,
+      hint: hint ?? "Correct the cell.",
+      cause: kind === "syntax" ? undefined : message,
+    };
+    return inPiece(lesson, cell, place, words)!;
+  });
+}

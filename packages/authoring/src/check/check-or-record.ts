@@ -4,7 +4,7 @@ import { type CourseLesson, textsOf } from "@lightcone/lessons";
 import { isGuessed, isStandIn, readablePart, readingProblems } from "@lightcone/lessons/load";
 import type { CommandContext, LessonCommand } from "../command/arguments.ts";
 import { hasClaims } from "../course/course-files.ts";
-import type { OpenContext } from "./run-lesson.ts";
+import type { OpenContext } from "../cells/context.ts";
 import type { Runner } from "../execute/execute.ts";
 import { formatMutants } from "../exercises/surviving-mutants.ts";
 import { checkLabs, recordLabs } from "../labs/check-labs.ts";

@@ -8,4 +8,4 @@ export { libraryHashOf } from "../publish/checksum.ts";
 export { recordingsForSite } from "../publish/site-recordings.ts";
 export { createTypeCheck, followTypes, provided, type TypeCheck } from "../types/type-check.ts";
 export { checkLesson, type Outcome, recordLesson, recordWithLibrary } from "./lesson.ts";
-export type { CheckContext } from "./run-lesson.ts";
+export type { CheckContext } from "../cells/context.ts";

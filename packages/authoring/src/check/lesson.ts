@@ -8,13 +8,8 @@ import { drillDrift, writeDrills } from "../drills/drill-recording.ts";
 import { drawingProblems } from "./drawing-problems.ts";
 import { textProblems } from "./text-problems.ts";
 import { choiceDrift, writeChoices } from "./recorded-choices.ts";
-import {
-  runLesson,
-  type CheckContext,
-  type LessonRun,
-  type OpenContext,
-  type Outputs,
-} from "./run-lesson.ts";
+import { runLesson, type LessonRun, type Outputs } from "./run-lesson.ts";
+import type { CheckContext, OpenContext } from "../cells/context.ts";
 import { judgedDrift, readJudged, writeJudged } from "../exercises/exercise-recording.ts";
 import type { MutatedExercise } from "../exercises/surviving-mutants.ts";
 import { checkGames } from "../games/check-games.ts";

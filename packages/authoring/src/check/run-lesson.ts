@@ -1,11 +1,10 @@
-import { dirname, join } from "node:path";
+import { dirname } from "node:path";
 import { isError, type LessonIR } from "@lightcone/lessons";
-import type { CourseReader } from "@lightcone/lessons/load";
 import { notebook, type Notebook } from "@lightcone/notebook";
-import type { CellResult, RunRequest } from "@lightcone/runtime";
+import type { CellResult } from "@lightcone/runtime";
 import { libraryFile } from "../course/course-files.ts";
 import { drillTypeProblems, firstVariants, surveyProblems } from "../drills/check-drills.ts";
-import { execute, type ExecuteOptions, type Runner } from "../execute/execute.ts";
+import { execute, type ExecuteOptions } from "../execute/execute.ts";
 import {
   asidesOf,
   judgeExercises,
@@ -16,51 +15,18 @@ import {
 import { piecesOf } from "../exercises/judge-request.ts";
 import { judgeMutants, type MutatedExercise } from "../exercises/surviving-mutants.ts";
 import { LibraryError } from "../execute/run-in-thread.ts";
-import { inPiece } from "./in-cell.ts";
-import { inputProblems, problemsByCell, cellTypeProblems } from "./cell-problems.ts";
+import {
+  inputProblems,
+  problemsByCell,
+  cellTypeProblems,
+  libraryProblem,
+  dependencyProblems,
+} from "./cell-problems.ts";
 import { choiceFailures, runChoices, type ChoiceResult } from "./recorded-choices.ts";
-import { locateCompiled, type Locate } from "../course/locate.ts";
-import type { ResultCache } from "../cache/result-cache.ts";
-import { modulesOf } from "../modules/course-modules.ts";
 import { foldByCause, type Problem } from "../course/problem.ts";
-import type { TypeCheck } from "../types/type-check.ts";
 import { type BlockedCode, sourcesOf, trackBlockedCode } from "./blocked-code.ts";
-
-/** Everything that is needed to check the lessons of a course. */
-export type CheckContext = {
-  /** The folder of the course, or the folder that has the course in its folder `content`. */
-  readonly root: string;
-  readonly typeCheck: TypeCheck;
-  /** Seconds without a simulated event after which a cell is stopped. */
-  readonly stallSeconds: number;
-  /** The file to run for each module of the course; by default the module itself. */
-  readonly locate?: Locate;
-  /** The results of earlier calls. Without a cache, every cell runs. */
-  readonly cache?: ResultCache | undefined;
-  /** The threads that all lessons share; by default, each run starts its own. */
-  readonly runners?: Runner[];
-  /** @deprecated Write `runners`. */
-  readonly lanes?: Runner[];
-  /** Judges all answers, even with `quick`. */
-  readonly again?: boolean;
-  /** Judges only the solution and one wrong answer of each recorded exercise, tries few variants of drills, and searches no game. */
-  readonly quick?: boolean;
-  /** Also judges mutants of the reference solutions. */
-  readonly mutants?: boolean | undefined;
-  /** Also lists the endings of games. */
-  readonly endings?: boolean | undefined;
-  /** Reads the files of the course; by default, each lesson reads them again. */
-  readonly course?: CourseReader;
-};
-
-/** A context with an open course. */
-export type OpenContext = CheckContext & {
-  readonly course: CourseReader;
-  /** The modules whose problems have been reported. Code that imports one is skipped. */
-  readonly brokenModules?: readonly string[];
-  /** Whether this run also covers the claims, so that `record` with the same options would record them. */
-  readonly checksClaims?: boolean;
-};
+import { type OpenContext, executeOptions } from "../cells/context.ts";
+import { cellRequests } from "../cells/cell-requests.ts";
 
 /** For a preview, which shows the outputs of cells before the exercises are judged. */
 type Preview = {
@@ -219,45 +185,4 @@ async function runCells(
     choices,
     problems: [...[...inCells.values()].flat(), ...choiceFailures(lesson, choices)],
   };
-}
-
-export async function executeOptions(
-  context: Omit<OpenContext, "root" | "typeCheck">,
-): Promise<ExecuteOptions> {
-  const { course, locate = locateCompiled, stallSeconds, cache, runners = context.lanes } = context;
-  return {
-    library: locate(join(course.folder, libraryFile)),
-    stallSeconds,
-    cache,
-    runners,
-    modules: await modulesOf(course),
-  };
-}
-
-/** The request that runs each cell after those that it needs. */
-export function cellRequests(lesson: LessonIR, cells: Notebook): RunRequest[] {
-  const sourceOf = new Map(piecesOf(lesson).map(({ id, source }) => [id, source]));
-  return lesson.cells.map(({ id, seed, budget, sharesData }) => {
-    const chain = cells.chainOf(id).map((each) => ({ id: each, source: sourceOf.get(each)! }));
-    return { chain, seed, budget, ...(sharesData && { sharesData }) };
-  });
-}
-
-export const libraryProblem = ({ message }: LibraryError, file: string): Problem => ({
-  file,
-  line: 1,
-  column: 1,
-  message: `the library of the cells cannot be loaded: ${message}`,
-  hint: "Correct it: it must export `library`, the modules that cells may import.",
-});
-
-export function dependencyProblems(lesson: LessonIR, { problems }: Notebook): Problem[] {
-  return problems.map(({ kind, cell, message, hint, ...place }) => {
-    const words = {
-      message,
-      hint: hint ?? "Correct the cell.",
-      cause: kind === "syntax" ? undefined : message,
-    };
-    return inPiece(lesson, cell, place, words)!;
-  });
 }

@@ -5,7 +5,7 @@ import { locateCompiled } from "../course/locate.ts";
 import type { Problem } from "../course/problem.ts";
 import { deadLinks } from "../references/dead-links.ts";
 import { privateNoteProblems } from "./private-notes.ts";
-import type { OpenContext } from "./run-lesson.ts";
+import type { OpenContext } from "../cells/context.ts";
 
 type Readable = { readonly lesson: LessonIR; readonly course: Course; readonly references: References };
 

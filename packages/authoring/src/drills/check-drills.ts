@@ -5,7 +5,7 @@ import { type DrillAnswer, drillCell, drillRequest, readDrillResult } from "@lig
 import type { LessonDrill, LessonIR } from "@lightcone/lessons";
 import { notebook } from "@lightcone/notebook";
 import type { CellError, CellResult } from "@lightcone/runtime";
-import type { OpenContext } from "../check/run-lesson.ts";
+import type { OpenContext } from "../cells/context.ts";
 import type { Problem } from "../course/problem.ts";
 import { execute, type ExecuteOptions } from "../execute/execute.ts";
 import { unknownName } from "../check/cell-problems.ts";

@@ -1,6 +1,6 @@
 import { isSketch, type DrillVariant } from "@lightcone/diagrams/drill";
 import type { CourseReader } from "@lightcone/lessons/load";
-import { executeOptions } from "../check/run-lesson.ts";
+import { executeOptions } from "../cells/context.ts";
 import type { CommandContext } from "../command/arguments.ts";
 import { surveyProblems } from "../drills/check-drills.ts";
 import { drillVariant } from "../drills/run-drill.ts";

@@ -3,7 +3,7 @@ import { mkdir, readdir } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import type { CourseReader } from "@lightcone/lessons/load";
 import { TextReader, Uint8ArrayWriter, ZipWriter } from "@zip.js/zip.js/lib/zip-core-native.js";
-import { executeOptions } from "../check/run-lesson.ts";
+import { executeOptions } from "../cells/context.ts";
 import type { CommandContext } from "../command/arguments.ts";
 import { workedAnswers } from "./drills/worked-answers.ts";
 import { feedbackPages } from "./feedback-pages.ts";

@@ -4,9 +4,9 @@ import { isError, piecesOf, type LessonExercise, type LessonIR } from "@lightcon
 import type { CourseReader } from "@lightcone/lessons/load";
 import { notebook } from "@lightcone/notebook";
 import type { CellResult, RunRequest } from "@lightcone/runtime";
-import { resultProblems } from "../check/cell-problems.ts";
+import { resultProblems, dependencyProblems } from "../check/cell-problems.ts";
 import { choiceFailures, contentOf, runChoices } from "../check/recorded-choices.ts";
-import { cellRequests, dependencyProblems } from "../check/run-lesson.ts";
+import { cellRequests } from "../cells/cell-requests.ts";
 import type { Problem } from "../course/problem.ts";
 import { firstVariants } from "../drills/check-drills.ts";
 import { execute, type ExecuteOptions } from "../execute/execute.ts";

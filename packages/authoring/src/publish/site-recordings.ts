@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import type { LessonIR } from "@lightcone/lessons";
 import { hiddenSolutionWarnings, openCourse, type CourseReader } from "@lightcone/lessons/load";
-import { libraryProblem } from "../check/run-lesson.ts";
+import { libraryProblem } from "../check/cell-problems.ts";
 import type { CommandContext } from "../command/arguments.ts";
 import { isCheckedByRelease, libraryFile } from "../course/course-files.ts";
 import { formatProblem } from "../course/problem.ts";

@@ -4,7 +4,7 @@ import { brokenLinks, guideAnchors, notebookSlug, openManual } from "@lightcone/
 import { builtFile } from "../../src/built/built.ts";
 import type { ResultCache } from "../../src/cache/result-cache.ts";
 import { checkLesson, recordLesson } from "../../src/check/lesson.ts";
-import type { OpenContext } from "../../src/check/run-lesson.ts";
+import type { OpenContext } from "../../src/cells/context.ts";
 import { openCourseAt } from "../../src/course/load.ts";
 import { formatProblem, type Problem } from "../../src/course/problem.ts";
 import type { Runner } from "../../src/execute/execute.ts";

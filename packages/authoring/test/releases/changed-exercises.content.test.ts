@@ -5,7 +5,7 @@
 import { latestRelease } from "@lightcone/config/releases";
 import { textsOf, type LessonExercise } from "@lightcone/lessons";
 import { beforeAll, describe, expect, test } from "vitest";
-import { executeOptions } from "../../src/check/run-lesson.ts";
+import { executeOptions } from "../../src/cells/context.ts";
 import { openCourseAt } from "../../src/course/load.ts";
 import { idOf, readAccepted } from "../../src/exercises/accepted-mutants.ts";
 import { readJudged } from "../../src/exercises/exercise-recording.ts";
