@@ -10,6 +10,7 @@ import { adviceOnImport, isOurs } from "../modules/advice.ts";
 import { foldByCause, type Problem } from "../course/problem.ts";
 import type { TypeProblem } from "../types/type-check.ts";
 import type { LibraryError } from "../execute/run-in-thread.ts";
+import { causeOf, adviceFor } from "../types/type-advice.ts";
 
 const start: Place = { line: 1, column: 1 };
 
@@ -52,24 +53,6 @@ export function cellTypeProblems(lesson: LessonIR, found: readonly TypeProblem[]
     const hint = "Remove `expect-error`, or restore the error.";
     return [inCell(lesson, cell, start, { message, hint }), ...problems];
   });
-}
-
-/** A message of the compiler without its advice to install types, which changes nothing for a cell. */
-export const causeOf = (message: string): string => /^.*?['"]\.?(?= |$)/.exec(message)?.[0] ?? message;
-
-const missingModule = ["TS2307", "TS7016", "TS2792"];
-const missingPlatform = ["TS2580", "TS2584", "TS2591", "TS2868"];
-
-/** Names that the compiler does not connect with a page or a machine. */
-const platformName =
-  /^Cannot find name '(?:fetch|XMLHttpRequest|WebSocket|localStorage|alert|prompt|(?:set|clear)(?:Timeout|Interval)|queueMicrotask|performance|crypto)'/;
-
-/** The advice for code that exists elsewhere, but not in cells; null for other errors. */
-export function adviceFor({ code, message }: Pick<TypeProblem, "code" | "message">): string | null {
-  if (missingModule.includes(code)) return adviceOnImport(/'(.*?)'/.exec(message)?.[1] ?? "");
-  return missingPlatform.includes(code) || platformName.test(message)
-    ? "A cell has neither a page nor a machine, so that it gives the same output everywhere. Use the simulation instead."
-    : null;
 }
 
 /** The errors of the compiler about inputs, such as a name that is built in. */

@@ -2,7 +2,7 @@
 import { posix, sep } from "node:path";
 import type ts from "typescript";
 import type { Loaded } from "@lightcone/lessons/load";
-import { adviceFor, causeOf } from "../check/cell-problems.ts";
+import { adviceFor, causeOf } from "../types/type-advice.ts";
 import { loadCompiler } from "../types/load-compiler.ts";
 import type { ResultCache } from "../cache/result-cache.ts";
 import { cachedTypes } from "../cache/cached-types.ts";

@@ -5,7 +5,7 @@ import { webGlobalTypes } from "@lightcone/lessons/web-globals";
 import { declareGlobals, moduleText, type Notebook } from "@lightcone/notebook";
 import { publicName } from "@lightcone/notebook/module-names";
 import { findCourse } from "../course/course-files.ts";
-import { adviceFor } from "../check/cell-problems.ts";
+import { adviceFor } from "./type-advice.ts";
 import { followPrograms, type SemanticErrors } from "./changed-types.ts";
 import { loadCompiler } from "./load-compiler.ts";
 import type { ResultCache } from "../cache/result-cache.ts";
