@@ -5,7 +5,7 @@ import type { Loaded } from "@lightcone/lessons/load";
 import { coursePrefix } from "@lightcone/notebook/module-names";
 import { isOurs } from "./advice.ts";
 import { problemsOfFailure } from "./bundle-problems.ts";
-import type { CourseModules, ModuleScript } from "./course-modules.ts";
+import type { CourseModules, ModuleScript } from "./with-modules.ts";
 import type { ModuleFiles } from "./module-files.ts";
 import { entryPrefix, ownFiles } from "./own-files.ts";
 

@@ -2,17 +2,7 @@ import type { CourseReader, Loaded } from "@lightcone/lessons/load";
 import { LibraryError } from "../execute/run-in-thread.ts";
 import { formatProblem } from "../course/problem.ts";
 import { type ModuleFiles, moduleFilesOf } from "./module-files.ts";
-
-/** The code of a `Script` of the runtime, and the scripts and the modules of Lightcone that it imports. */
-export type ModuleScript = { readonly code: string; readonly needs: readonly string[] };
-
-/** A course's own modules, ready to run. */
-export type CourseModules = {
-  /** The modules and the code that they share, by name. */
-  readonly scripts: ReadonlyMap<string, ModuleScript>;
-  /** The paths of the third-party files in the scripts. */
-  readonly packageFiles: readonly string[];
-};
+import type { CourseModules } from "./with-modules.ts";
 
 const bundled = new WeakMap<CourseReader, Promise<Loaded<CourseModules>>>();
 

@@ -1,6 +1,16 @@
 import { mayImport } from "@lightcone/notebook/module-names";
 import type { RunRequest } from "@lightcone/runtime";
-import type { CourseModules, ModuleScript } from "./course-modules.ts";
+
+/** The code of a `Script` of the runtime, and the scripts and the modules of Lightcone that it imports. */
+export type ModuleScript = { readonly code: string; readonly needs: readonly string[] };
+
+/** A course's own modules, ready to run. */
+export type CourseModules = {
+  /** The modules and the code that they share, by name. */
+  readonly scripts: ReadonlyMap<string, ModuleScript>;
+  /** The paths of the third-party files in the scripts. */
+  readonly packageFiles: readonly string[];
+};
 
 /** A request with the scripts that its cells need. They are part of it, so a result is remembered only for the same scripts. */
 export type FullRequest = RunRequest & { readonly scripts?: Readonly<Record<string, ModuleScript>> };
