@@ -1,8 +1,8 @@
 /** Code that depends on a mistake is neither checked nor run, because its own messages would only repeat that mistake. */
 import type { LessonExercise, LessonIR } from "@lightcone/lessons";
 import { type Notebook, parseCell } from "@lightcone/notebook";
-import { mayImport } from "@lightcone/notebook/module-names";
 import { variantsOf } from "../exercises/answer-problem.ts";
+import { importsAny } from "../modules/with-modules.ts";
 
 export type BlockedCode = ReturnType<typeof trackBlockedCode>;
 
@@ -58,6 +58,3 @@ export const sourcesOf = (exercise: LessonExercise) => [
   exercise.test,
   ...(exercise.finalTest ? [exercise.finalTest] : []),
 ];
-
-export const importsAny = (source: string, modules: readonly string[] = []): boolean =>
-  modules.some((name) => mayImport(source, name));

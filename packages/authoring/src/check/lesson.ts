@@ -19,7 +19,7 @@ import { foldByCause, type Problem } from "../course/problem.ts";
 import { checksumProblems, libraryHashOf, writeChecksum } from "../publish/checksum.ts";
 import { brokenRecordings, thrownAsDeclared, writeRecordings } from "../recording.ts";
 import { lessonProblems } from "../references/lesson-problems.ts";
-import { importsAny } from "./blocked-code.ts";
+import { importsAny } from "../modules/with-modules.ts";
 
 /** The outputs of a lesson's cells, or the problems that were found. */
 export type Outcome =

@@ -5,7 +5,7 @@ import { foldByCause, type Problem } from "../course/problem.ts";
 import { labTypeProblems } from "./lab-types.ts";
 import { recordScenes, sceneProblems } from "./stage-scenes.ts";
 import { runTrials, sampleOf, trialsOf } from "./verify-lab.ts";
-import { importsAny } from "../check/blocked-code.ts";
+import { importsAny } from "../modules/with-modules.ts";
 
 type Context = GradingContext & {
   readonly quick: boolean;

@@ -29,3 +29,6 @@ export function withModules(request: RunRequest, modules: CourseModules | undefi
 export const mayUse = ({ chain, scripts = {} }: FullRequest, module: string): boolean =>
   chain.some(({ source }) => mayImport(source, module)) ||
   Object.values(scripts).some(({ needs }) => needs.includes(module));
+
+export const importsAny = (source: string, modules: readonly string[] = []): boolean =>
+  modules.some((name) => mayImport(source, name));
