@@ -20,7 +20,7 @@ export const printMatrix = async (command: MatrixCommand, { course, print }: Com
   (await import("./matrix/matrix-command.ts")).printMatrix(command, course, print);
 
 export const checkReceipt = async ({ path }: ReceiptCommand, context: CommandContext) =>
-  (await import("./exercises/receipt.ts")).checkReceipt(path, context);
+  (await import("./grade/receipts/receipt.ts")).checkReceipt(path, context);
 
 export const grade = async (command: GradeCommand, context: CommandContext) =>
   (await import("./grade/grade.ts")).grade(command, context);
@@ -39,7 +39,7 @@ export async function courseTitlesIn(
   command: "receipt" | "grade",
   path: string,
 ): Promise<(string | undefined)[]> {
-  const { readReceipt } = await import("./exercises/read-receipt.ts");
+  const { readReceipt } = await import("./grade/receipts/read-receipt.ts");
   const { readHandedIn } = await import("./grade/submissions/handed-in.ts");
   const files =
     command === "receipt" ? [{ receipt: await readReceipt(path) }] : await readHandedIn(path).catch(() => []);

@@ -39,7 +39,7 @@ export async function buildLibrary() {
 const replaced = new Map(
   [
     ["packages/site-builder/src/folders.ts", "site-folders.ts"],
-    ["packages/authoring/src/folders.ts", "cli-folders.ts"],
+    ["packages/authoring/src/course/folders.ts", "cli-folders.ts"],
     ["packages/cli/src/folders.ts", "cli-folders.ts"],
   ].map(([path = "", name = ""]) => [join(root, path), join(root, "packages/release/src/installed", name)]),
 );

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { built } from "../../test/built.ts";
 import { courseWith, type Files } from "../../test/course-with.ts";
 import { drillSource } from "../../test/drill-course.ts";
-import { courseCache } from "../cache/course-cache.ts";
+import { courseCache } from "../course/course-cache.ts";
 
 const cell = (id: string, code: string) => `\`\`\`ts cell id=${id}\n${code}\n\`\`\``;
 const lesson = (...blocks: string[]) =>

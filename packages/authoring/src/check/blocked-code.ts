@@ -2,7 +2,7 @@
 import type { LessonExercise, LessonIR } from "@lightcone/lessons";
 import { type Notebook, parseCell } from "@lightcone/notebook";
 import { variantsOf } from "../exercises/answer-problem.ts";
-import { importsAny } from "../modules/with-modules.ts";
+import { importsAny } from "../execute/with-modules.ts";
 
 export type BlockedCode = ReturnType<typeof trackBlockedCode>;
 

@@ -7,7 +7,7 @@ import { loadWhole, openCourse, type ParseMemory } from "@lightcone/lessons/load
 import { deep } from "@lightcone/config/covered";
 import fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
-import { course as builtIn } from "../folders.ts";
+import { course as builtIn } from "../course/folders.ts";
 import { formatProblem } from "../course/problem.ts";
 
 const table = readFileSync(join(builtIn, "course.json"), "utf8");

@@ -1,25 +1,25 @@
 import { isError, isIncluded, type CourseLesson, type LessonIR } from "@lightcone/lessons";
 import { isStandIn, readablePart, readingProblems } from "@lightcone/lessons/load";
 import type { CellResult } from "@lightcone/runtime";
-import { isOwnCourse } from "../compare/own-course.ts";
+import { isOwnCourse } from "../course/own-course.ts";
 import { isCheckedByRelease } from "../course/course-files.ts";
-import { driftOf } from "../drift.ts";
-import { drillDrift, writeDrills } from "../drills/drill-recording.ts";
+import { driftOf } from "../recordings/drift.ts";
+import { drillDrift, writeDrills } from "../recordings/drill-recording.ts";
 import { drawingProblems } from "./drawing-problems.ts";
 import { textProblems } from "./text-problems.ts";
-import { choiceDrift, writeChoices } from "./recorded-choices.ts";
+import { choiceDrift, writeChoices } from "../recordings/recorded-choices.ts";
 import { runLesson, type LessonRun, type Outputs } from "./run-lesson.ts";
 import type { CheckContext, OpenContext } from "../cells/context.ts";
-import { judgedDrift, readJudged, writeJudged } from "../exercises/exercise-recording.ts";
+import { judgedDrift, readJudged, writeJudged } from "../recordings/exercise-recording.ts";
 import type { MutatedExercise } from "../exercises/surviving-mutants.ts";
 import { checkGames } from "../games/check-games.ts";
 import { answersOf, checkRepairs } from "../games/check-repairs.ts";
 import { openCourseAt } from "../course/load.ts";
 import { foldByCause, type Problem } from "../course/problem.ts";
 import { checksumProblems, libraryHashOf, writeChecksum } from "../publish/checksum.ts";
-import { brokenRecordings, thrownAsDeclared, writeRecordings } from "../recording.ts";
+import { brokenRecordings, thrownAsDeclared, writeRecordings } from "../recordings/recording.ts";
 import { lessonProblems } from "../references/lesson-problems.ts";
-import { importsAny } from "../modules/with-modules.ts";
+import { importsAny } from "../execute/with-modules.ts";
 
 /** The outputs of a lesson's cells, or the problems that were found. */
 export type Outcome =

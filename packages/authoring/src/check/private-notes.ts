@@ -2,7 +2,7 @@
 import { isIncluded, type CourseLesson, type LessonIR } from "@lightcone/lessons";
 import { openCourse, readablePart, readingProblems, type CourseReader } from "@lightcone/lessons/load";
 import { formatProblem, type Problem } from "../course/problem.ts";
-import { course as builtIn } from "../folders.ts";
+import { course as builtIn } from "../course/folders.ts";
 
 /** The notes are in the lesson, or in a shared part that it imports. */
 const mayHaveNotes = /data-slide|\.mdx?["']/;

@@ -21,8 +21,8 @@ import {
   cellTypeProblems,
   libraryProblem,
   dependencyProblems,
-} from "./cell-problems.ts";
-import { choiceFailures, runChoices, type ChoiceResult } from "./recorded-choices.ts";
+} from "../cells/cell-problems.ts";
+import { choiceFailures, runChoices, type ChoiceResult } from "../recordings/recorded-choices.ts";
 import { foldByCause, type Problem } from "../course/problem.ts";
 import { type BlockedCode, sourcesOf, trackBlockedCode } from "./blocked-code.ts";
 import { type OpenContext, executeOptions } from "../cells/context.ts";

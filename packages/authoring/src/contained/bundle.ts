@@ -5,7 +5,7 @@ import type { Library } from "@lightcone/runtime";
 import { build, type BuildOptions } from "esbuild";
 import { builtFile } from "../built/built.ts";
 import { LibraryError } from "../execute/run-in-thread.ts";
-import { mayUse, type FullRequest } from "../modules/with-modules.ts";
+import { mayUse, type FullRequest } from "../execute/with-modules.ts";
 import { realmScript, type Bundle } from "./realm-script.ts";
 
 /** Gives the code for a request, or rejects with a `LibraryError`. Requests with the same imports share their code. */

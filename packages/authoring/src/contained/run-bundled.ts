@@ -3,7 +3,7 @@ import { availableParallelism } from "node:os";
 import { z } from "zod";
 import type { ExecuteOptions } from "../execute/execute.ts";
 import { Stall } from "../execute/patience.ts";
-import type { FullRequest } from "../modules/with-modules.ts";
+import type { FullRequest } from "../execute/with-modules.ts";
 import type { Bundle } from "./realm-script.ts";
 import { startJudgingProcess, type JudgingProcess, type ProcessLimits } from "./judging-process.ts";
 

@@ -1,6 +1,6 @@
 /** Runs the code of students, so that it reaches neither the computer nor other answers. `docs/grading.md` has the limits. */
 import type { ExecuteOptions } from "../execute/execute.ts";
-import { withModules } from "../modules/with-modules.ts";
+import { withModules } from "../execute/with-modules.ts";
 import { openBundles } from "./bundle.ts";
 import { runBundled, type Options, type TestRequest, type TestResult } from "./run-bundled.ts";
 

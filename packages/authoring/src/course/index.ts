@@ -1,6 +1,6 @@
 /** Finds a course, its library and its cache. Reading lessons takes a parser, so that is in the entry point `load`. */
 export { compileModule } from "../built/compile-module.ts";
-export { courseCache } from "../cache/course-cache.ts";
+export { courseCache } from "./course-cache.ts";
 export { openCache, type ResultCache } from "../cache/result-cache.ts";
 export { courseFolder, findCourse, findRoot, libraryFile } from "./course-files.ts";
 export { formatJson } from "./format-json.ts";

@@ -2,7 +2,7 @@ import { relative, sep } from "node:path";
 import { findLesson, textsOf, type Course, type LessonIR, type LessonReading } from "@lightcone/lessons";
 import { openCourse, type CourseReader, type Loaded, type ParseMemory } from "@lightcone/lessons/load";
 import { courseFolder } from "./course-files.ts";
-import { course as builtIn } from "../folders.ts";
+import { course as builtIn } from "./folders.ts";
 import type { ResultCache } from "../cache/result-cache.ts";
 
 export type { Loaded } from "@lightcone/lessons/load";

@@ -14,8 +14,8 @@ import {
   type LessonQuestion,
 } from "@lightcone/lessons";
 import { decodeText, type CourseReader } from "@lightcone/lessons/load";
-import { Refusal } from "../grade/refusal.ts";
-import { loaded } from "../grade/command.ts";
+import { Refusal } from "../command/refusal.ts";
+import { loaded } from "../command/command.ts";
 import { seedNameOf } from "./seed-name.ts";
 
 export type Entry = {

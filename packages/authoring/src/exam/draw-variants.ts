@@ -5,7 +5,7 @@ import type { CommandContext } from "../command/arguments.ts";
 import { surveyProblems } from "../drills/check-drills.ts";
 import { drillVariant } from "../drills/run-drill.ts";
 import type { Runner } from "../execute/execute.ts";
-import { Refusal } from "../grade/refusal.ts";
+import { Refusal } from "../command/refusal.ts";
 import type { Entry } from "./catalog.ts";
 
 type DrillEntry = Extract<Entry, { kind: "drill" }>;

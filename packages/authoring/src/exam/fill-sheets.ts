@@ -3,7 +3,7 @@ import { createHmac } from "node:crypto";
 import { lastPracticeSeed } from "@lightcone/diagrams/drill";
 import type { CourseReader } from "@lightcone/lessons/load";
 import type { ExamCommand } from "../command/arguments.ts";
-import { Refusal } from "../grade/refusal.ts";
+import { Refusal } from "../command/refusal.ts";
 import type { Printed } from "./answer-space.ts";
 import type { Entry } from "./catalog.ts";
 import { mayBeReleased } from "./codes.ts";
@@ -11,7 +11,7 @@ import { drawOrder } from "./draw-orders.ts";
 import type { Draws } from "./draw-variants.ts";
 import { printDrill } from "./print-drill.ts";
 import { printProblem, printQuiz } from "./print-texts.ts";
-import { loaded } from "../grade/command.ts";
+import { loaded } from "../command/command.ts";
 import { type Wording, wordingOf } from "./wording.ts";
 
 type Sources = { readonly secret: string; readonly draws: Draws; readonly reader: CourseReader };

@@ -6,9 +6,9 @@ import { listed } from "@lightcone/base";
 import { textsOf } from "@lightcone/lessons";
 import { decodeText, examSeedFile, type CourseReader } from "@lightcone/lessons/load";
 import type { CommandContext, ExamCommand } from "../command/arguments.ts";
-import { Refusal } from "../grade/refusal.ts";
-import { loaded } from "../grade/command.ts";
-import { modulesFolder } from "../modules/module-files.ts";
+import { Refusal } from "../command/refusal.ts";
+import { loaded } from "../command/command.ts";
+import { modulesFolder } from "../course/module-files.ts";
 import { identityOf, randomSeed } from "./codes.ts";
 
 const isPage = (name: string) => /^(?:key|sheet-[A-Z])\.html$/.test(name);

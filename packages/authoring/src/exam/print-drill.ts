@@ -7,7 +7,7 @@ import {
   keyIn,
 } from "@lightcone/diagrams/drill";
 import { readLabel } from "@lightcone/lessons/labels";
-import { Refusal } from "../grade/refusal.ts";
+import { Refusal } from "../command/refusal.ts";
 import { blankHtml, markedHtml, optionsHtml, type Printed } from "./answer-space.ts";
 import { pictureHtml } from "./pictures.ts";
 import type { Wording } from "./wording.ts";

@@ -10,7 +10,7 @@ import {
   type WorkerPool,
 } from "@lightcone/runtime";
 import type { ResultCache } from "../cache/result-cache.ts";
-import { withModules, type CourseModules } from "../modules/with-modules.ts";
+import { withModules, type CourseModules } from "./with-modules.ts";
 import { openPatience, Stall } from "./patience.ts";
 import { startPool, type Pool } from "./pool.ts";
 import { LibraryError, startThread, type Listener, type Thread } from "./run-in-thread.ts";

@@ -1,6 +1,6 @@
 import { runInThisContext } from "node:vm";
 import type { Library, Script } from "@lightcone/runtime";
-import { mayUse, type FullRequest } from "../modules/with-modules.ts";
+import { mayUse, type FullRequest } from "./with-modules.ts";
 
 /** The modules of the library whose names occur in a request. A thread loads only these, so that it starts quickly. */
 export const entryPointsFor = ({ names = [] }: Library, request: FullRequest): readonly string[] => [

@@ -1,5 +1,5 @@
 import type { Answer, Attempt, LongLoop, Part, Round } from "@lightcone/runtime";
-import type { FullRequest } from "../modules/with-modules.ts";
+import type { FullRequest } from "./with-modules.ts";
 
 /** A chain to run in a thread. `answers` are the results of divided work, and the run ends at the first work without one. */
 export type ToThread = {

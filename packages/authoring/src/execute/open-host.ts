@@ -1,5 +1,5 @@
 import { openWarmRealm, type Host, type Library, type WarmRealm } from "@lightcone/runtime";
-import type { FullRequest } from "../modules/with-modules.ts";
+import type { FullRequest } from "./with-modules.ts";
 import { entryPointsFor, withScripts } from "./load-entry-points.ts";
 
 /**

@@ -2,7 +2,7 @@ import { pathToFileURL } from "node:url";
 import type { MessagePort } from "node:worker_threads";
 import { reachWork, type Answer, type Library } from "@lightcone/runtime";
 import { summaryToJson, type Summary } from "@lightcone/simulation";
-import type { FullRequest } from "../modules/with-modules.ts";
+import type { FullRequest } from "./with-modules.ts";
 import type { FromHelper, ToHelper } from "./messages.ts";
 import { loadLazyGlobals } from "./lazy-globals.ts";
 import { loadEntryPoints } from "./load-entry-points.ts";

@@ -12,7 +12,7 @@ import { judgeRequest, judgingNotebook } from "./judge-request.ts";
 import { judgmentIn } from "./judgment.ts";
 import { missingNameWarnings } from "./missing-names.ts";
 import { untestedProblem } from "./untested-problem.ts";
-import { errorOrigin, failureAtOrigin, unknownName } from "../check/cell-problems.ts";
+import { errorOrigin, failureAtOrigin, unknownName } from "../cells/cell-problems.ts";
 
 /** The verdicts on the author's answers to an exercise. */
 export type JudgedExercise = {

@@ -1,7 +1,7 @@
 import { plural } from "@lightcone/base";
 import type { Judgment } from "@lightcone/checkers/judge";
 import type { CourseReader } from "@lightcone/lessons/load";
-import { isOwnCourse } from "../compare/own-course.ts";
+import { isOwnCourse } from "../course/own-course.ts";
 import type { Problem } from "../course/problem.ts";
 
 /**

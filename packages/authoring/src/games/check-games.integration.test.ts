@@ -6,7 +6,7 @@ import { checkLesson, recordLesson } from "../check/lesson.ts";
 import { openCourseAt } from "../course/load.ts";
 import { formatProblem } from "../course/problem.ts";
 import type { Runner } from "../execute/execute.ts";
-import { course as ownCourse } from "../folders.ts";
+import { course as ownCourse } from "../course/folders.ts";
 import { checkGames } from "./check-games.ts";
 
 const sound = `---

@@ -2,14 +2,14 @@
 import type { LessonIR } from "@lightcone/lessons";
 import { inputId, notebook } from "@lightcone/notebook";
 import type { CellResult } from "@lightcone/runtime";
-import { failedOptionsIn } from "../check/cell-problems.ts";
+import { failedOptionsIn } from "../cells/cell-problems.ts";
 import { cellRequests } from "../cells/cell-requests.ts";
 import { executeOptions, type OpenContext } from "../cells/context.ts";
-import { isOwnCourse } from "../compare/own-course.ts";
+import { isOwnCourse } from "../course/own-course.ts";
 import type { Problem } from "../course/problem.ts";
 import { piecesOf } from "../exercises/judge-request.ts";
 import { endingLines } from "./ending-lines.ts";
-import { type Finding, placed } from "./finding.ts";
+import { type Finding, placed } from "../cells/finding.ts";
 import { gamesIn } from "./game.ts";
 import { lessonNameFindings } from "./names.ts";
 import { playGame } from "./play-game.ts";

@@ -1,5 +1,5 @@
 import { counted, groupBy } from "@lightcone/base";
-import { playText } from "./finding.ts";
+import { playText } from "../cells/finding.ts";
 import type { Game, Trial } from "./game.ts";
 
 /** The output of `check --endings` for one game: each last caption, and under it each final state with its shortest play. */

@@ -5,8 +5,8 @@ import type { Setting } from "@lightcone/notebook/input-values";
 import type { CellResult, RunRequest } from "@lightcone/runtime";
 import type { Execution } from "@lightcone/simulation";
 import type { StoredGoal, StoredMove } from "@lightcone/simulation/parts";
-import { drawnRuns } from "../check/lost-captions.ts";
-import { withInputs } from "../check/recorded-choices.ts";
+import { drawnRuns } from "../cells/lost-captions.ts";
+import { withInputs } from "../recordings/recorded-choices.ts";
 import { execute, type ExecuteOptions } from "../execute/execute.ts";
 
 /** A picture with a goal or with buttons. It may have several runs side by side. */

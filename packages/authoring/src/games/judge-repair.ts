@@ -2,7 +2,7 @@
 import { doubtAbout, type Finding, searchGame, type StoredGoal } from "@lightcone/diagrams/game";
 import { settingAfter, settingsOf } from "@lightcone/notebook/input-values";
 import type { ExecuteOptions } from "../execute/execute.ts";
-import { playText } from "./finding.ts";
+import { playText } from "../cells/finding.ts";
 import { ask, type Game } from "./game.ts";
 
 /** A "refuted" repair has lost, or has failed its duty. A "doubted" one has survived without earning the mark. */

@@ -2,7 +2,7 @@
 import { counted, listed } from "@lightcone/base";
 import { didYouMean, type LessonInput, type LessonIR } from "@lightcone/lessons";
 import type { InputValue } from "@lightcone/notebook";
-import type { Finding } from "./finding.ts";
+import type { Finding } from "../cells/finding.ts";
 import type { Game, Trial } from "./game.ts";
 
 /** The names of one kind. */

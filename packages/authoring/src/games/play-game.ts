@@ -4,7 +4,7 @@ import type { AttackQuestion } from "@lightcone/diagrams/game";
 import type { Attack, Review, ReviewQuestion } from "@lightcone/diagrams/opponent";
 import { type Setting, settingsOf } from "@lightcone/notebook/input-values";
 import type { ExecuteOptions } from "../execute/execute.ts";
-import { type Finding, playText } from "./finding.ts";
+import { type Finding, playText } from "../cells/finding.ts";
 import { ask, type Game, type Trial } from "./game.ts";
 import { buttonFindings, faultFindings } from "./names.ts";
 

@@ -5,8 +5,8 @@ import { piecesOf } from "@lightcone/lessons";
 import { notebook } from "@lightcone/notebook";
 import { expect, test } from "vitest";
 import { loadLesson, openCourseAt } from "../course/load.ts";
-import { course } from "../folders.ts";
-import { readOutput } from "../recording.ts";
+import { course } from "../course/folders.ts";
+import { readOutput } from "../recordings/recording.ts";
 import { gamesIn } from "./game.ts";
 
 /** A round awards the mark itself if it has a stored solution. The others have a proof or an exercise. */

@@ -2,7 +2,7 @@ import { feedbackMessages, translator } from "@lightcone/base";
 import type { CommandContext, GradeCommand } from "../command/arguments.ts";
 import { openCourseAt } from "../course/load.ts";
 import { attentionList } from "./attention.ts";
-import { refuse, loaded } from "./command.ts";
+import { refuse, loaded } from "../command/command.ts";
 import { commentLines } from "./comment-lines.ts";
 import { applyCorrections } from "./corrections/apply.ts";
 import { readCorrections } from "./corrections/read.ts";

@@ -8,7 +8,7 @@ import { correctionsPath } from "./corrections/read.ts";
 import { readGradebook, type Gradebook } from "./gradebook/gradebook.ts";
 import { isCode } from "./judge-class.ts";
 import { findOrigin } from "./outputs.ts";
-import { Refusal } from "./refusal.ts";
+import { Refusal } from "../command/refusal.ts";
 import { findAssignment } from "./subjects.ts";
 import { assignmentOf, isReceipt, readHandedIn, type HandedIn } from "./submissions/handed-in.ts";
 

@@ -11,7 +11,7 @@ import { libraryFile } from "../course/course-files.ts";
 import { findExercise } from "../exercises/find-exercise.ts";
 import { findLab } from "../labs/find-lab.ts";
 import { modulesOf } from "../modules/course-modules.ts";
-import { type GradingContext, loaded } from "./command.ts";
+import { type GradingContext, loaded } from "../command/command.ts";
 import {
   countTests,
   isDrillOf,
@@ -22,7 +22,7 @@ import {
   type Run,
   type Subject,
 } from "./judge-answers.ts";
-import { Refusal } from "./refusal.ts";
+import { Refusal } from "../command/refusal.ts";
 import type { GivenDrill } from "./submissions/handed-in.ts";
 
 /** Runs tests with the library and the modules of a course. */

@@ -3,8 +3,8 @@ import { hashOf, labAnswer, labSlug, passedStages, solvedVariants } from "@light
 import type { TestResult } from "../contained/run-bundled.ts";
 import { complaintsOf } from "../exercises/judgment.ts";
 import { packageVersions } from "../exercises/package-versions.ts";
-import { changesSince, type Changes } from "../exercises/receipt-changes.ts";
-import { finalVerdict, verdictOn, type ReceiptVerdict } from "../exercises/receipt-verdict.ts";
+import { changesSince, type Changes } from "./receipts/receipt-changes.ts";
+import { finalVerdict, verdictOn, type ReceiptVerdict } from "./receipts/receipt-verdict.ts";
 import { doubtLines, drillSummary } from "./drills/words.ts";
 import { nameOf, passes, planOf, type GradedTask, type Judged, type Subject } from "./judge-answers.ts";
 

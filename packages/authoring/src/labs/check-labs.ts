@@ -1,11 +1,11 @@
 import { isIncluded, isError, type Course, type Lab } from "@lightcone/lessons";
 import { isCheckedByRelease } from "../course/course-files.ts";
-import type { GradingContext } from "../grade/command.ts";
+import type { GradingContext } from "../command/command.ts";
 import { foldByCause, type Problem } from "../course/problem.ts";
 import { labTypeProblems } from "./lab-types.ts";
 import { recordScenes, sceneProblems } from "./stage-scenes.ts";
 import { runTrials, sampleOf, trialsOf } from "./verify-lab.ts";
-import { importsAny } from "../modules/with-modules.ts";
+import { importsAny } from "../execute/with-modules.ts";
 
 type Context = GradingContext & {
   readonly quick: boolean;

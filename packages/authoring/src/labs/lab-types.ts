@@ -4,10 +4,10 @@ import { missingAnnotations, untypedProtocols } from "@lightcone/lessons/lenient
 import { declareWebNames } from "@lightcone/notebook";
 import { labAnswer, suppliedFiles } from "@lightcone/notebook/exercises";
 import { impliedImports } from "@lightcone/notebook/implied-imports";
-import { cachedTypes } from "../cache/cached-types.ts";
-import type { GradingContext } from "../grade/command.ts";
+import { cachedTypes } from "../types/cached-types.ts";
+import type { GradingContext } from "../command/command.ts";
 import { loadCompiler } from "../types/load-compiler.ts";
-import { entriesOf } from "../modules/module-files.ts";
+import { entriesOf } from "../course/module-files.ts";
 import type { Problem } from "../course/problem.ts";
 import { problemsOf, provided, type TypeProblem } from "../types/type-check.ts";
 import { openProgram } from "../types/type-program.ts";

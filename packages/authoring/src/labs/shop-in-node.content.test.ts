@@ -7,7 +7,7 @@ import { text } from "node:stream/consumers";
 import { openCourse } from "@lightcone/lessons/load";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { locateCompiled } from "../course/locate.ts";
-import { course as builtIn } from "../folders.ts";
+import { course as builtIn } from "../course/folders.ts";
 import { findLab } from "./find-lab.ts";
 import { openStageJudge } from "./stage-judge.ts";
 

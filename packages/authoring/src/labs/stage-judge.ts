@@ -9,9 +9,9 @@ import { openRealmScripts } from "../contained/bundle.ts";
 import { libraryFile } from "../course/course-files.ts";
 import { Runner } from "../execute/execute.ts";
 import { judgmentIn } from "../exercises/judgment.ts";
-import type { GradingContext } from "../grade/command.ts";
+import type { GradingContext } from "../command/command.ts";
 import { modulesOf } from "../modules/course-modules.ts";
-import { withModules } from "../modules/with-modules.ts";
+import { withModules } from "../execute/with-modules.ts";
 
 /** The result of the new checks of one stage. It has a judgment, or the error that prevented one. */
 export type StageResult = {

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { openCourse } from "@lightcone/lessons/load";
 import { afterAll, expect, test } from "vitest";
 import { locateCompiled } from "../course/locate.ts";
-import { course as builtIn } from "../folders.ts";
+import { course as builtIn } from "../course/folders.ts";
 import { recordScenes, sceneProblems } from "./stage-scenes.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "scenes-"));

@@ -7,7 +7,7 @@ import type { Lab, LabStage } from "@lightcone/lessons";
 import { writeIfChanged } from "../course/files.ts";
 import { formatJson } from "../course/format-json.ts";
 import type { Problem } from "../course/problem.ts";
-import type { GradingContext } from "../grade/command.ts";
+import type { GradingContext } from "../command/command.ts";
 import { openStageJudge } from "./stage-judge.ts";
 
 type Context = Omit<GradingContext, "cache">;

@@ -8,7 +8,7 @@ import type { Outside } from "../contained/answer-realm.ts";
 import { loadLazyGlobals } from "../execute/lazy-globals.ts";
 import type { FromThread, ToThread } from "../execute/messages.ts";
 import { loopListenerOf, throttled } from "../execute/progress.ts";
-import type { FullRequest } from "../modules/with-modules.ts";
+import type { FullRequest } from "../execute/with-modules.ts";
 
 const post = (message: FromThread) => parentPort!.postMessage(message);
 

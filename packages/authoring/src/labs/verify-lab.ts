@@ -3,7 +3,7 @@ import { plural } from "@lightcone/base";
 import { plantedBugs, type Lab, type LabStage } from "@lightcone/lessons";
 import type { SeedChoice } from "@lightcone/notebook/exercises";
 import { untestedProblem } from "../exercises/untested-problem.ts";
-import type { GradingContext } from "../grade/command.ts";
+import type { GradingContext } from "../command/command.ts";
 import { modulesOf } from "../modules/course-modules.ts";
 import type { Problem } from "../course/problem.ts";
 import { openStageJudge, type StageJudge, type StageResult } from "./stage-judge.ts";

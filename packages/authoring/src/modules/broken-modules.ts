@@ -5,7 +5,7 @@ import type { CourseReader } from "@lightcone/lessons/load";
 import { foldByCause, type Problem } from "../course/problem.ts";
 import { checkModules, type ModuleOptions } from "./check-modules.ts";
 import { restrictModules } from "./course-modules.ts";
-import { type ModuleFiles, moduleFilesOf } from "./module-files.ts";
+import { type ModuleFiles, moduleFilesOf } from "../course/module-files.ts";
 
 /** The problems of all modules, and the names of those that cannot be used. Afterward, the reader has only the others. */
 export async function setAsideBrokenModules(course: CourseReader, options: ModuleOptions) {

@@ -3,8 +3,8 @@ import { isBuiltin } from "node:module";
 import { resolve } from "node:path";
 import type { Message } from "esbuild";
 import type { Problem } from "../course/problem.ts";
-import { inBrowser, notImportable, packageOf, type Words } from "./advice.ts";
-import type { ModuleFiles } from "./module-files.ts";
+import { inBrowser, notImportable, packageOf, type Words } from "../types/import-advice.ts";
+import type { ModuleFiles } from "../course/module-files.ts";
 import type { Seen } from "./own-files.ts";
 import { findPackage } from "./packages.ts";
 

@@ -3,10 +3,10 @@ import { basename, resolve } from "node:path";
 import { build, transform, type BuildFailure, type BuildOptions } from "esbuild";
 import type { Loaded } from "@lightcone/lessons/load";
 import { coursePrefix } from "@lightcone/notebook/module-names";
-import { isOurs } from "./advice.ts";
+import { isOurs } from "../types/import-advice.ts";
 import { problemsOfFailure } from "./bundle-problems.ts";
-import type { CourseModules, ModuleScript } from "./with-modules.ts";
-import type { ModuleFiles } from "./module-files.ts";
+import type { CourseModules, ModuleScript } from "../execute/with-modules.ts";
+import type { ModuleFiles } from "../course/module-files.ts";
 import { entryPrefix, ownFiles } from "./own-files.ts";
 
 const language = {

@@ -9,7 +9,7 @@ import type { Locate } from "../course/locate.ts";
 import type { ResultCache } from "../cache/result-cache.ts";
 import { formatProblem, type Problem } from "../course/problem.ts";
 import { loadModules } from "./course-modules.ts";
-import { moduleFilesOf, type ModuleFiles } from "./module-files.ts";
+import { moduleFilesOf, type ModuleFiles } from "../course/module-files.ts";
 import { typesOfModules } from "./module-types.ts";
 import { siteModules, type SiteModules } from "./site-modules.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { built } from "../../test/built.ts";
-import { courseCache } from "../cache/course-cache.ts";
+import { courseCache } from "../course/course-cache.ts";
 import { courseWith, installed } from "../../test/course-with.ts";
 
 const { main } = built;

@@ -1,8 +1,8 @@
 import type { CourseReader, Loaded } from "@lightcone/lessons/load";
 import { LibraryError } from "../execute/run-in-thread.ts";
 import { formatProblem } from "../course/problem.ts";
-import { type ModuleFiles, moduleFilesOf } from "./module-files.ts";
-import type { CourseModules } from "./with-modules.ts";
+import { type ModuleFiles, moduleFilesOf } from "../course/module-files.ts";
+import type { CourseModules } from "../execute/with-modules.ts";
 
 const bundled = new WeakMap<CourseReader, Promise<Loaded<CourseModules>>>();
 

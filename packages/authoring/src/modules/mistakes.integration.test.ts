@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { formatProblem } from "../course/problem.ts";
-import { adviceOnImport } from "./advice.ts";
+import { adviceOnImport } from "../types/import-advice.ts";
 import { loadModules } from "./course-modules.ts";
 import { courseWith, installed } from "../../test/course-with.ts";
-import { moduleFilesOf } from "./module-files.ts";
+import { moduleFilesOf } from "../course/module-files.ts";
 import { typesOfModules } from "./module-types.ts";
 
 const around = {

@@ -8,8 +8,8 @@ import { courseSources, isCourseModule, moduleName, packageTypes } from "@lightc
 import { homesNeededBy, rootModule } from "@lightcone/notebook/root-module";
 import { loadCompiler } from "../types/load-compiler.ts";
 import type { Compiled } from "../types/type-program.ts";
-import { isOurs, isPath } from "./advice.ts";
-import type { ModuleFiles } from "./module-files.ts";
+import { isOurs, isPath } from "../types/import-advice.ts";
+import type { ModuleFiles } from "../course/module-files.ts";
 import { packageAround } from "./packages.ts";
 
 export type ModuleSources = {

@@ -5,8 +5,8 @@ import type { OnResolveArgs, OnResolveResult, Plugin } from "esbuild";
 import { decodeText } from "@lightcone/lessons/load";
 import { isCourseModule, moduleName } from "@lightcone/notebook/module-names";
 import { rootModule, rootSource } from "@lightcone/notebook/root-module";
-import { isOurs, isPath, notImportable, type Words } from "./advice.ts";
-import type { ModuleFiles } from "./module-files.ts";
+import { isOurs, isPath, notImportable, type Words } from "../types/import-advice.ts";
+import type { ModuleFiles } from "../course/module-files.ts";
 
 export const entryPrefix = "entry:";
 

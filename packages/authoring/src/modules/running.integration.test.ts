@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { loadEntryPoints } from "../execute/load-entry-points.ts";
 import { modulesOf } from "./course-modules.ts";
 import { courseWith, installed, type Files } from "../../test/course-with.ts";
-import { withModules } from "./with-modules.ts";
+import { withModules } from "../execute/with-modules.ts";
 
 const standard: Library = {
   doors: (meter) => ({ "@lightcone/simulation": { simulate: (events: number) => meter.spend(events) } }),

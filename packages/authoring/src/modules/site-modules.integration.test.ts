@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { createTypeCheck } from "../types/type-check.ts";
 import { modulesOf } from "./course-modules.ts";
 import { courseWith, installed } from "../../test/course-with.ts";
-import { moduleFilesOf } from "./module-files.ts";
+import { moduleFilesOf } from "../course/module-files.ts";
 import { typesOfModules } from "./module-types.ts";
 import { siteModules } from "./site-modules.ts";
 

@@ -1,6 +1,6 @@
 import { projectNeeds } from "@lightcone/notebook/module-names";
-import { packageOf } from "./advice.ts";
-import type { CourseModules } from "./with-modules.ts";
+import { packageOf } from "../types/import-advice.ts";
+import type { CourseModules } from "../execute/with-modules.ts";
 import type { ModuleSources } from "./module-sources.ts";
 import { noticesOf, requirementOf, type Notice } from "./packages.ts";
 

@@ -6,17 +6,17 @@ import { rm } from "node:fs/promises";
 import { join, posix } from "node:path";
 import { exerciseTest, piecesOf, type LessonIR } from "@lightcone/lessons";
 import { recordingsFolder, type CourseReader } from "@lightcone/lessons/load";
-import { libraryHash } from "../cache/course-cache.ts";
+import { libraryHash } from "../course/course-cache.ts";
 import { sha256 } from "../cache/result-cache.ts";
-import { isOwnCourse } from "../compare/own-course.ts";
+import { isOwnCourse } from "../course/own-course.ts";
 import { libraryFile } from "../course/course-files.ts";
 import { readIfPresent, writeIfChanged } from "../course/files.ts";
 import type { Problem } from "../course/problem.ts";
 import { asidesOf } from "../exercises/judge-exercises.ts";
 import { packageVersions } from "../exercises/package-versions.ts";
 import { modulesOf } from "../modules/course-modules.ts";
-import { withModules } from "../modules/with-modules.ts";
-import { recordedTexts, type RecordedTexts } from "../recording.ts";
+import { withModules } from "../execute/with-modules.ts";
+import { recordedTexts, type RecordedTexts } from "../recordings/recording.ts";
 
 /** A course, and the result of `libraryHashOf` for the library with which its cells run. */
 type Setting = { readonly course: CourseReader; readonly libraryHash: string | null };

@@ -4,16 +4,16 @@ import { isError, piecesOf, type LessonExercise, type LessonIR } from "@lightcon
 import type { CourseReader } from "@lightcone/lessons/load";
 import { notebook } from "@lightcone/notebook";
 import type { CellResult, RunRequest } from "@lightcone/runtime";
-import { resultProblems, dependencyProblems } from "../check/cell-problems.ts";
-import { choiceFailures, contentOf, runChoices } from "../check/recorded-choices.ts";
+import { resultProblems, dependencyProblems } from "../cells/cell-problems.ts";
+import { choiceFailures, contentOf, runChoices } from "../recordings/recorded-choices.ts";
 import { cellRequests } from "../cells/cell-requests.ts";
 import type { Problem } from "../course/problem.ts";
 import { firstVariants } from "../drills/check-drills.ts";
 import { execute, type ExecuteOptions } from "../execute/execute.ts";
-import { readJudged, recordingOf } from "../exercises/exercise-recording.ts";
+import { readJudged, recordingOf } from "../recordings/exercise-recording.ts";
 import { judgeExercises } from "../exercises/judge-exercises.ts";
 import { judgeRequest } from "../exercises/judge-request.ts";
-import { thrownAsDeclared } from "../recording.ts";
+import { thrownAsDeclared } from "../recordings/recording.ts";
 
 export type Computed = {
   /** The recordings by their ids. A cell or an exercise that fails has none. */

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { courseIn } from "../../test/course-in.ts";
 import { openCourseAt } from "../course/load.ts";
 import { locateCompiled } from "../course/locate.ts";
-import { recordedTexts } from "../recording.ts";
+import { recordedTexts } from "../recordings/recording.ts";
 import { checksumProblems } from "./checksum.ts";
 import { recordingsForSite } from "./site-recordings.ts";
 

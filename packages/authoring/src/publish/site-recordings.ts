@@ -2,13 +2,13 @@
 import { join } from "node:path";
 import type { LessonIR } from "@lightcone/lessons";
 import { hiddenSolutionWarnings, openCourse, type CourseReader } from "@lightcone/lessons/load";
-import { libraryProblem } from "../check/cell-problems.ts";
+import { libraryProblem } from "../cells/cell-problems.ts";
 import type { CommandContext } from "../command/arguments.ts";
 import { isCheckedByRelease, libraryFile } from "../course/course-files.ts";
 import { formatProblem } from "../course/problem.ts";
 import type { Runner } from "../execute/execute.ts";
 import { LibraryError } from "../execute/run-in-thread.ts";
-import { course as builtIn } from "../folders.ts";
+import { course as builtIn } from "../course/folders.ts";
 import { modulesOf } from "../modules/course-modules.ts";
 import {
   brokenRecordings,
@@ -16,7 +16,7 @@ import {
   recordedTexts,
   recordingFile,
   type RecordedTexts,
-} from "../recording.ts";
+} from "../recordings/recording.ts";
 import { libraryHashOf, matchesChecksum } from "./checksum.ts";
 import { computeRecordings, type Computed } from "./compute-recordings.ts";
 

@@ -4,7 +4,7 @@ import { didYouMean, targetKey, type LessonIR } from "@lightcone/lessons";
 import type { References } from "@lightcone/lessons/load";
 import { removedGuides } from "@lightcone/lessons/moved-guides";
 import { builtFile } from "../built/built.ts";
-import { guides } from "../folders.ts";
+import { guides } from "../course/folders.ts";
 import type { Problem } from "../course/problem.ts";
 
 const advice = {

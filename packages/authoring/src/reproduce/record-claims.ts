@@ -9,12 +9,12 @@ import {
 import { isDeepStrictEqual } from "node:util";
 import { readClaims, type RecordedClaim } from "@lightcone/lessons";
 import type { CourseReader } from "@lightcone/lessons/load";
-import { isOwnCourse } from "../compare/own-course.ts";
+import { isOwnCourse } from "../course/own-course.ts";
 import { formatJson } from "../course/format-json.ts";
 import { readIfPresent, writeIfChanged } from "../course/files.ts";
 import { openCourseAt } from "../course/load.ts";
 import { locateCompiled, type Locate } from "../course/locate.ts";
-import { diffLines, showDiff } from "../check/line-diff.ts";
+import { diffLines, showDiff } from "../recordings/line-diff.ts";
 import type { ResultCache } from "../cache/result-cache.ts";
 import type { Problem } from "../course/problem.ts";
 import { chosen } from "./choose.ts";

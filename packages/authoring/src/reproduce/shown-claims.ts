@@ -1,5 +1,5 @@
 import { textsOf } from "@lightcone/lessons";
-import { course as builtIn } from "../folders.ts";
+import { course as builtIn } from "../course/folders.ts";
 import { openCourseAt } from "../course/load.ts";
 import type { Locate } from "../course/locate.ts";
 import { loadClaims, type Claims } from "./load-claims.ts";

@@ -1,5 +1,5 @@
 /** Advice for code that uses something that cells do not have. */
-import { adviceOnImport } from "../modules/advice.ts";
+import { adviceOnImport } from "./import-advice.ts";
 import type { TypeProblem } from "./type-check.ts";
 
 /** A message of the compiler without its advice to install types, which changes nothing for a cell. */

@@ -9,8 +9,8 @@ import { adviceFor } from "./type-advice.ts";
 import { followPrograms, type SemanticErrors } from "./changed-types.ts";
 import { loadCompiler } from "./load-compiler.ts";
 import type { ResultCache } from "../cache/result-cache.ts";
-import { cachedTypes } from "../cache/cached-types.ts";
-import { entriesOf } from "../modules/module-files.ts";
+import { cachedTypes } from "./cached-types.ts";
+import { entriesOf } from "../course/module-files.ts";
 import { openProgram, rootPath } from "./type-program.ts";
 
 /** An error of TypeScript in a cell; line and column count from 1 in the cell's source. */

@@ -8,7 +8,7 @@ import type { OpenContext } from "../../src/cells/context.ts";
 import { openCourseAt } from "../../src/course/load.ts";
 import { formatProblem, type Problem } from "../../src/course/problem.ts";
 import type { Runner } from "../../src/execute/execute.ts";
-import { course } from "../../src/folders.ts";
+import { course } from "../../src/course/folders.ts";
 import { createTypeCheck, type TypeCheck } from "../../src/types/type-check.ts";
 
 /** `record` and `check` return the problems of a guide, including its warnings. */

@@ -1,8 +1,8 @@
 /** `npm run manual [-- SLUG ...]` records the outputs of these guides, or of all, and then checks them. */
 import { basename } from "node:path";
 import { builtFile } from "../../src/built/built.ts";
-import { courseCache } from "../../src/cache/course-cache.ts";
-import { course, guides as folder } from "../../src/folders.ts";
+import { courseCache } from "../../src/course/course-cache.ts";
+import { course, guides as folder } from "../../src/course/folders.ts";
 import { openGuides } from "./guides.ts";
 
 const build = builtFile("library"); // its path has the hash of the sources

@@ -8,10 +8,10 @@ import { beforeAll, describe, expect, test } from "vitest";
 import { executeOptions } from "../../src/cells/context.ts";
 import { openCourseAt } from "../../src/course/load.ts";
 import { idOf, readAccepted } from "../../src/exercises/accepted-mutants.ts";
-import { readJudged } from "../../src/exercises/exercise-recording.ts";
+import { readJudged } from "../../src/recordings/exercise-recording.ts";
 import { mutantsOf } from "../../src/exercises/mutate.ts";
 import { formatMutants, judgeMutants } from "../../src/exercises/surviving-mutants.ts";
-import { course as folder } from "../../src/folders.ts";
+import { course as folder } from "../../src/course/folders.ts";
 import { releasedLessons, valueOf } from "./history.ts";
 
 const course = openCourseAt(folder);

@@ -12,7 +12,7 @@ import { cutCellsOf } from "@lightcone/lessons/successors";
 import { parseCell } from "@lightcone/notebook";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { loadLesson, openCourseAt } from "../../src/course/load.ts";
-import { course as folder } from "../../src/folders.ts";
+import { course as folder } from "../../src/course/folders.ts";
 import { releasedLessons, valueOf } from "./history.ts";
 import sample from "./introduction-adc264d5.json" with { type: "json" };
 import { editsOf, openRunner, type SavedEdit } from "./saved-edits.ts";

@@ -12,7 +12,7 @@ import { loadWhole } from "@lightcone/lessons/load";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { openCourseAt } from "../../src/course/load.ts";
 import { findEntry } from "../../src/exam/catalog.ts";
-import { course as folder } from "../../src/folders.ts";
+import { course as folder } from "../../src/course/folders.ts";
 import { courseIn } from "../course-in.ts";
 import { valueOf } from "./history.ts";
 

@@ -3,14 +3,14 @@ import { join } from "node:path";
 import { exerciseTest, piecesOf, type LessonIR } from "@lightcone/lessons";
 import { answerRequest, notebook } from "@lightcone/notebook";
 import type { CellResult, RunRequest } from "@lightcone/runtime";
-import { resultProblems } from "../../src/check/cell-problems.ts";
-import { lostCaptions } from "../../src/check/lost-captions.ts";
+import { resultProblems } from "../../src/cells/cell-problems.ts";
+import { lostCaptions } from "../../src/cells/lost-captions.ts";
 import { libraryFile } from "../../src/course/course-files.ts";
 import { locateCompiled } from "../../src/course/locate.ts";
 import { execute, type Runner } from "../../src/execute/execute.ts";
 import { judgeRequest } from "../../src/exercises/judge-request.ts";
 import { complaintsOf, judgmentIn } from "../../src/exercises/judgment.ts";
-import { course } from "../../src/folders.ts";
+import { course } from "../../src/course/folders.ts";
 
 /** The code of a cell, or an answer that passed. */
 export type SavedEdit = {

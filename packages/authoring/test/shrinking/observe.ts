@@ -5,7 +5,7 @@ import type { Finding } from "@lightcone/checkers/judge";
 import { executeChain, type RunRequest } from "@lightcone/runtime";
 import { type Run, runOf } from "@lightcone/simulation";
 import { originOf } from "@lightcone/simulation/parts";
-import { course } from "../../src/folders.ts";
+import { course } from "../../src/course/folders.ts";
 
 const { library } = await import(pathToFileURL(join(course, "library.ts")).href);
 

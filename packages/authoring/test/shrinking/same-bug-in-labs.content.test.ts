@@ -2,7 +2,7 @@
 /** As `same-bug.content.test.ts`, for the labs. Both take minutes, and separate files run side by side. */
 import { stageRequest } from "@lightcone/notebook/labs";
 import { test, vi } from "vitest";
-import { course as folder } from "../../src/folders.ts";
+import { course as folder } from "../../src/course/folders.ts";
 import { trialsOf } from "../../src/labs/verify-lab.ts";
 import { openCourseAt } from "../../src/course/load.ts";
 import { compare } from "./compare.ts";

@@ -3,7 +3,7 @@
 import { beforeAll, expect, test } from "vitest";
 import { variantsOf } from "../../src/exercises/answer-problem.ts";
 import { judgeRequest } from "../../src/exercises/judge-request.ts";
-import { course as folder } from "../../src/folders.ts";
+import { course as folder } from "../../src/course/folders.ts";
 import { openCourseAt } from "../../src/course/load.ts";
 import { compare } from "./compare.ts";
 import { expectSameBugs, named } from "./expect-same-bugs.ts";

@@ -5,7 +5,7 @@ import { listed } from "@lightcone/base";
 import { didYouMean, type Assignment } from "@lightcone/lessons";
 import type { HeaderFinder } from "../gradebook/cells.ts";
 import { readSheet } from "../gradebook/sheet.ts";
-import { Refusal } from "../refusal.ts";
+import { Refusal } from "../../command/refusal.ts";
 
 export type Correction = {
   /** Counted from 1, as a spreadsheet does. */

@@ -1,6 +1,6 @@
 /** Splits a table into cells. The delimiter is the one that reveals the header, so the content of a cell has no say. */
 import { CsvError, parse, type Options } from "csv-parse/sync";
-import { Refusal } from "../refusal.ts";
+import { Refusal } from "../../command/refusal.ts";
 
 /** `end` is the offset of the first byte after the cell. */
 type Cell = { readonly text: string; readonly end: number; readonly isQuoted: boolean };

@@ -1,5 +1,5 @@
 /** The table of a learning platform, with the column to fill. */
-import { Refusal } from "../refusal.ts";
+import { Refusal } from "../../command/refusal.ts";
 import type { Platform } from "../submissions/platforms.ts";
 import type { HeaderFinder } from "./cells.ts";
 import { isNumber, layoutOf, type Layout, type Listed } from "./layouts.ts";

@@ -1,7 +1,7 @@
 /** The cells of a CSV file, and the form in which it was saved. */
 import { isUtf8 } from "node:buffer";
 import { encodingOf } from "@lightcone/lessons/decode-text";
-import { Refusal } from "../refusal.ts";
+import { Refusal } from "../../command/refusal.ts";
 import { findDelimiter, plainText, splitCells, type HeaderFinder } from "./cells.ts";
 
 export type Sheet = {

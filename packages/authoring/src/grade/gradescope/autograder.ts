@@ -14,7 +14,7 @@ import {
 import { sentence } from "../sentence.ts";
 import { readClassFiles } from "../submissions/class-files.ts";
 import { answersIn, contentOf, isReceipt, notReceipt, withOwnUses } from "../submissions/handed-in.ts";
-import { Refusal } from "../refusal.ts";
+import { Refusal } from "../../command/refusal.ts";
 import { runOf, type Plan } from "./plan.ts";
 import { resultsOf } from "./results.ts";
 

@@ -1,7 +1,7 @@
 import type { wholeBundle } from "../../contained/bundle.ts";
 import { realmScript } from "../../contained/realm-script.ts";
 import { runBundled } from "../../contained/run-bundled.ts";
-import { mayUse, withModules, type FullRequest, type ModuleScript } from "../../modules/with-modules.ts";
+import { mayUse, withModules, type FullRequest, type ModuleScript } from "../../execute/with-modules.ts";
 import type { Run, Subject } from "../judge-answers.ts";
 
 /** All that the autograder knows of the course, as JSON. Only the program in the same zip reads it. */

@@ -3,7 +3,7 @@ import { openAsBlob } from "node:fs";
 import { readdir, readFile, stat } from "node:fs/promises";
 import { basename, sep } from "node:path";
 import { BlobReader, ZipReader } from "@zip.js/zip.js/lib/zip-core-native.js";
-import { Refusal } from "../refusal.ts";
+import { Refusal } from "../../command/refusal.ts";
 import { labelsOf } from "./platforms.ts";
 
 /** A file by its path with slashes, in which a zip counts as a folder. Large files, documents and pictures have no bytes. */

@@ -2,7 +2,7 @@
 import { withoutReceiptName } from "@lightcone/base";
 import { encodingOf } from "@lightcone/lessons/decode-text";
 import type { DrillTry, Receipt, AssignmentReceipt, ReceiptAnswer } from "@lightcone/notebook/exercises";
-import { receiptIn } from "../../exercises/read-receipt.ts";
+import { receiptIn } from "../receipts/read-receipt.ts";
 import { mostFileBytes, readClassFiles, type ClassFile } from "./class-files.ts";
 import { ownersOf, type Owner } from "./owners.ts";
 

@@ -1,6 +1,6 @@
 import type { LessonCell, LessonIR } from "@lightcone/lessons";
 import type { Setting } from "@lightcone/notebook/input-values";
-import { inCell } from "../check/in-cell.ts";
+import { inCell } from "./in-cell.ts";
 import type { Problem } from "../course/problem.ts";
 
 /** A problem of a scene. `at` leads to its place in the source: an option, and optionally a quoted name after it. */

@@ -5,11 +5,11 @@ import type { LessonIR } from "@lightcone/lessons";
 import { recordingsFolder, type CourseReader } from "@lightcone/lessons/load";
 import { reasonsIn } from "@lightcone/notebook/exercises";
 import { writeIfChanged } from "../course/files.ts";
-import { formatRecording, readOutput } from "../recording.ts";
-import { diffLines, showDiff } from "../check/line-diff.ts";
+import { formatRecording, readOutput } from "./recording.ts";
+import { diffLines, showDiff } from "./line-diff.ts";
 import type { Problem } from "../course/problem.ts";
-import type { JudgedExercise } from "./judge-exercises.ts";
-import { type TestWordings, wordingsOf } from "./test-wordings.ts";
+import type { JudgedExercise } from "../exercises/judge-exercises.ts";
+import { type TestWordings, wordingsOf } from "../exercises/test-wordings.ts";
 
 const folderOf = (lesson: LessonIR) => posix.join(recordingsFolder(lesson), "exercises");
 const fileOf = (lesson: LessonIR, id: string) => posix.join(folderOf(lesson), `${id}.json`);

@@ -9,10 +9,10 @@ import type { CellResult, RunRequest } from "@lightcone/runtime";
 import { writeIfChanged } from "../course/files.ts";
 import type { Problem } from "../course/problem.ts";
 import { execute } from "../execute/execute.ts";
-import { differenceFrom, formatRecording, readOutput, recordingFile, recordingsIn } from "../recording.ts";
-import { inCell } from "./in-cell.ts";
+import { differenceFrom, formatRecording, readOutput, recordingFile, recordingsIn } from "./recording.ts";
+import { inCell } from "../cells/in-cell.ts";
 import { diffLines, showDiff } from "./line-diff.ts";
-import { errorOrigin } from "./cell-problems.ts";
+import { errorOrigin } from "../cells/cell-problems.ts";
 
 export type ChoiceResult = Combination & { readonly result: CellResult };
 

@@ -1,5 +1,5 @@
-import { readSource, type Compiled } from "../types/type-program.ts";
-import { sha256, type ResultCache } from "./result-cache.ts";
+import { readSource, type Compiled } from "./type-program.ts";
+import { sha256, type ResultCache } from "../cache/result-cache.ts";
 
 type Entry<Value> = {
   readonly value: Value;

@@ -1,9 +1,9 @@
 import type { LessonCell, LessonIR } from "@lightcone/lessons";
 import type { CourseReader } from "@lightcone/lessons/load";
 import type { CellResult } from "@lightcone/runtime";
-import { inCell } from "./check/in-cell.ts";
-import { diffLines, showDiff } from "./check/line-diff.ts";
-import type { Problem } from "./course/problem.ts";
+import { inCell } from "../cells/in-cell.ts";
+import { diffLines, showDiff } from "./line-diff.ts";
+import type { Problem } from "../course/problem.ts";
 import {
   differenceFrom,
   formatRecording,

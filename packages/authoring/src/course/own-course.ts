@@ -1,4 +1,4 @@
-import { course as builtIn } from "../folders.ts";
+import { course as builtIn } from "./folders.ts";
 
 /**
  * Whether this is the course that comes with Lightcone. It is recorded with the very code that checks it, so `check` makes no

@@ -9,14 +9,14 @@ import {
 } from "@lightcone/lessons/load";
 import type { CellResult } from "@lightcone/runtime";
 import { notebook } from "@lightcone/notebook";
-import { compareResults, type Difference, isExactly } from "./compare/compare-results.ts";
-import { isOwnCourse } from "./compare/own-course.ts";
-import { vocabularyOf } from "./compare/wording.ts";
-import { piecesOf } from "./exercises/judge-request.ts";
-import { modulesOf } from "./modules/course-modules.ts";
-import { withModules } from "./modules/with-modules.ts";
-import { formatJson } from "./course/format-json.ts";
-import { readIfPresent, writeIfChanged } from "./course/files.ts";
+import { compareResults, type Difference, isExactly } from "../compare/compare-results.ts";
+import { isOwnCourse } from "../course/own-course.ts";
+import { vocabularyOf } from "../compare/wording.ts";
+import { piecesOf } from "../exercises/judge-request.ts";
+import { modulesOf } from "../modules/course-modules.ts";
+import { withModules } from "../execute/with-modules.ts";
+import { formatJson } from "../course/format-json.ts";
+import { readIfPresent, writeIfChanged } from "../course/files.ts";
 
 const extension = ".json";
 

@@ -1,7 +1,7 @@
 /** What the commands `grade`, `gradescope` and `exam` share. */
 import type { CourseReader, Loaded } from "@lightcone/lessons/load";
 import type { ResultCache } from "../cache/result-cache.ts";
-import type { CommandContext } from "../command/arguments.ts";
+import type { CommandContext } from "./arguments.ts";
 import { LibraryError } from "../execute/run-in-thread.ts";
 import type { Locate } from "../course/locate.ts";
 import { Refusal } from "./refusal.ts";

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { loadLesson, openCourseAt } from "../course/load.ts";
-import { differenceFrom, readOutput } from "../recording.ts";
+import { loadLesson, openCourseAt } from "./load.ts";
+import { differenceFrom, readOutput } from "../recordings/recording.ts";
 
 const root = join(import.meta.dirname, "../../../..");
 

@@ -6,7 +6,7 @@ import { readReceipt } from "./read-receipt.ts";
 
 const released = join(
   import.meta.dirname,
-  "../../test/fixtures/released/receipts/receipt-system-models-vote-once.json",
+  "../../../test/fixtures/released/receipts/receipt-system-models-vote-once.json",
 );
 const first = await readFile(released, "utf8");
 const { fingerprint: _, ...proof } = JSON.parse(first) as Record<string, unknown>;

@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { loadBundler } from "../built/load-bundler.ts";
-import { libraryFile } from "../course/course-files.ts";
-import { openCache, sha256, type ResultCache } from "./result-cache.ts";
+import { libraryFile } from "./course-files.ts";
+import { openCache, sha256, type ResultCache } from "../cache/result-cache.ts";
 
 /**
  * The result cache of a course, in the nearest `node_modules`. `build` is the hash of Lightcone's build. Null if there is no such

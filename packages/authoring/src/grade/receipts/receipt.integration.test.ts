@@ -2,9 +2,9 @@ import { cp, mkdtemp, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { courseIn } from "../../test/course-in.ts";
+import { courseIn } from "../../../test/course-in.ts";
 
-const released = join(import.meta.dirname, "../../test/fixtures/released");
+const released = join(import.meta.dirname, "../../../test/fixtures/released");
 const receiptOf = (exercise: string) => join(released, `receipts/receipt-${exercise}.json`);
 
 let folder: string;

@@ -5,10 +5,10 @@ import { readDrillResult } from "@lightcone/diagrams/drill";
 import type { LessonIR } from "@lightcone/lessons";
 import type { CourseReader } from "@lightcone/lessons/load";
 import type { CellResult } from "@lightcone/runtime";
-import { isOwnCourse } from "../compare/own-course.ts";
+import { isOwnCourse } from "../course/own-course.ts";
 import { writeIfChanged } from "../course/files.ts";
 import type { Problem } from "../course/problem.ts";
-import { formatRecording, readOutput, recordingFile, recordingsIn } from "../recording.ts";
+import { formatRecording, readOutput, recordingFile, recordingsIn } from "./recording.ts";
 
 type Results = ReadonlyMap<string, CellResult>;
 

@@ -1,7 +1,7 @@
 import { hashOf, testId, type Receipt } from "@lightcone/notebook/exercises";
 import { withOldNames } from "@lightcone/notebook/module-names";
 import type { RunRequest } from "@lightcone/runtime";
-import type { FoundExercise } from "./find-exercise.ts";
+import type { FoundExercise } from "../../exercises/find-exercise.ts";
 
 /** The changes since a receipt was made. They are not errors: the current course judges the answer. */
 export type Changes = {

@@ -1,6 +1,6 @@
 import type { Receipt } from "@lightcone/notebook/exercises";
-import type { TestResult } from "../contained/run-bundled.ts";
-import { complaintsOf, failuresIn, type Findings } from "./judgment.ts";
+import type { TestResult } from "../../contained/run-bundled.ts";
+import { complaintsOf, failuresIn, type Findings } from "../../exercises/judgment.ts";
 import type { Changes } from "./receipt-changes.ts";
 
 /** The verdict on the answer in a receipt today. */

@@ -1,10 +1,10 @@
 import { resolve } from "node:path";
-import { LibraryError } from "../execute/run-in-thread.ts";
-import { judgeAnswers } from "../grade/judge-answers.ts";
-import { openRun, subjectFinder } from "../grade/subjects.ts";
-import { verdictsOf } from "../grade/verdicts.ts";
-import { openCourseAt } from "../course/load.ts";
-import type { CommandContext } from "../command/arguments.ts";
+import { LibraryError } from "../../execute/run-in-thread.ts";
+import { judgeAnswers } from "../judge-answers.ts";
+import { openRun, subjectFinder } from "../subjects.ts";
+import { verdictsOf } from "../verdicts.ts";
+import { openCourseAt } from "../../course/load.ts";
+import type { CommandContext } from "../../command/arguments.ts";
 import { readReceipt } from "./read-receipt.ts";
 
 /**
