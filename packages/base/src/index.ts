@@ -7,6 +7,7 @@ export { groupBy } from "./group-by.ts";
 export { groupDigits } from "./group-digits.ts";
 export { labelParts, type LabelPart } from "./label-parts.ts";
 export { listed } from "./listed.ts";
+export { closesFence, findFencedBlocks, mapMarkdown, openingMarker } from "./markdown/fences.ts";
 export { isObject, isRecord } from "./objects.ts";
 export { once } from "./once.ts";
 export { absent, PairTable } from "./pair-table.ts";

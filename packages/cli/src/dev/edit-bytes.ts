@@ -1,5 +1,5 @@
 /** Changes some lines of a file, and keeps all its other bytes: the encoding, the byte order mark and the ending of each line. */
-import { groupBy } from "@lightcone/base";
+import { findFencedBlocks, groupBy } from "@lightcone/base";
 import { encodingOf } from "@lightcone/lessons/load";
 
 /** The last line of a file has no ending, and may be empty. */
@@ -17,14 +17,14 @@ export const withCell = (bytes: Uint8Array, cell: { id: string; line: number }, 
   edited(bytes, (lines) => {
     const start = cell.line - 1;
     const opening = lines[start - 1];
-    const marker = /^(`{3,}|~{3,})\s*ts\s+cell\s/.exec(opening?.text ?? "")?.[1];
-    if (marker === undefined || !opening!.text.includes(cell.id)) return null;
-    const closing = new RegExp(`^[ \\t]*${marker}+[ \\t]*$`);
-    const end = lines.findIndex(({ text }, place) => place >= start && closing.test(text));
-    if (end < 0) return null;
+    const rest = lines.slice(start - 1).map(({ text }) => text);
+    const [block] = findFencedBlocks(rest.join("\n"));
+    if (block?.start !== 0 || block.prefix !== "" || !block.isClosed) return null;
+    if (!/^\s*ts\s+cell\s/.test(block.info) || !block.info.includes(cell.id)) return null;
+    const end = start + block.code.length;
 
     const texts = code === "" ? [] : code.split("\n");
-    const fence = fenceAround(texts, marker);
+    const fence = fenceAround(texts, block.marker);
     const fenced = ({ text, ending }: Line) => ({
       text: text.replace(/`+|~+/, (written) => (written.length < fence.length ? fence : written)),
       ending,

@@ -1,4 +1,5 @@
 /** Decides when the open pages are rendered again. */
+import { mapMarkdown } from "@lightcone/base";
 
 /** The longest time for which the new code of a cell waits for its outputs. */
 const patienceMs = 2000;
@@ -60,5 +61,5 @@ export function openUpdates(render: () => Promise<void>, read: (path: string) =>
   };
 }
 
-/** A wrong guess at the fences only changes the moment of a rendering. */
-const withoutCells = (text: string) => text.replace(/^(```|~~~)ts cell .*(?:\r?\n(?!\1).*)*/gm, "");
+const withoutCells = (text: string) =>
+  mapMarkdown(text, { block: (source, { info }) => (info.startsWith("ts cell ") ? "" : source) });

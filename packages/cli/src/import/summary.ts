@@ -1,6 +1,6 @@
 /** The end of the report, which accounts for every file. */
 import { posix } from "node:path";
-import { counted, groupBy } from "@lightcone/base";
+import { counted, groupBy, mapMarkdown } from "@lightcone/base";
 import type { Notice } from "./report.ts";
 
 export type Outcome = {
@@ -65,8 +65,7 @@ function kindsOf(files: readonly string[]): string {
 export function seemsForeign(texts: readonly string[]): boolean {
   const words = texts.flatMap(
     (text) =>
-      text
-        .replace(/```[^]*?```/g, "")
+      mapMarkdown(text, { dialect: "markdown", block: () => "" })
         .slice(0, 5000)
         .match(/\p{Script=Han}|\p{L}+/gu) ?? [],
   );

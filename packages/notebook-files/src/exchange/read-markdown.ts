@@ -1,4 +1,5 @@
 /** Reads Markdown whose code blocks are cells: plain files, those of Srcbook and Jupytext, and our own export. */
+import { findFencedBlocks } from "@lightcone/base";
 import { isScript, type Report, type Section } from "./draft.ts";
 import { noteIn, type Note } from "./note.ts";
 import { refuseMany, tooLarge } from "./refusal.ts";
@@ -12,19 +13,16 @@ const mostLines = 500_000;
 function* itemsOf(text: string): Generator<Item> {
   const lines = text.split("\n", mostLines + 1);
   if (lines.length > mostLines) throw tooLarge("it has more than 500,000 lines");
-  for (let at = 0; at < lines.length; at += 1) {
-    const [, indent, marker, info = ""] =
-      /^([ \t]*(?:(?:[-*+]|\d+[.)]) +)?)(`{3,}(?!.*`)|~{3,})(.*)/.exec(lines[at]!.slice(0, 500)) ?? [];
-    if (marker === undefined) {
-      yield { text: lines[at]! };
-      continue;
-    }
-    const first = at;
-    const closes = (line: string) => line.trim().startsWith(marker) && /^(?:`+|~+)$/.test(line.trim());
-    for (at += 1; at < lines.length && !closes(lines[at]!);) at += 1;
-    const code = lines.slice(first + 1, at).join("\n");
-    yield { text: lines.slice(first, at + 1).join("\n"), ...(indent === "" && { info, code }) };
+  let from = 0;
+  for (const { start, end, firstLine, lastLine, prefix, info, code } of findFencedBlocks(text)) {
+    for (const line of lines.slice(from, firstLine)) yield { text: line };
+    yield {
+      text: text.slice(start, end),
+      ...(prefix === "" && { info: info.slice(0, 500), code: code.join("\n") }),
+    };
+    from = lastLine + 1;
   }
+  for (const line of lines.slice(from)) yield { text: line };
 }
 
 /** `ts`, `{ts}`, `typescript title="a"` and MyST's `{code-cell} typescript` all name a language. */

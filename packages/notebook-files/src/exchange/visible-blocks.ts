@@ -1,4 +1,5 @@
 /** Blocks as Jupyter and Markdown viewers can show them, each with the note that restores it. */
+import { mapMarkdown } from "@lightcone/base";
 import { writeBlock, type Block, type NotebookDocument } from "@lightcone/lessons/notebook";
 import { inputCell } from "@lightcone/notebook";
 import { commentOf } from "../project/cell-file.ts";
@@ -23,7 +24,7 @@ export function visibleBlock(block: Block): Visible {
     const unit = input.kind === "slider" && input.unit !== null ? ` (${input.unit})` : "";
     return { source: `${inputCell(input).source} ${commentOf(input.label + unit)}`, note: { input } };
   }
-  const source = withoutElements(writeBlock(block));
+  const source = mapMarkdown(writeBlock(block), { prose: withoutElements }).trimEnd();
   return { source, note: source === block.source && !/```|~~~/.test(source) ? {} : { text: block.source } };
 }
 
@@ -38,9 +39,9 @@ const leads: Readonly<Record<string, string>> = {
   Figure: "Figure",
 };
 
-/** Code and escapes, which stay as they are, or else a tag. */
+/** Code spans and escapes, which stay as they are, or else a tag. */
 const codeOrTag = new RegExp(
-  `(\`+|~{3,})[^]*?\\1|\\\\.|<(/?)(${Object.keys(leads).join("|")})(\\s(?:"[^"]*"|'[^']*'|[^<>"'])*)?>`,
+  `(\`+)[^]*?\\1|\\\\.|<(/?)(${Object.keys(leads).join("|")})(\\s(?:"[^"]*"|'[^']*'|[^<>"'])*)?>`,
   "g",
 );
 
@@ -56,5 +57,5 @@ function withoutElements(text: string): string {
     const words = escaped(double ?? single ?? "");
     return words === "" ? `**${leads[name]}:** ` : `**${leads[name]}:** ${words}\n\n`;
   };
-  return tight.replace(codeOrTag, replace).trimEnd();
+  return tight.replace(codeOrTag, replace);
 }

@@ -197,3 +197,21 @@ test.each([
   await notes.import();
   expect(notes.copy("page.md")).toBe(`# Page\n\n${lines}${others}`);
 });
+
+test.each([
+  "````\n```js\n````",
+  "~~~\n```\n~~~",
+  "- ```\n  a\n  ```",
+  "```a``` is code.",
+  "```\n    ```\n## Later\n```",
+  "```\n```js\n%%\n```",
+  "> ```mermaid\n> %% a\n> ```",
+])("a section after %j can be embedded and linked", async (code) => {
+  const notes = notesWith({
+    ".obsidian/app.json": "",
+    "a.md": "# A\n\n![[b#Later]]\n\n[[b#Later|See]]\n",
+    "b.md": `# B\n\n${code}\n\n## Later\n\nVote.\n\n## End\n`,
+  });
+  await notes.import();
+  expect(notes.copy("a.md")).toBe("# A\n\n## Later\n\nVote.\n\n[See](b.md#later)\n");
+});

@@ -1,13 +1,14 @@
 import { posix } from "node:path";
+import { mapMarkdown } from "@lightcone/base";
 import { reserved } from "./placeholders.ts";
 
 /** Finds the line of a piece of the text. If a piece is asked for again, the answer is its next occurrence. */
 export function lineFinder(text: string): (source: string) => number {
-  const prose = text.replace(
-    /^( *(`{3,}(?!`)|~{3,}(?!~))(.*))(\n[^]*?^ *\2)/gm,
-    (fence, first: string, _, info: string, code: string) =>
-      /^(?:\{|ad-|mdx-)/.test(info) ? fence : first + " ".repeat(code.length),
-  );
+  const prose = mapMarkdown(text, {
+    dialect: "markdown",
+    block: (source, { prefix, marker, info, isClosed }) =>
+      !isClosed || /^(?:\{|ad-|mdx-)/.test(info) ? source : (prefix + marker + info).padEnd(source.length),
+  });
   const lineAt = new Uint32Array(text.length + 1).fill(1);
   for (let at = 0; at < text.length; at++) lineAt[at + 1] = lineAt[at]! + +(text[at] === "\n");
 

@@ -1,5 +1,6 @@
 /** Turns the addresses that other tools understand into relative ones. The functions return placeholders. */
 import { posix } from "node:path";
+import { findFencedBlocks } from "@lightcone/base";
 import { isNotebook } from "../formats/converted.ts";
 import { doubtInName } from "../privacy/page-doubts.ts";
 import { lettersOf } from "../source/labels.ts";
@@ -149,8 +150,9 @@ function section(text: string, fragment: string | undefined): string | null {
     const start = lines.slice(0, last === "" ? end - 1 : end).findLastIndex(isBlank) + 1;
     return [...lines.slice(start, end), last].join("\n");
   }
-  let isCode = false;
-  const outline = lines.map((line) => ((isCode = isCode !== /^\s*(?:```|~~~)/.test(line)) ? "" : line));
+  const outline = [...lines];
+  for (const { firstLine, lastLine } of findFencedBlocks(lines.join("\n"), { dialect: "markdown" }))
+    outline.fill("", firstLine, lastLine + 1);
   const start = outline.findIndex((line) => heading.test(line) && lettersOf(line) === lettersOf(fragment));
   const level = (line: string) => heading.exec(line)?.[1]?.length ?? Infinity;
   if (start < 0) return null;

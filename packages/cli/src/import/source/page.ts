@@ -1,4 +1,5 @@
 import { posix } from "node:path";
+import { mapMarkdown } from "@lightcone/base";
 import { type Removed, type Visible, withoutHiddenParts } from "../privacy/hidden-parts.ts";
 import { solutionSwitchIn } from "../privacy/words.ts";
 import type { Project, Tool } from "./project.ts";
@@ -68,13 +69,17 @@ export function splitFrontMatter(text: string): { data: Data; body: string } {
   return { data: isRead ? data : Object.fromEntries(byLine), body: text.slice(whole.length) };
 }
 
+const spanOrComment =
+  /(`[^`\n]+`)|<!--[^]*?(?:-->|(?![^]))|%%[^]*?(?:%%|(?![^]))|\{%-? *comment[^]*?endcomment *-?%\}|\{\/\*[^]*?(?:\*\/|(?![^]))\s*\}?|^:{3,} *\{?\.?(?:notes|(?:content-)?hidden)[^]*?^:::/gm;
+
 /** A text without its comments, and by default with only the first line of each fence. It serves to find headings and to guess the tool. */
 export const withoutComments = (text: string, { keepsCode = false } = {}) =>
-  text.replace(
-    /^ *((`{3,}|~{3,})[^`\n]*)\n[^]*?^ *\2|(`[^`\n]+`)|<!--[^]*?(?:-->|(?![^]))|%%[^]*?(?:%%|(?![^]))|\{%-? *comment[^]*?endcomment *-?%\}|\{\/\*[^]*?(?:\*\/|(?![^]))\s*\}?|^:{3,} *\{?\.?(?:notes|(?:content-)?hidden)[^]*?^:::/gm,
-    (source, first?: string, _?: string, span?: string) =>
-      first && keepsCode ? source : (first ?? span ?? ""),
-  );
+  mapMarkdown(text, {
+    dialect: "markdown",
+    skip: spanOrComment,
+    block: (source, { marker, info }) => (keepsCode ? source : marker + info),
+    prose: (source) => source.replace(spanOrComment, "$1"),
+  });
 
 export const plainHeading = (text: string) =>
   text

@@ -69,7 +69,7 @@ function readScene(
   };
 }
 
-/** Null if one of the picture's runs is not an execution, or has no event. */
+/** Null if one of the picture's runs is not an execution, or has no event. It is cached, because a view asks in every frame. */
 export const sceneOfPicture = once((picture: Picture) => readScene(picture));
 
 const sceneOfPart = once((picture: Picture) => once((part: Part) => readScene(picture, part)));
