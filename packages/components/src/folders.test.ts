@@ -1,45 +1,29 @@
 /** Imports between the folders of this package point one way. */
-import { readdirSync, readFileSync } from "node:fs";
-import { join, posix } from "node:path";
+import { posix } from "node:path";
+import { findImports, orderProblems, readSources, type Source } from "@lightcone/config/folder-order";
 import { expect, test } from "vitest";
 
 /** From the bottom to the top. */
-const folders = ["session", "ui", "editor", "figures", "lesson", "pages"];
+const folders = [".", "session", "ui", "editor", "figures", "lesson", "pages", "index.ts"];
 
 /** The state of a page. */
 const withoutViews = /^session\//;
 
-const folderOf = (path: string) => (path.includes("/") ? path.split("/")[0] : null);
-const heightOf = (path: string) => (path === "index.ts" ? Infinity : folders.indexOf(folderOf(path)));
-const modulesIn = (text: string, form: RegExp) => [...text.matchAll(form)].map(([, name]) => name);
-
-/** A view may load a higher one on demand, and import its types. */
-function problemsIn(path: string, text: string): string[] {
-  if (path.includes("/") && heightOf(path) < 0) return [`${path}: add its folder to the list in this test`];
-  const atOnce = modulesIn(text, /^(?:import|export) (?!type )(?:[^;"]* from )?"([^"]+)";/gm);
-  const types = modulesIn(text, /^(?:import|export) type [^;"]* from "([^"]+)";/gm);
-  const onDemand = modulesIn(text, /\bimport\("([^"]+)"\)/g);
-  const isOwn = (name: string) => name.startsWith(".");
-  const resolve = (name: string) => posix.join(posix.dirname(path), name);
+function problemsIn({ path, text }: Source): string[] {
+  if (!withoutViews.test(path)) return orderProblems({ path, text }, folders, { allowsOnDemand: true });
+  if (path.endsWith(".tsx")) return [`${path} is a view`];
   const isView = (name: string) =>
-    isOwn(name) ? !withoutViews.test(resolve(name)) : /^(react|#)/.test(name);
-  if (withoutViews.test(path)) {
-    if (path.endsWith(".tsx")) return [`${path} is a view`];
-    const views = [...atOnce, ...types, ...onDemand].filter(isView);
-    if (views.length > 0) return views.map((name) => `${path} imports ${name}, which is for views`);
-  }
-  return [...atOnce, ...types.filter((name) => !onDemand.includes(name))]
-    .filter((name) => isOwn(name) && heightOf(resolve(name)) > heightOf(path))
-    .map((name) => `${path} imports ${name} from a higher folder`);
+    name.startsWith(".")
+      ? !withoutViews.test(posix.join(posix.dirname(path), name))
+      : /^(react|#)/.test(name);
+  const views = Object.values(findImports(text)).flat().filter(isView);
+  return views.map((name) => `${path} imports ${name}, which is for views`);
 }
 
 test("the state imports no view, and a view only imports from lower folders", () => {
-  const paths = readdirSync(import.meta.dirname, { recursive: true })
-    .map((path) => path.replaceAll("\\", "/"))
-    .filter((path) => /(?<!\.test)\.tsx?$/.test(path));
-  expect(paths).toContain("session/runner.ts");
-  const read = (path: string) => readFileSync(join(import.meta.dirname, path), "utf8");
-  expect(paths.flatMap((path) => problemsIn(path, read(path)))).toEqual([]);
+  const sources = readSources(import.meta.dirname);
+  expect(sources.map(({ path }) => path)).toContain("session/runner.ts");
+  expect(sources.flatMap(problemsIn)).toEqual([]);
 });
 
 test.each([
@@ -56,5 +40,5 @@ test.each([
   ],
   ["unlisted/view.tsx", "", "add its folder"],
 ])("%s with %j is rejected", (path, text, why) => {
-  expect(problemsIn(path, text)).toEqual([expect.stringContaining(why)]);
+  expect(problemsIn({ path, text })).toEqual([expect.stringContaining(why)]);
 });
