@@ -52,6 +52,13 @@ test("a bug fits any layout, but only one place", () => {
   ]);
 });
 
+test("a bug's change can have any fence, and a listing begins no bug", () => {
+  const bugs = "````md\n## example\n```diff\n````\n## bug\n- says: wrong\n~~~diff\n- f(a, a)\n+ g()\n~~~\n";
+  expect(plantedBugs(read({ "stages/2-b/bugs.md": bugs }).value)).toMatchObject([
+    { name: "bug", line: 5, text: "g();" },
+  ]);
+});
+
 test("links follow the base path, and tags stay text", async () => {
   expect(await labHtml("[a](/map/) List<Entry>", { address: (path) => `/base${path}` })).toBe(
     '<p><a href="/base/map/">a</a> List&#x3C;Entry></p>',

@@ -1,15 +1,13 @@
 /** Turns any Markdown or MDX into blocks. */
-import { groupDigits } from "@lightcone/base";
+import { findFencedBlocks, groupDigits } from "@lightcone/base";
 import { defaults, readCellAttributes } from "../text/cell-attributes.ts";
 import { isInputElement } from "../text/input-schemas.ts";
 import { proseOf } from "./edits.ts";
 import {
   cellOpening,
-  closes,
   fenced,
   isListing,
   normalized,
-  openedBy,
   piecesOf,
   trimmed,
   type Piece,
@@ -132,15 +130,15 @@ function looseCell(
 function shortTexts(text: string): string[] {
   const parts = [""];
   let lines = 0;
-  let marker: string | null = null;
-  for (const line of text.split("\n")) {
-    const isGap = marker === null && line.trim() === "";
+  const allLines = text.split("\n");
+  const isGap = allLines.map((line) => line.trim() === "");
+  for (const { firstLine, lastLine } of findFencedBlocks(text)) isGap.fill(false, firstLine, lastLine + 1);
+  for (const [at, line] of allLines.entries()) {
     const isLong = ++lines > limits.textLines / 2 || parts.at(-1)!.length > limits.textCharacters / 2;
-    if (isGap && isLong) {
+    if (isGap[at] && isLong) {
       parts.push("");
       lines = 0;
     } else parts[parts.length - 1] += `${line}\n`;
-    marker = marker === null ? openedBy(line) : closes(line, marker) ? null : marker;
   }
   return parts.filter((part) => part.trim() !== "");
 }

@@ -1,9 +1,10 @@
 /** Makes any text valid in a notebook, without losing a character of it. */
+import { closesFence, mapMarkdown, openingMarker } from "@lightcone/base";
 import { visit } from "unist-util-visit";
 import { isPrice } from "../text/markdown-marks.ts";
 import type { TreeNode } from "../model/tree.ts";
 import { edited, proseOf, rangeOf, tags, type Edit, type Prose } from "./edits.ts";
-import { closes, fenced, normalized, openedBy, trimmed } from "../syntax/fences.ts";
+import { fenced, normalized, trimmed } from "../syntax/fences.ts";
 import { textExcess } from "./markup-limits.ts";
 import { isSafeAddress, notebookElements } from "./parse-text.ts";
 import { readBlocks } from "./read.ts";
@@ -15,7 +16,8 @@ import { readBlocks } from "./read.ts";
 export function repairText(source: string): string {
   const typed = trimmed(normalized(source));
   if (isValid(typed)) return typed;
-  const text = textExcess(typed) === null ? withWholeFormulas(typed) : typed;
+  const text =
+    textExcess(typed) === null ? mapMarkdown(typed, { prose: withWholeFormulas, skip: longFormulas }) : typed;
   const prose = proseOf(text);
   for (const kept of prose === null ? [] : [notebookElements, []]) {
     const repaired = edited(text, repairs(text, prose!, kept));
@@ -24,13 +26,12 @@ export function repairText(source: string): string {
   return fenced("text", typed);
 }
 
-/** A block of code, a formula of several lines, or two dollar signs that begin a line and never end. */
-const longFormulas = /^ *(`{3,}|~{3,})[^]*?^ *\1|^( *)\$\$(?!\$)(?:((?:[^$]|\$(?!\$))*)\$\$|(?=[^$\n]*$))/gm;
+/** A formula of several lines, or two dollar signs that begin a line and never end. */
+const longFormulas = /^( *)\$\$(?!\$)(?:((?:[^$]|\$(?!\$))*)\$\$|(?=[^$\n]*$))/gm;
 
 /** Jupyter allows a formula on the lines of its `$$`. In a lesson, they need lines of their own. */
 const withWholeFormulas = (text: string) =>
-  text.replace(longFormulas, (whole, fence?: string, indent?: string, tex?: string) => {
-    if (fence !== undefined) return whole;
+  text.replace(longFormulas, (whole, indent: string, tex?: string) => {
     if (tex === undefined) return `${indent}\\$\\$`;
     return tex.includes("\n") ? `${indent}$$\n${indent}${tex.trim()}\n${indent}$$` : whole;
   });
@@ -77,9 +78,9 @@ const indentOf = (node: TreeNode) => " ".repeat(node.position!.start.column - 1)
 function listingRepairs(node: Extract<TreeNode, { type: "code" }>, source: string): Edit[] {
   const range = rangeOf(node);
   const [first = "", ...rest] = source.split("\n");
-  const marker = openedBy(first) ?? "```";
+  const marker = openingMarker(first) ?? "```";
   if (/\bcell\b|\bid=/.test(first))
     return [{ ...range, text: fenced("text", source).replaceAll("\n", `\n${indentOf(node)}`) }];
-  const isClosed = closes(rest.at(-1)?.replace(/^[\s>]+/, "") ?? "", marker);
+  const isClosed = closesFence(rest.at(-1)?.replace(/^[\s>]+/, "") ?? "", marker);
   return isClosed ? [] : [insert(range.end, `\n${indentOf(node)}${marker}`)];
 }

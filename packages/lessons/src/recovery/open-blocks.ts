@@ -2,9 +2,9 @@
  * Finds listings, cells and displayed formulas with a wrong or missing fence. After one of them, a parser takes prose for code and
  * code for prose, so this file reads lines instead of a tree.
  */
+import { closesFence } from "@lightcone/base";
 import { parseCell } from "@lightcone/notebook";
 import { atStart, openFormula, type Words } from "../text/markdown-marks.ts";
-import { closes } from "../syntax/fences.ts";
 import { readCells } from "../text/cells.ts";
 import { parseMarkdown } from "../text/tree.ts";
 import { blank, filler, lineIndex, type Slip } from "./slip.ts";
@@ -81,7 +81,7 @@ export function findOpenBlocks(text: string): Slip[] {
     if (marker.startsWith("`") && info.includes("`"))
       return omit(first, guessEnd(first), fenceReports(first, first + 1));
     const isQuoted = containers.exec(lines[first]!)![0].includes(">");
-    const isClosing = (at: number) => closes((isQuoted ? contents : lines)[at] ?? "", marker);
+    const isClosing = (at: number) => closesFence((isQuoted ? contents : lines)[at] ?? "", marker);
     const another = new RegExp(`^${marker}[ \\t]*\\w`);
     const last = findLine(first + 1, (line, at) => isClosing(at) || another.test(line));
     if (!isClosing(last)) {

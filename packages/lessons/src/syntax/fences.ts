@@ -1,4 +1,5 @@
 /** Finds the cells of a text by their fences. Each text between them is then parsed alone, so the time stays linear. */
+import { findFencedBlocks } from "@lightcone/base";
 
 /** Ends a text block that another one follows. It defines an unused link, so no page shows it. */
 export const textBreak = "[//]: # (next text)";
@@ -8,22 +9,13 @@ export type Piece = {
   readonly line: number;
   /** The whole piece, with its fences. */
   readonly text: string;
-  /** False if a block of code in it is never closed. */
+  /** False if a block of code in it is still open at the end of the whole text. */
   readonly isClosed: boolean;
   readonly cell: { readonly fence: string; readonly marker: string; readonly source: string } | null;
 };
 
-const opening = /^(?:[ \t]*(?:[-*+]|\d{1,9}[.)])[ \t])*[ \t]*(`{3,}(?!.*`)|~{3,})/s;
 /** The beginning of a cell's fence, up to its attributes. */
 export const cellOpening = /^(?:`{3,}|~{3,})[ \t]*ts[ \t]+cell(?=\s|$)/;
-
-/** The marker with which a line opens a block of code; null if it opens none. */
-export const openedBy = (line: string): string | null => opening.exec(line)?.[1] ?? null;
-
-export function closes(line: string, marker: string): boolean {
-  const found = /^[ \t]*(`+|~+)[ \t]*$/.exec(line)?.[1];
-  return found?.startsWith(marker) ?? false;
-}
 
 /** The cells of a text and the texts between them, in order. Blank texts are left out. */
 export function piecesOf(text: string): Piece[] {
@@ -41,28 +33,26 @@ export function piecesOf(text: string): Piece[] {
         cell: null,
       });
   };
+  const blocks = new Map(findFencedBlocks(text).map((block) => [block.firstLine, block]));
   for (let at = 0; at < lines.length; at++) {
     const fence = lines[at]!;
     if (fence.trimEnd() === textBreak) {
       endText(at);
       from = at + 1;
     }
-    const marker = openedBy(fence);
-    if (marker === null) continue;
-    let end = at + 1;
-    while (end < lines.length && !closes(lines[end]!, marker)) end++;
+    const block = blocks.get(at);
+    if (block === undefined) continue;
     if (cellOpening.test(fence)) {
       endText(at);
-      const cell = { fence, marker, source: lines.slice(at + 1, end).join("\n") };
       pieces.push({
         line: at + 1,
-        text: lines.slice(at, end + 1).join("\n"),
-        isClosed: end < lines.length,
-        cell,
+        text: text.slice(block.start, block.end),
+        isClosed: block.isClosed,
+        cell: { fence, marker: block.marker, source: block.code.join("\n") },
       });
-      from = end + 1;
-    } else isClosed = end < lines.length;
-    at = end;
+      from = block.lastLine + 1;
+    } else isClosed = block.isClosed || block.end < text.length;
+    at = block.lastLine;
   }
   endText(lines.length);
   return pieces;
@@ -78,11 +68,9 @@ export function fenced(info: string, code: string): string {
 
 /** Whether a text is a single block of code and nothing else. */
 export function isListing(text: string): boolean {
-  const [first = "", ...rest] = trimmed(text).split("\n");
-  const marker = /^[`~]/.test(first) ? openedBy(first) : null;
-  return (
-    marker !== null && rest.length > 0 && rest.findIndex((line) => closes(line, marker)) === rest.length - 1
-  );
+  const source = trimmed(text);
+  const [block] = /^[`~]/.test(source) ? findFencedBlocks(source) : [];
+  return block?.start === 0 && block.end === source.length && block.isClosed;
 }
 
 /** A text without blank lines around it. The indentation of its first line stays, because a list depends on it. */

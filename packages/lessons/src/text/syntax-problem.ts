@@ -1,4 +1,5 @@
 /** Says in an author's words why MDX cannot read a text. */
+import { mapMarkdown } from "@lightcone/base";
 import { allElements, isHtmlElement, isVoid, selfClosing } from "./element-names.ts";
 import type { LessonProblem } from "../model/ir.ts";
 import { didYouMean, nearest } from "../diagnostics/nearest.ts";
@@ -179,8 +180,9 @@ function inBraces(text: string, reason: string, end: number): Found | null {
 
 /** The brace before `end` that is not closed before it. Braces in code, in formulas and after a backslash do not count. */
 function openBrace(text: string, end: number): number {
-  const quiet = /^(`{3,}|~{3,})[^]*?^\1|`[^`\n]+`|\$\$[^]*?\$\$|\$[^$\n]+\$|\\\([^()\n]*\\\)|\\[{}]/gm;
-  const visible = text.slice(0, end).replace(quiet, (hidden) => " ".repeat(hidden.length));
+  const quiet = /`[^`\n]+`|\$\$[^]*?\$\$|\$[^$\n]+\$|\\\([^()\n]*\\\)|\\[{}]/g;
+  const blank = (hidden: string) => " ".repeat(hidden.length);
+  const visible = mapMarkdown(text.slice(0, end), { block: blank }).replace(quiet, blank);
   const open: number[] = [];
   for (const { 0: brace, index } of visible.matchAll(/[{}]/g)) {
     if (brace === "{") open.push(index);
