@@ -3,7 +3,7 @@ import { parseCell } from "@lightcone/notebook";
 import { mentionsAsText, type Mentioned } from "../exercises/mentions-as-text.ts";
 import { targetKey } from "../model/addresses.ts";
 import type { LessonExercise, LessonIR, LessonQuestion } from "../model/ir.ts";
-import { fenced, piecesOf, textBreak } from "../syntax/fences.ts";
+import { fenced, piecesOf, textBreak } from "./fences.ts";
 import { attributeOf } from "./loose-tags.ts";
 import { notationWriter } from "./lesson-notation.ts";
 import { looseBlocks } from "./loose.ts";

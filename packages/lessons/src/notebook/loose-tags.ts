@@ -1,7 +1,7 @@
 /** Replaces the HTML and the MDX in a foreign text with Markdown. */
 import { isBlock, isHtmlElement, isVoid } from "../text/element-names.ts";
 import { edited, rangeOf, tags, type Edit, type Prose } from "./edits.ts";
-import { fenced } from "../syntax/fences.ts";
+import { fenced } from "./fences.ts";
 import { isSafeAddress, notebookElements } from "./parse-text.ts";
 
 export type Report = (sentence: string) => void;

@@ -3,15 +3,7 @@ import { findFencedBlocks, groupDigits } from "@lightcone/base";
 import { defaults, readCellAttributes } from "../text/cell-attributes.ts";
 import { isInputElement } from "../text/input-schemas.ts";
 import { proseOf } from "./edits.ts";
-import {
-  cellOpening,
-  fenced,
-  isListing,
-  normalized,
-  piecesOf,
-  trimmed,
-  type Piece,
-} from "../syntax/fences.ts";
+import { cellOpening, fenced, isListing, normalized, piecesOf, trimmed, type Piece } from "./fences.ts";
 import { freeId, isBlock, isUsableName, sizeOf } from "./is-notebook.ts";
 import { limits } from "./limits.ts";
 import { tagsIn, withoutForeignParts, type Report } from "./loose-tags.ts";

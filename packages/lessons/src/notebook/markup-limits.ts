@@ -1,7 +1,7 @@
 /** Recognizes text on which the parser of Markdown would be slow, without parsing it. */
 import { groupDigits } from "@lightcone/base";
 import type { Words } from "../text/markdown-marks.ts";
-import { isListing } from "../syntax/fences.ts";
+import { isListing } from "./fences.ts";
 import { limits } from "./limits.ts";
 
 /** The last alternative is for words such as `a.b.c`, in which the parser looks for an address after each dot. */

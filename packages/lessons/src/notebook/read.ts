@@ -7,7 +7,7 @@ import { readInputs } from "../text/inputs.ts";
 import type { LessonProblem } from "../model/ir.ts";
 import type { Words } from "../text/markdown-marks.ts";
 import { inFileOrder } from "../diagnostics/problem.ts";
-import { cellOpening, normalized, piecesOf, trimmed, type Piece } from "../syntax/fences.ts";
+import { cellOpening, normalized, piecesOf, trimmed, type Piece } from "./fences.ts";
 import { isBlock, isUsableName, notebookMistake } from "./is-notebook.ts";
 import { limits } from "./limits.ts";
 import { marksIn, tooManyMarks } from "./markup-limits.ts";

@@ -4,7 +4,7 @@ import { visit } from "unist-util-visit";
 import { isPrice } from "../text/markdown-marks.ts";
 import type { TreeNode } from "../model/tree.ts";
 import { edited, proseOf, rangeOf, tags, type Edit, type Prose } from "./edits.ts";
-import { fenced, normalized, trimmed } from "../syntax/fences.ts";
+import { fenced, normalized, trimmed } from "./fences.ts";
 import { textExcess } from "./markup-limits.ts";
 import { isSafeAddress, notebookElements } from "./parse-text.ts";
 import { readBlocks } from "./read.ts";

@@ -4,7 +4,7 @@ import { readElement } from "../text/elements.ts";
 import { isInputElement } from "../text/input-schemas.ts";
 import { quotes } from "../text/quotes.ts";
 import type { TreeNode } from "../model/tree.ts";
-import { normalized } from "../syntax/fences.ts";
+import { normalized } from "./fences.ts";
 import { limits } from "./limits.ts";
 import { isElement, parseText } from "./parse-text.ts";
 import type { Read, TextNode } from "./types.ts";

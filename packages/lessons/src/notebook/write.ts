@@ -2,7 +2,7 @@
 import { visit } from "unist-util-visit";
 import { defaults } from "../text/cell-attributes.ts";
 import { edited, proseOf, rangeOf, type Edit } from "./edits.ts";
-import { fenced, textBreak } from "../syntax/fences.ts";
+import { fenced, textBreak } from "./fences.ts";
 import { inputElements } from "./is-notebook.ts";
 import { placeholders } from "./read.ts";
 import { repairText } from "./repair-text.ts";
