@@ -1,3 +1,4 @@
+import type { Route } from "@playwright/test";
 import { barriersInBothPalettes } from "./barriers.ts";
 import { expect, test } from "./course.ts";
 
@@ -44,6 +45,41 @@ test.describe("the search", () => {
     await page.keyboard.press("Escape");
     await expect(dialog).toHaveCount(0);
     await expect(button).toBeFocused();
+  });
+
+  test("adds late guides below the chosen result, and lists them first in the manual @quick", async ({
+    course,
+    page,
+  }) => {
+    const request = new Promise<Route>(
+      (resolve) => void page.route("**/docs/search.json*", resolve, { times: 1 }),
+    );
+    await course.open("");
+    const button = page.getByRole("button", { name: "Search" });
+    await button.click();
+    const dialog = page.getByRole("dialog", { name: "Search the course" });
+    const field = dialog.getByRole("combobox");
+    const options = dialog.getByRole("option");
+    const guides = await request;
+    await field.fill("xyzzyplugh");
+    await expect(dialog.getByRole("status")).toHaveText("Searching …");
+
+    await guides.fulfill({ body: "Not found" });
+    await expect(dialog.getByRole("alert")).toBeVisible();
+    await expect(dialog.getByRole("status")).toBeEmpty();
+    await field.fill("how do I overlay two runs");
+    const chosen = (await options.first().getAttribute("href"))!;
+    await dialog.getByRole("button", { name: "Try again" }).press("Enter");
+    await expect(options.nth(1)).toHaveAccessibleName(/^Overlay two runs/);
+    await expect(options.first()).toHaveAttribute("href", chosen);
+
+    await field.fill("overlay runs");
+    await field.press("Enter");
+    await expect(page).toHaveURL(/\/docs\/debugging\/#overlay-two-runs/);
+    await button.click();
+    await field.fill("message");
+    await expect(dialog.getByRole("status")).toHaveText(/results/);
+    await expect(options.first()).toHaveAttribute("href", /^\/docs\//);
   });
 
   test("opens with a slash, unless the reader has turned off single keys", async ({ course, page }) => {

@@ -90,5 +90,9 @@ test("pages, assets, search, cells and editor also work under a base path", asyn
   await expect(cell.locator("[data-status]")).toHaveText("up to date");
   await cell.getByRole("button", { name: "Edit" }).click();
   await expect(cell.locator(".monaco-editor").first()).toBeVisible();
+  await page.goto(`${basePathSite.url}docs/`);
+  await button.click();
+  await dialog.getByRole("combobox").fill("message");
+  await expect(dialog.getByRole("option").first()).toHaveAttribute("href", /^\/course\/docs\//);
   expect(misses).toEqual([]);
 });

@@ -28,6 +28,7 @@ export const lessonPath = (slug: string) => `/lessons/${slug}/` as const;
 export const labPath = (name: string) => `/labs/${name}/` as const;
 export const assignmentPath = (id: string) => `/assignments/${id}/` as const;
 export const weekPath = (number: number) => `/syllabus/#week-${number}` as const;
+export const problemAnchor = (week: number, number: number) => `problem-${week}-${number}`;
 export const termPath = (id: string) => `/glossary/${id}/` as const;
 
 export type OtherPage = keyof typeof pageMessages;

@@ -136,10 +136,16 @@ test.describe("with a data saver", () => {
   }) => {
     await onlyRead(course);
     await page.getByRole("button", { name: "Search" }).click();
-    await expect.poll(async () => (await storedAddresses(page)).join()).toContain("docs/names.json");
+    for (const path of ["docs/search.json", "docs/names.json"])
+      await expect.poll(async () => (await storedAddresses(page)).join()).toContain(path);
     await goOffline(course, host);
     await page.reload();
-    for (const path of ["search.json", "docs/names.json", "lessons/system-models/notebook.json"])
+    for (const path of [
+      "search.json",
+      "docs/search.json",
+      "docs/names.json",
+      "lessons/system-models/notebook.json",
+    ])
       expect(await page.evaluate(async (url) => (await fetch(url)).status, host.url + path)).toBe(200);
   });
 

@@ -11,7 +11,7 @@ import { course } from "../../src/content.ts";
 import { Frame } from "../../src/frame.tsx";
 import { LabLinks } from "../../src/labs/lab-links.tsx";
 import { LessonLinks } from "../../src/lesson-links.tsx";
-import { assignmentPath, lessonPath, weekPath } from "../../src/pages.ts";
+import { assignmentPath, lessonPath, problemAnchor, weekPath } from "../../src/pages.ts";
 import { exerciseCount } from "../../src/study-time.ts";
 import { TimeRule, WeekTime } from "../../src/time-notes.tsx";
 import { inLanguage } from "../../src/language.ts";
@@ -210,7 +210,7 @@ function OneWeek({
           </div>
         )}
         {week.problems?.map(({ question, notes }, place) => (
-          <div key={place} id={`problem-${number}-${place + 1}`}>
+          <div key={place} id={problemAnchor(number, place + 1)}>
             <dt>{t.node("problem", { number: `${number}.${place + 1}` })}</dt>
             <dd {...inLanguage(language)}>
               {question}

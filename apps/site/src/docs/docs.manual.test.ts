@@ -1,12 +1,14 @@
 import { describe, expect, test } from "vitest";
-import { createDocsSearch } from "../search/docs-search.ts";
-import { namesOf } from "./names.ts";
+import { guideEntries } from "../search/guide-entries.ts";
+import { guideRanking } from "../search/ranking.ts";
+import { createSearch } from "../search/search-entries.ts";
 import { pageOf } from "./entry-point.ts";
 import type { EntryPoint, Item } from "@lightcone/site-builder/reference";
 import { realGuides } from "./fixtures/guides.ts";
 import { neededDocs } from "./needed.ts";
 
 const guides = await realGuides();
+const search = createSearch(guideEntries({ entryPoints: [], guides }), guideRanking);
 const linksOf = (some) => some.flatMap(({ lesson }) => Object.values(lesson.targets).map(({ url }) => url));
 
 describe("the guides", () => {
@@ -29,8 +31,19 @@ describe("the guides", () => {
     ["debug", "debugging/"],
     ["share link", "notebook/#share"],
   ])("are found by “%s”", (question, place) => {
-    const search = createDocsSearch(namesOf({ entryPoints: [], guides }), "");
-    expect(search(question).guides[0]?.entry.url).toBe(`/docs/${place}`);
+    expect(search(question)[0]?.entry.url).toBe(`/docs/${place}`);
+  });
+
+  test.each([
+    ["Canvas", "grading"],
+    ["can I use the course offline", "saved-work"],
+    ["how do I print a value to debug my handler", "debugging"],
+    ["how do I give a student an extension", "grading"],
+    ["how do I deploy to GitHub Pages", "publishing"],
+    ["how do I turn a lesson into slides", "presenting"],
+  ])("answer “%s” among the first three results", (question, slug) => {
+    const urls = search(question).map(({ entry }) => entry.url);
+    expect(urls.slice(0, 3)).toContainEqual(expect.stringContaining(`/docs/${slug}/`));
   });
 
   test("link to each other and to the reference of protocols", () => {

@@ -29,6 +29,6 @@ test("the addresses of the manual are known without parsing its guides", async (
 
   write("scenes.md", "# Scenes\n\n![A scene](shown.gif)");
   const [picture] = Object.values((await docs()).guides[0].lesson.targets);
-  expect(files).toEqual(["/docs/names.json", picture.url]);
+  expect(files).toEqual(["/docs/names.json", "/docs/search.json", picture.url]);
   expect((await docsAddresses()).sourceHashes).not.toEqual(sourceHashes);
 });

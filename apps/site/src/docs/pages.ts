@@ -13,17 +13,18 @@ type Addresses = {
   readonly sourceHashes: Readonly<Record<string, string>>;
 };
 
-const names = "/docs/names.json";
+const indexes = ["/docs/names.json", "/docs/search.json"];
 
 /** The addresses of the manual's pages and files. A server waits for them before it starts, so no guide is parsed here. */
 export async function docsAddresses(): Promise<Addresses> {
   const { manual, slugs, entryPoints } = await docsFiles();
   const sources = JSON.stringify([entryPoints, slugs, await Promise.all(slugs.map(manual.text))]);
+  const hash = createHash("sha256").update(sources).digest("hex");
   return {
     pages: ["/docs/", ...[...slugs, ...entryPoints.map(({ slug }) => slug)].map(docsPath)],
     moved: movedGuidePages(slugs),
-    files: [names, ...(await manual.pictures(slugs)).map(assetPath)],
-    sourceHashes: { [names]: createHash("sha256").update(sources).digest("hex") },
+    files: [...indexes, ...(await manual.pictures(slugs)).map(assetPath)],
+    sourceHashes: Object.fromEntries(indexes.map((file) => [file, hash])),
   };
 }
 

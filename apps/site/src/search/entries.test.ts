@@ -7,6 +7,12 @@ const search = createSearch(
     parts: [],
     labs: [],
     data: { definitions: new Map(), claims: new Map(), works: new Map() },
+    syllabus: {
+      weeks: ["Time", "Order"].map((title) => ({
+        title,
+        problems: Array(4).fill({ question: "Is 1 of 2 a problem?", notes: "Secret" }),
+      })),
+    },
     assignments: [{ id: "one", title: "Problem set 1", deadline: "2026-12-01 12:00" }],
   }),
 );
@@ -20,3 +26,18 @@ test.each(["homework", "homew", "deadline", "submit", "when is the homework due?
     ]);
   },
 );
+
+test.each([
+  ["Problem 1.2", "problem-1-2"],
+  ["problem 2.1", "problem-2-1"],
+  ["problem 2.2", "problem-2-2"],
+  ["2.4", "problem-2-4"],
+  ["what is problem 1.4?", "problem-1-4"],
+  ["week 2", "week-2"],
+])("%j finds its place in the syllabus", (question, anchor) => {
+  expect(search(question)[0].entry.url).toBe(`/syllabus/#${anchor}`);
+});
+
+test("the answer notes of a problem are not found", () => {
+  expect(search("secret")).toEqual([]);
+});

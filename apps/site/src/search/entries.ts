@@ -1,11 +1,11 @@
 import { siteMessages, translator, type Translation } from "@lightcone/base";
-import type { Lab, LessonIR } from "@lightcone/lessons";
+import type { Lab, LessonIR, Week } from "@lightcone/lessons";
 import { paragraphsOf } from "@lightcone/lessons/compile";
 import type { Passage } from "@lightcone/lessons/load";
 import { address } from "../address.ts";
 import { formatDeadline } from "../assignments/deadline.tsx";
 import type { ReadCourse } from "../content.ts";
-import { passagesIn } from "../passages.ts";
+import { passagesIn, usesOf } from "../passages.ts";
 import {
   assignmentPath,
   labPath,
@@ -14,6 +14,7 @@ import {
   type OtherPage,
   pageMessages,
   otherPagesOf,
+  problemAnchor,
   termPath,
   weekPath,
 } from "../pages.ts";
@@ -53,7 +54,18 @@ export function entriesOf(
     const texts = work
       ? [definition, [work.authors.join(", "), work.title].filter(Boolean).join(": ")]
       : [definition];
-    return { kind: "term", url: address(termPath(id)), title: term, within: t("glossary"), texts, language };
+    const [first] = usesOf(id, course);
+    const introduction =
+      first && address(lessonPath(first.lesson.slug)) + (first.section ? `#${first.section.id}` : "");
+    return {
+      kind: "term",
+      url: address(termPath(id)),
+      title: term,
+      within: t("glossary"),
+      texts,
+      introduction,
+      language,
+    };
   });
   const claims = [...data.claims.values()].map(({ id, sentence, source }): Entry => {
     const url = address(`/claims/#claim-${id}`);
@@ -87,16 +99,9 @@ export function entriesOf(
       language: course.language,
     };
   });
-  const weeks = (course.syllabus?.weeks ?? []).map(
-    ({ title, problems = [], discussion = "" }, index): Entry => ({
-      kind: "page",
-      url: address(weekPath(index + 1)),
-      title: t("weekTitle", { number: index + 1, title }),
-      within: t("syllabus"),
-      texts: [...problems.map(({ question }) => question), discussion],
-      language: course.language,
-    }),
-  );
+  const weeks = (course.syllabus?.weeks ?? [])
+    .flatMap((week, index) => entriesInWeek(week, index + 1, translation))
+    .map((entry) => ({ ...entry, language: course.language }));
   const labs = course.labs.flatMap((lab) =>
     entriesInLab(lab, lab.reuse ? undefined : translation).map((entry) => ({
       ...entry,
@@ -180,6 +185,33 @@ function entriesInLab(
       title: t("stageTitle", { number, title }),
       within,
       texts: paragraphsOf(task.text),
+      keywords: `${within} ${name}`,
+    })),
+  ];
+}
+
+/** The answer notes are left out, because a result would give them away. */
+function entriesInWeek(
+  { title, problems = [], discussion = "" }: Week,
+  number: number,
+  translation: Translation | undefined,
+): Entry[] {
+  const t = translator(siteMessages, translation);
+  const heading = t("weekTitle", { number, title });
+  return [
+    {
+      kind: "page",
+      url: address(weekPath(number)),
+      title: heading,
+      within: t("syllabus"),
+      texts: [discussion],
+    },
+    ...problems.map(({ question }, index): Entry => ({
+      kind: "page",
+      url: address(`/syllabus/#${problemAnchor(number, index + 1)}`),
+      title: t("problem", { number: `${number}.${index + 1}` }),
+      within: heading,
+      texts: [question],
     })),
   ];
 }

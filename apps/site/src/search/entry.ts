@@ -1,10 +1,10 @@
-/** What the search finds. `search.json` has a list of entries. */
+/** What the search finds. `/search.json` and `/docs/search.json` are lists of entries. */
 export type Entry = {
-  readonly kind: "term" | "lesson" | "claim" | "page" | "code";
+  readonly kind: "term" | "lesson" | "guide" | "claim" | "page" | "code";
   /** The address, with the folder in which the site is served. */
   readonly url: string;
   readonly title: string;
-  /** What contains it: the lesson of a section, the part of a lesson, or the name of a page. */
+  /** What contains it: the lesson or guide of a section, the part of a lesson, or the name of a page. */
   readonly within: string;
   /** Paragraphs, with `gap` at each place where the page shows something other than this text. */
   readonly texts: readonly string[];
@@ -12,9 +12,13 @@ export type Entry = {
   readonly keywords?: string;
   /** Searches that mean this entry, so that it comes first. */
   readonly aliases?: readonly string[] | undefined;
+  /** For a term, the address of the section that introduces it. */
+  readonly introduction?: string | undefined;
   /** English if it is missing. */
   readonly language?: string | undefined;
 };
 
 /** The same character as in `passagesOf`. */
 export const gap = "\uE000";
+
+export const pageUrl = ({ url }: Entry): string => url.replace(/#.*/, "");

@@ -1,7 +1,8 @@
 /** What a result shows of its text, and the address that leads to this text. */
+import { stemmer } from "stemmer";
 import { gap } from "./entry.ts";
 import type { Found } from "./search-entries.ts";
-import { wordsOf } from "./words.ts";
+import { type Word, wordsOf } from "./words.ts";
 
 export type Piece = { readonly text: string; readonly isMatch: boolean };
 
@@ -10,8 +11,9 @@ const length = 170;
 const before = 50;
 
 /** The text around the first match, in pieces; the beginning of the text if only the title matches, and for a definition. */
-export function excerptOf({ entry, match }: Found): Piece[] {
-  const { text, words } = match ?? { text: entry.texts[0] ?? "", words: [] };
+export function excerptOf(found: Found): Piece[] {
+  const { entry } = found;
+  const { text, words } = bestText(found) ?? { text: entry.texts[0] ?? "", words: [] };
   const ends = wordsOf(text);
   const first = words[0]?.from ?? 0;
   const from =
@@ -46,8 +48,10 @@ const sought = 8;
  * The address of a result. It ends with some words of the matching paragraph, and browsers scroll to them and highlight them
  * (https://wicg.github.io/scroll-to-text-fragment/).
  */
-export function addressOf({ entry: { kind, url }, match }: Found): string {
-  if (kind !== "lesson" || match === null) return url;
+export function addressOf(found: Found): string {
+  const { kind, url } = found.entry;
+  const match = kind === "lesson" || kind === "guide" ? bestText(found) : null;
+  if (match === null) return url;
   const at = match.words[0]!.from;
   const from = match.text.lastIndexOf(gap, at) + 1;
   const end = match.text.indexOf(gap, at);
@@ -58,4 +62,17 @@ export function addressOf({ entry: { kind, url }, match }: Found): string {
   const text = part.slice(chosen[0]!.from, chosen.at(-1)!.to);
   const written = encodeURIComponent(text).replaceAll("-", "%2D");
   return `${url}${url.includes("#") ? "" : "#"}:~:text=${written}`;
+}
+
+type Match = { readonly text: string; readonly words: readonly Word[] };
+
+/** The text with the most different words that match; null if only the title has any. */
+function bestText({ entry, stems }: Found): Match | null {
+  let best: { match: Match | null; count: number } = { match: null, count: 0 };
+  for (const text of entry.texts) {
+    const words = wordsOf(text).filter((word) => stems.includes(stemmer(word.text)));
+    const count = new Set(words.map((word) => stemmer(word.text))).size;
+    if (count > best.count) best = { match: { text, words }, count };
+  }
+  return best.match;
 }

@@ -1,13 +1,12 @@
 import { navigationMessages } from "@lightcone/base";
 import type { Messages } from "@lightcone/components/messages";
 import { useMessages } from "@lightcone/components/language";
-import { isLoaded, loadJson, NotLoaded, useLoaded } from "@lightcone/components/loading";
-import type { ReferenceNames } from "@lightcone/components/reference";
-import { useDeferredValue, useEffect, useId, useMemo, useRef, useState, type KeyboardEvent } from "react";
-import { createDocsSearch, withDocs } from "./docs-search.ts";
-import type { Entry } from "./entry.ts";
+import { NotLoaded } from "@lightcone/components/loading";
+import { useEffect, useId, useMemo, useRef, useState, type KeyboardEvent } from "react";
 import { addressOf, excerptOf } from "./excerpt.ts";
-import { createSearch, type Found, type Search } from "./search-entries.ts";
+import type { Found } from "./search-entries.ts";
+import { maxShown } from "./site-search.ts";
+import { type SearchState, useSearch } from "./use-search.ts";
 import { inLanguage } from "../language.ts";
 import { ErrorBoundary } from "@lightcone/components/error-boundary";
 
@@ -16,8 +15,6 @@ export type SearchDialogProps = {
   readonly base: string;
   readonly onClose: () => void;
 };
-
-const most = 10;
 
 /**
  * Searches the course while the reader types. The field and the list are a combobox: arrow keys choose a result, Enter opens it, and
@@ -37,10 +34,8 @@ function Dialog({ base, onClose }: SearchDialogProps) {
   const list = useId();
   const [words, setWords] = useState("");
   const [chosen, setChosen] = useState(0);
-  const search = useIndex(base);
-  const asked = useDeferredValue(words);
-  const found = useMemo(() => (typeof search === "function" ? search(asked) : []), [search, asked]);
-  const shown = found.slice(0, most);
+  const search = useSearch(base, words, chosen);
+  const shown = search.found.slice(0, maxShown);
 
   useEffect(() => {
     dialog.current?.showModal();
@@ -98,9 +93,8 @@ function Dialog({ base, onClose }: SearchDialogProps) {
         </button>
       </div>
       <p className="search-status" role="status">
-        {messageOf(search, asked, found.length, t)}
+        {messageOf(search, words, t)}
       </p>
-      {search === "failed" && <NotLoaded />}
       <div id={list} className="search-results" role="listbox" {...t.label("results")}>
         {shown.map((each, place) => (
           <Result
@@ -113,6 +107,7 @@ function Dialog({ base, onClose }: SearchDialogProps) {
           />
         ))}
       </div>
+      {search.hasFailed && <NotLoaded />}
     </dialog>
   );
 }
@@ -129,8 +124,12 @@ type ResultProps = {
 function Result({ id, found, isChosen, onPoint, onOpen }: ResultProps) {
   const { kind, title, within } = found.entry;
   // Browsers without text fragments would take the words for a part of the anchor, and would not find it.
-  const address = "fragmentDirective" in document ? addressOf(found) : found.entry.url;
-  const pieces = excerptOf(found).map(({ text, isMatch }, place) =>
+  const address = useMemo(
+    () => ("fragmentDirective" in document ? addressOf(found) : found.entry.url),
+    [found],
+  );
+  const excerpt = useMemo(() => excerptOf(found), [found]);
+  const pieces = excerpt.map(({ text, isMatch }, place) =>
     isMatch ? <mark key={place}>{text}</mark> : text,
   );
   return (
@@ -153,26 +152,16 @@ function Result({ id, found, isChosen, onPoint, onOpen }: ResultProps) {
   );
 }
 
-/** The search, as soon as the texts of the course are loaded. The names of the docs follow, so that they delay nothing. */
-function useIndex(base: string): Search | "loading" | "failed" {
-  const inCourse = useLoaded(true, async () => createSearch(await loadJson<Entry[]>(`${base}/search.json`)));
-  const inDocs = useLoaded(isLoaded(inCourse), async () =>
-    createDocsSearch(await loadJson<ReferenceNames>(`${base}/docs/names.json`), base),
-  );
-  return useMemo(() => {
-    if (!isLoaded(inCourse) || !isLoaded(inDocs)) return inCourse ?? "loading";
-    return (question: string) => withDocs(inCourse(question), inDocs(question), most);
-  }, [inCourse, inDocs]);
-}
-
 function messageOf(
-  search: Search | "loading" | "failed",
+  { found, isLoading, hasFailed }: SearchState,
   words: string,
-  count: number,
   t: Messages<typeof navigationMessages>,
 ) {
-  if (search === "failed" || words.trim() === "") return "";
-  if (search === "loading") return t.node("searching");
-  if (count === 0) return t.node("noResults", { words });
-  return count > most ? t.node("firstResults", { count, shown: most }) : t.node("resultCount", { count });
+  const count = found.length;
+  if (words.trim() === "") return "";
+  if (isLoading) return t.node("searching");
+  if (count === 0) return hasFailed ? "" : t.node("noResults", { words });
+  return count > maxShown
+    ? t.node("firstResults", { count, shown: maxShown })
+    : t.node("resultCount", { count });
 }

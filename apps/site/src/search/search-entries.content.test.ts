@@ -2,13 +2,16 @@
 /** The search finds the right page for questions that students ask. The tests name pages, because the text of the lessons changes. */
 import { beforeAll, describe, expect, test } from "vitest";
 import { realCourse } from "../fixtures/real-course.ts";
+import { usesOf } from "../passages.ts";
 import { entriesOf } from "./entries.ts";
 import { createSearch, type Search } from "./search-entries.ts";
 
+let course: Awaited<ReturnType<typeof realCourse>>;
 let entries: ReturnType<typeof entriesOf>;
 let search: Search;
 beforeAll(async () => {
-  entries = entriesOf(await realCourse());
+  course = await realCourse();
+  entries = entriesOf(course);
   search = createSearch(entries);
 });
 
@@ -23,6 +26,8 @@ describe("the first result", () => {
     ["homework", "assignments"],
     ["homework 1", "assignments/week-1"],
     ["week 3", "syllabus"],
+    ["problem 3.1", "syllabus"],
+    ["raft lab stage 2", "labs/raft"],
     ["exam", "review"],
     ["revision", "review"],
     ["my mistakes", "review"],
@@ -95,4 +100,12 @@ test("every page is among the first three results for its title", () => {
           .some(({ entry }) => entry === page),
     );
   expect(missed.map(({ url }) => url)).toEqual([]);
+});
+
+test("every term finds the lesson that introduces it", () => {
+  const missed = [...course.data.definitions.values()].filter(({ id, term }) => {
+    const [first] = usesOf(id, course);
+    return first && !pages(term, 5).includes(`lessons/${first.lesson.slug}`);
+  });
+  expect(missed.map(({ term }) => term)).toEqual([]);
 });

@@ -2,21 +2,21 @@
  * Finds and ranks entries in the page. MiniSearch does the search, because it is small and knows beginnings of words and typing
  * mistakes.
  */
-import MiniSearch, { type SearchOptions, type SearchResult } from "minisearch";
+import MiniSearch, { type SearchOptions } from "minisearch";
 import { stemmer } from "stemmer";
-import type { Entry } from "./entry.ts";
-import { topicOf, wordsOf, type Word } from "./words.ts";
+import { type Entry, pageUrl } from "./entry.ts";
+import { courseRanking } from "./ranking.ts";
+import { topicOf, wordsOf } from "./words.ts";
 
 export type Found = {
   readonly entry: Entry;
-  /** The text that matches best, and where the matching words are. Null if only the title matches. */
-  readonly match: Match | null;
+  /** The stems of its words that match. */
+  readonly stems: readonly string[];
   /** The question names the entry, by its title or an alias. */
-  readonly isNamed?: boolean;
-  /** The entry lacks some words of the question. */
-  readonly isPartial?: boolean;
+  readonly isNamed: boolean;
+  /** How many words of the question the entry lacks. */
+  readonly missingWords: number;
 };
-export type Match = { readonly text: string; readonly words: readonly Word[] };
 
 export type Search = (question: string) => readonly Found[];
 
@@ -24,15 +24,23 @@ export type Search = (question: string) => readonly Found[];
 const mostOfPage = 3;
 
 /** After the pages that a question names, definitions and lessons rank above claims and other pages. The code of cells comes last. */
-const weights = { term: 1.2, lesson: 1, claim: 0.3, page: 0.3, code: 0.1 };
-const order = { term: 0, lesson: 0, claim: 1, page: 1, code: 2 };
+const weights = { term: 1.2, lesson: 1, guide: 1, claim: 0.3, page: 0.3, code: 0.1 };
+const order = { term: 0, lesson: 0, guide: 0, claim: 1, page: 1, code: 2 };
 
-const stemsOf = (text: string) => wordsOf(text).map((word) => stemmer(word.text));
+/** Texts repeat their words, and stemming each occurrence would take much of the time to build an index. */
+const stemCache = new Map<string, string>();
+
+function stemsOf(text: string): string[] {
+  return wordsOf(text).map(({ text: word }) => {
+    if (!stemCache.has(word)) stemCache.set(word, stemmer(word));
+    return stemCache.get(word)!;
+  });
+}
 
 /** A word of a question finds at most this many longer words. */
 const mostForms = 30;
 
-export function createSearch(entries: readonly Entry[]): Search {
+export function createSearch(entries: readonly Entry[], ranking = courseRanking): Search {
   const known = new Set<string>();
   const index = new MiniSearch({
     fields: ["title", "texts", "within", "keywords"],
@@ -42,15 +50,7 @@ export function createSearch(entries: readonly Entry[]): Search {
       return stem;
     },
   });
-  index.addAll(
-    entries.map(({ title, texts, within, keywords, kind }, id) => ({
-      id,
-      texts: [...texts, kind === "claim" ? title : ""].join("\n"),
-      title: kind === "claim" ? "" : title, // the title of a claim is only its id
-      within: kind === "lesson" ? within : "",
-      keywords,
-    })),
-  );
+  index.addAll(entries.map((entry, id) => ({ id, ...indexedFields(entry) })));
 
   // The stemmer knows only English. In other languages, a word also finds its compounds and its forms with prefixes or endings.
   const isEnglish = entries.every(({ language = "en" }) => /^en\b/i.test(language));
@@ -67,26 +67,28 @@ export function createSearch(entries: readonly Entry[]): Search {
       processTerm: formsOf,
       prefix: (stem, place, stems) => isOpen && place === stems.length - 1 && stem.length > 1,
       fuzzy: (stem) => (known.has(stem) || stem.length < 4 ? false : stem.length < 7 ? 1 : 2),
-      boost: { title: 4, within: 0.5, keywords: 0.5 },
+      ...ranking.options,
       boostDocument: (id) => weights[entries[id as number]!.kind],
     };
   };
 
   return (question) => {
     const asked = stemsOf(question).join(" ");
-    const results = index.search(question, options(question));
+    const hits = index
+      .search(question, options(question))
+      .map((result) => ({ entry: entries[result.id as number]!, result }));
     const wordCount = new Set(topicOf(question).map((word) => stemmer(word))).size;
-    const rarest = rarestWord(results);
-    const ranked = results
-      .map((result) => {
-        const entry = entries[result.id as number]!;
+    const weight = ranking.weigh(hits);
+    const ranked = hits
+      .map(({ entry, result }) => {
         const isTitle = stemsOf(entry.title).join(" ") === asked;
+        const missingWords = Math.max(0, wordCount - result.queryTerms.length);
         return {
           entry,
-          result,
-          isNamed: isNamedBy(asked, entry),
-          hasAllWords: result.queryTerms.length >= wordCount,
-          score: result.score * (isTitle ? 4 : result.queryTerms.includes(rarest) ? 1 : 0.5),
+          stems: result.terms,
+          isNamed: isNamedBy(asked, entry) || (missingWords === 0 && isNumberedIn(asked, entry)),
+          missingWords,
+          score: result.score * weight({ entry, result }) * (isTitle ? 4 : 1),
         };
       })
       .sort(
@@ -100,31 +102,54 @@ export function createSearch(entries: readonly Entry[]): Search {
       ({ title, aliases }) =>
         aliases && [title, ...aliases].some((name) => stemsOf(name).join(" ") === asked),
     );
-    const found = ranked
-      .filter(({ entry, score, isNamed, hasAllWords }) => {
-        // One word of several says little in code: "split brain" must not find `.split(",")`.
-        const isClose = isNamed || score >= ranked[0]!.score / 30 || (hasAllWords && wordCount > 1);
-        if (!(entry.kind === "code" ? hasAllWords : isClose)) return false;
-        const page = `${entry.kind} ${entry.url.split("#")[0]}`;
-        counts.set(page, (counts.get(page) ?? 0) + 1);
-        return counts.get(page)! <= mostOfPage;
-      })
-      .map(({ entry, result, isNamed, hasAllWords }) => ({
-        entry,
-        isNamed,
-        isPartial: !hasAllWords,
-        match: bestText(entry, result),
-      }));
+    const found = ranked.filter(({ entry, score, isNamed, missingWords }) => {
+      // One word of several says little in code: "split brain" must not find `.split(",")`.
+      const isClose = entry.kind !== "code" && score >= ranked[0]!.score / 30;
+      if (!isNamed && missingWords > 0 && !isClose) return false;
+      const page = `${entry.kind} ${pageUrl(entry)}`;
+      counts.set(page, (counts.get(page) ?? 0) + 1);
+      return isNamed || counts.get(page)! <= mostOfPage;
+    });
     return [
-      ...meant.map((entry) => ({ entry, match: null, isNamed: true })),
-      ...found.filter(({ entry }) => !meant.includes(entry)),
+      ...meant.map((entry) => ({ entry, stems: [], isNamed: true, missingWords: 0 })),
+      ...withIntroduction(found, asked, entries).filter(({ entry }) => !meant.includes(entry)),
     ];
   };
 }
 
+/** The lesson that introduces a term follows at most this many results. */
+const maxBeforeIntroduction = 3;
+
+/** If the question is a term, this adds the section that introduces it, which may use the word rarely or in another form. */
+function withIntroduction(
+  found: readonly Found[],
+  asked: string,
+  entries: readonly Entry[],
+): readonly Found[] {
+  const leading = found.slice(0, maxBeforeIntroduction);
+  const introductions = found
+    .filter(({ entry }) => entry.kind === "term" && stemsOf(entry.title).join(" ") === asked)
+    .flatMap((term) => {
+      const section = entries.find(({ url }) => url === term.entry.introduction);
+      if (!section || leading.some(({ entry }) => pageUrl(entry) === pageUrl(section))) return [];
+      return [{ ...term, entry: section, isNamed: false }];
+    });
+  return join(leading, introductions, found);
+}
+
+function indexedFields({ kind, title, within, texts, keywords }: Entry) {
+  const text = texts.join("\n");
+  // The title of a claim is only its id.
+  if (kind === "claim") return { title: "", within: "", texts: `${text}\n${title}` };
+  // Any word is rare among headings. As a part of the text, where it counts twice, a heading gains little from common words.
+  if (kind === "guide") return { title, texts: [title, title, within, text].join("\n") };
+  return { title, within: kind === "lesson" ? within : "", texts: text, keywords };
+}
+
 /**
  * Whether the stems of a question are the title of a page. Several words may also be the part after its colon or, outside lessons
- * and definitions, its beginning: "homework 1", "week 3". A single word from a title more likely means the topic.
+ * and definitions, its beginning: "homework 1", "week 3". So may the number at its end: "3.1".
+ * A single word from a title more likely means the topic.
  */
 function isNamedBy(asked: string, { kind, url, title }: Entry): boolean {
   const isWholePage = !url.includes("#");
@@ -133,24 +158,17 @@ function isNamedBy(asked: string, { kind, url, title }: Entry): boolean {
   if (stems === asked) return true;
   if (!asked.includes(" ")) return false;
   if (kind === "page" && stems.startsWith(`${asked} `)) return true;
+  if (/^[\d ]+$/.test(asked)) return stems.endsWith(` ${asked}`);
   return isWholePage && stemsOf(title.replace(/^.*?:/, "")).join(" ") === asked;
 }
 
-/** The word of the question that the fewest results contain. It says most about the topic, as `3f` does in "3f + 1 nodes". */
-function rarestWord(results: readonly SearchResult[]): string {
-  const counts = new Map<string, number>();
-  for (const word of results.flatMap(({ queryTerms }) => queryTerms))
-    counts.set(word, (counts.get(word) ?? 0) + 1);
-  return [...counts].sort((a, b) => a[1] - b[1])[0]?.[0] ?? "";
+/** Whether the stems of a question contain the numbered beginning of a title, as "raft stage 2" does. */
+function isNumberedIn(asked: string, { kind, title }: Entry): boolean {
+  const label = title.replace(/:.*/, "");
+  return kind === "page" && /\d/.test(label) && ` ${asked} `.includes(` ${stemsOf(label).join(" ")} `);
 }
 
-/** The text with the most different words that match; null if only the title has any. */
-function bestText({ texts }: Entry, { terms }: SearchResult): Match | null {
-  let best: { match: Match | null; count: number } = { match: null, count: 0 };
-  for (const text of texts) {
-    const words = wordsOf(text).filter((word) => terms.includes(stemmer(word.text)));
-    const count = new Set(words.map((word) => stemmer(word.text))).size;
-    if (count > best.count) best = { match: { text, words }, count };
-  }
-  return best.match;
-}
+/** Joins lists. An entry keeps its first place. */
+export const join = (...lists: readonly (readonly Found[])[]): readonly Found[] => [
+  ...new Map(lists.flat().map((found) => [found.entry, found])).values(),
+];

@@ -36,3 +36,42 @@ test.each([
   ]);
   expect(inClass(question)[0].entry.url).toBe(url);
 });
+
+test("a term finds a lesson that mentions it once, however well its definition scores", () => {
+  const withTerm = createSearch([
+    entry("term", "/glossary/pacelc/", "PACELC", "PACELC extends CAP."),
+    entry(
+      "lesson",
+      "/lessons/cap/#else",
+      "Else",
+      "Abadi calls this choice between latency and consistency PACELC.",
+    ),
+    ...Array.from({ length: 20 }, (_, index) =>
+      entry("lesson", `/lessons/${index}/`, "Another title", "Text."),
+    ),
+  ]);
+  expect(withTerm("pacelc").map(({ entry }) => entry.url)).toEqual([
+    "/glossary/pacelc/",
+    "/lessons/cap/#else",
+  ]);
+});
+
+test("a stage is found by its lab and its number", () => {
+  const withLabs = createSearch([
+    entry("lesson", "/lessons/raft/", "Raft", "Raft has 2 stages."),
+    { ...entry("page", "/labs/shop/#stage-pay", "Stage 2: Pay", ""), keywords: "Lab: Shop" },
+    { ...entry("page", "/labs/raft/#stage-log", "Stage 2: Log", ""), keywords: "Lab: Raft" },
+  ]);
+  expect(withLabs("raft stage 2")[0].entry.url).toBe("/labs/raft/#stage-log");
+});
+
+test("a term finds the section that introduces it in other words", () => {
+  const withTerm = createSearch([
+    { ...entry("term", "/glossary/amnesia/", "amnesia", "Loss of state."), introduction: "/lessons/a/#disk" },
+    entry("lesson", "/lessons/a/#disk", "Disks", "The node forgets."),
+  ]);
+  expect(withTerm("amnesia").map(({ entry }) => entry.url)).toEqual([
+    "/glossary/amnesia/",
+    "/lessons/a/#disk",
+  ]);
+});

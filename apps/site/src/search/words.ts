@@ -40,7 +40,7 @@ const empty = new Set(
   happens has have how i if in instead into is isn it its just know let make many may me mean means much must my
   need not of on one or our should so some tell that the their them then there these they this to two use used
   using vs was we were what when where which while who why will with without won would you your between
-  difference versus`.split(/\s+/),
+  difference versus am d ll m re ve each like other please something than want`.split(/\s+/),
 );
 
 /** The words of a question that can find something. If a question has no others, it consists of all its words. */

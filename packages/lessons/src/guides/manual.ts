@@ -8,7 +8,6 @@ import { textElements } from "../text/element-names.ts";
 import { slugOf } from "../text/headings.ts";
 import type { LessonIR } from "../model/ir.ts";
 import type { LessonReading } from "../lesson/parse-lesson.ts";
-import { idOf, textOf } from "../text/tree.ts";
 import { linkGuide, picturesIn, type Place } from "./links.ts";
 import { parseGuide } from "./parse-guide.ts";
 
@@ -79,12 +78,3 @@ export const guideAnchors = ({ lesson }: Guide): readonly string[] => [
   slugOf(lesson.title),
   ...anchorsOf(lesson),
 ];
-
-/** The text with which a section begins. */
-export function openingOf({ lesson }: Guide, heading: string): string {
-  const blocks = lesson.tree!.children.filter(({ type }) => type !== "code");
-  const first = blocks[blocks.findIndex((node) => idOf(node) === heading) + 1];
-  if (first?.type === "table") return first.children.flatMap((row) => row.children.map(textOf)).join(" ");
-  if (first?.type === "list") return first.children.map(textOf).join(" ");
-  return first ? textOf(first) : "";
-}

@@ -26,7 +26,7 @@ export type Page = {
 const folder = "_next/static/offline";
 
 /** The search loads these files. Editors and error messages also load the second one. */
-const searched = ["/search.json", "/docs/names.json"];
+const searched = ["/search.json", "/docs/names.json", "/docs/search.json"];
 
 /** A page may load these modules although no cell names them: for hints and attacks, for shrinking, and for imports from `lightcone`. */
 const unnamedModules = ["@lightcone/diagrams/opponent", "@lightcone/checkers", "@lightcone/checkers/judge"];

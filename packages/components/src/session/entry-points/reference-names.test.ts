@@ -5,13 +5,12 @@ const timing = "packages/simulation/src/timing.ts";
 const entryPoint = (slug: string, file: string, names: readonly string[]) => ({
   slug,
   title: slug,
-  says: "",
+
   files: [file],
   names: names.map((name) => [name, 0] as const),
 });
 const reference: Reference = {
   address: "/docs/",
-  guides: [],
   entryPoints: [
     entryPoint("globals", "", ["show"]),
     entryPoint("simulation", timing, [

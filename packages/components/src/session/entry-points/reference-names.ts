@@ -8,12 +8,9 @@ export type ReferenceNames = {
     /** The anchor of an option or a field is `owner.name`. `file` is a position in `files`. */
     readonly names: readonly (readonly [anchor: string, file: number, says?: string])[];
   })[];
-  readonly guides: readonly (Page & {
-    readonly headings: readonly (readonly [id: string, text: string, keywords?: string])[];
-  })[];
 };
 
-type Page = { readonly slug: string; readonly title: string; readonly says: string };
+type Page = { readonly slug: string; readonly title: string };
 
 /** The names, with the full address of `/docs/`. */
 export type Reference = ReferenceNames & { readonly address: string };
