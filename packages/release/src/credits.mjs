@@ -17,7 +17,7 @@ const credits = [
   { files: /\/source-serif-4-[^/]+$/, notice: "@fontsource-variable/source-serif-4" },
   { files: /\/og\/Geist-[^/]+$/, notice: "Geist, in next" },
   { files: /\/og\/resvg\.wasm$/, notice: "resvg, in next" },
-  { files: /\/og\/yoga\.wasm$/, notice: "yoga, in next" },
+  { files: /\/og\/index\.node\.js$/, notice: "yoga, in next" }, // the script embeds Yoga's WebAssembly
   { files: /\/@shikijs\/langs\//, notice: "grammars, in @shikijs/langs" },
 ];
 

@@ -14,12 +14,21 @@ const unused = [
   /\.(?:br|gz)$/,
   // Next has used these lists to collect the files of the server.
   /\.nft\.json$/,
+  // Next has merged these manifests of single routes into those of the whole site.
+  /\/(?:page|route)\/(?:app-paths|build|next-font|server-reference)-manifest\.json$/,
   // Every browser that can show the site takes the first format of a font, WOFF2.
   /\/KaTeX_[^/]+\.(?:ttf|woff)$/,
   // Only the compiler reads the metrics, for `next/font`.
   /\/next\/dist\/server\/(?:capsize-font-metrics\.json|font-utils\.js)$/,
   // The site has no middleware and no route for the edge runtime, and Node draws the pictures for link previews.
-  /\/next\/dist\/compiled\/(?:edge-runtime|@vercel\/og\/index\.edge\.js)$/,
+  /\/next\/dist\/compiled\/(?:edge-runtime|@vercel\/og\/(?:index\.edge\.js|yoga\.wasm))$/,
+  // The server runs only in production, so it needs no hot reloading, tools for editors, telemetry or proxy for tests.
+  /\/next\/dist\/server\/dev\/(?!hot-reloader-types|node-stack-frames)[^/]+\.js$/,
+  /\/next\/dist\/(?:server\/typescript|compiled\/(?:watchpack|conf|@mswjs))$/,
+  /\/react\/cjs\/[^/]+\.development\.js$/,
+  // Pages and routes run with the bundles in `compiled/next-server`, which have their own copies of these modules.
+  /\/next\/dist\/server\/route-modules\/app-(?:page|route)$/,
+  /\/next\/dist\/server\/(?:app-render\/app-render|use-cache\/use-cache-wrapper)\.js$/,
   // Our highlighter has its own themes and the JavaScript engine. Shiki would import these on demand.
   /\/@shikijs\/(?:themes|engine-oniguruma\/dist\/wasm-inlined\.mjs)$/,
 ];
