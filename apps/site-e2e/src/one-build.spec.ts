@@ -92,7 +92,8 @@ test("a build without an origin and without compression has no local address and
   expect(stdout).toMatch(/no sitemap.*--origin/);
   const written = await readdir(out, { recursive: true });
   expect(written.filter((file) => /\.br$|\.gz$|sitemap|oembed/.test(file))).toEqual([]);
-  expect(await readFile(join(out, "generated/doors.json"), "utf8")).toContain("course/quorums");
+  const moduleIndex = written.find((file) => /\bdoors\.\w+\.json$/.test(file))!;
+  expect(await readFile(join(out, moduleIndex), "utf8")).toContain("course/quorums");
   for (const file of written.filter((each) => /\.(html|json|txt)$/.test(each)))
     expect(await readFile(join(out, file), "utf8"), file).not.toMatch(
       /localhost|127\.0\.0\.1|\bnull\/|oembed\.json/,

@@ -1,4 +1,7 @@
+import { readdir } from "node:fs/promises";
+import { join } from "node:path";
 import { expect, test } from "./course.ts";
+import { folderOf } from "./sites.ts";
 
 // `hostile.spec.ts` always tests such a loop. Here, a full editor opens at the same time.
 test("an endless loop is stopped, the page still responds, and the next run works", async ({ course }) => {
@@ -17,7 +20,10 @@ test("an endless loop is stopped, the page still responds, and the next run work
 });
 
 test("the document of the sandbox runs nothing if it is opened directly @quick", async ({ page, site }) => {
-  await page.goto(new URL("generated/sandbox/index.html", site.url).href);
+  const files = await readdir(join(folderOf("root"), "generated/sandbox"));
+  const name = files.find((file) => file.endsWith(".html"));
+  const response = await page.goto(new URL(`generated/sandbox/${name}`, site.url).href);
+  expect(response?.status()).toBe(200);
   const answer = await page.evaluate(
     () =>
       new Promise((resolve) => {

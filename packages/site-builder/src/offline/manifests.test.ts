@@ -137,6 +137,13 @@ test("the index of the modules names the renamed files, and the worker is at the
   expect(await read(manifest.offlinePage)).toContain('href="/course/_next/static/chunks/style.css"');
 });
 
+test("an export has the sandbox and the index of the modules only under the names that pages use", async () => {
+  const { out, read } = await exported("/lessons/raft/", lesson);
+  expect(await read(sandbox)).toBe("sandbox");
+  const plain = ["generated/sandbox/index.html", "generated/doors.json"];
+  expect(plain.filter((path) => existsSync(join(out, path)))).toEqual([]);
+});
+
 test("a page with a formula and without cells needs the fonts of formulas, but no sandbox", async () => {
   const { manifest } = await exported("/glossary/", '<h1>Glossary</h1><span class="katex"></span>');
   expect(manifest.lesson).toBeNull();

@@ -2,7 +2,7 @@
  * Gives the generated files of an export names that contain a hash of their content. A host ignores a hash in the query, so
  * after a new version is published, it would send new modules or a new sandbox to a page that is still open.
  */
-import { copyFile, readFile, rename, writeFile } from "node:fs/promises";
+import { readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { hashOf, type ModuleIndex } from "../cell-modules/module-index.ts";
 
@@ -11,7 +11,7 @@ export type Generated = { readonly sandbox: string; readonly index: string } & M
 const withHash = (path: string, hash: string) => path.replace(/\.\w+$/, `.${hash}$&`);
 
 /**
- * Renames the modules for cells. The sandbox document and `doors.json` also keep their plain names.
+ * Renames the modules for cells, their index and the sandbox document.
  * @param folder The folder `generated` of an export.
  * @returns the new addresses
  */
@@ -31,10 +31,11 @@ export async function versionFiles(folder: string): Promise<Generated> {
     entry.sources = await move(entry.sources);
   }
   const index = withHash("doors.json", hashOf(text));
-  for (const name of ["doors.json", index]) await writeFile(at(name), JSON.stringify(modules));
+  await writeFile(at(index), JSON.stringify(modules));
+  await rm(at("doors.json"));
 
   const plain = "sandbox/index.html";
   const sandbox = withHash(plain, hashOf(await readFile(at(plain))));
-  await copyFile(at(plain), at(sandbox));
+  await rename(at(plain), at(sandbox));
   return { ...modules, index, sandbox };
 }
