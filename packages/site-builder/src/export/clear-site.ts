@@ -14,8 +14,15 @@ const builtAtTop =
 /** Whether no build writes such a file: a hidden one, or an unknown one at the top. */
 const isAdded = (path: string) => (path.includes("/") ? /^\.|\/\.[^/]+$/.test(path) : !builtAtTop.test(path));
 
-/** Makes room in `out` for the site in `next`. Returns notices about everything that somebody else may have put there. */
-export async function clearSite(out: string, next: string): Promise<string[]> {
+/**
+ * Makes room in `out` for the site in `next`. Returns notices about everything that somebody else may have put there.
+ * @param wasCopied whether the earlier build copied a file from the course's files for the host
+ */
+export async function clearSite(
+  out: string,
+  next: string,
+  wasCopied: (path: string) => boolean,
+): Promise<string[]> {
   const kept: string[] = [];
   const isReplaced = (path: string) => existsSync(join(next, path));
 
@@ -25,7 +32,8 @@ export async function clearSite(out: string, next: string): Promise<string[]> {
       const path = posix.join(folder, entry.name);
       if (MARKERS.includes(path)) return;
       if (entry.isDirectory()) await clear(path);
-      else if (isAdded(path) && !isClutter(entry.name) && !isReplaced(path)) kept.push(path);
+      else if (isAdded(path) && !isClutter(entry.name) && !isReplaced(path) && !wasCopied(path))
+        kept.push(path);
       else await rm(join(out, path));
     });
     await Promise.all(removals);

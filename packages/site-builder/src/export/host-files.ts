@@ -10,10 +10,13 @@ export const HOST_FILES = "host-files";
 /** File managers create these files unasked. */
 export const isClutter = (name: string): boolean => [".DS_Store", "Thumbs.db", "desktop.ini"].includes(name);
 
-/** Copies a course's files for the host into a site, except for `_headers`, whose text it returns. */
-export async function addHostFiles(course: string, site: string): Promise<string> {
+/** Copies a course's files for the host into a site, except for `_headers`. Returns their paths, and the text of `_headers`. */
+export async function addHostFiles(
+  course: string,
+  site: string,
+): Promise<{ paths: string[]; headers: string }> {
   const source = join(course, HOST_FILES);
-  if (!existsSync(source)) return "";
+  if (!existsSync(source)) return { paths: [], headers: "" };
   const paths = await listFiles(source, "");
   for (const path of paths.filter((each) => each !== "_headers")) {
     const target = join(site, path);
@@ -28,9 +31,9 @@ export async function addHostFiles(course: string, site: string): Promise<string
       throw new Error(`${HOST_FILES}/${path} cannot be copied into the site (${code}). ${hint}`, { cause });
     }
   }
-  if (!paths.includes("_headers")) return "";
+  if (!paths.includes("_headers")) return { paths, headers: "" };
   const headers = decodeText(await readFile(join(source, "_headers")), `${HOST_FILES}/_headers`);
-  if (headers.ok) return headers.value;
+  if (headers.ok) return { paths, headers: headers.value };
   throw new Error(
     headers.problems
       .map(({ file, line, message, hint }) => `${file}:${line}: ${message}. ${hint}`)

@@ -38,6 +38,17 @@ test("every build copies the course's files for the host, which replace its own"
   }
 });
 
+test("files that were removed from host-files/ leave the site, and added ones stay", async () => {
+  await write(join(course, "host-files"), forHost);
+  await build();
+  expect(await read("_headers")).not.toContain("google12");
+  await rm(join(course, "host-files"), { recursive: true });
+  await write(out, ["added.txt"]);
+  expect(await build()).toEqual([expect.stringContaining("kept added.txt, which")]);
+  for (const path of forHost) expect(await read(path)).toBeNull();
+  expect(await readdir(out)).not.toContain(".well-known");
+});
+
 test("files that were added to the site stay and are named, but stale pages go", async () => {
   const stale = ["lessons/b/index.html", "lessons/.attachments/key.png", "search.json.br", "sitemap.xml"];
   await build(...stale);

@@ -15,6 +15,12 @@ const signature = "# This folder is a site made by Lightcone.\n";
 const editable = ["_headers", "robots.txt", "404.html"];
 const checksumLine = /^# Checksums: (.*)\n/m;
 
+/**
+ * `_headers` has this comment for each file for the host, so that the next build can remove its copy. It does not name the file,
+ * because some hosts publish `_headers`.
+ */
+const hostFileComment = (path: string) => `# Host file: ${checksum(path)}\n`;
+
 /** Whether a folder contains an export, of one course or of several. */
 export const isExport = (folder: string): boolean =>
   MARKERS.every((name) => existsSync(join(folder, name))) &&
@@ -32,10 +38,13 @@ export async function replaceSite(
   removeAfterExit(staging);
   try {
     const rules = await write(staging);
-    const ownHeaders = course === undefined ? "" : await addHostFiles(course, staging);
-    await writeMarkers(staging, formatSiteHeaders(rules, ownHeaders));
+    const own = course === undefined ? { paths: [], headers: "" } : await addHostFiles(course, staging);
+    const comments = own.paths.map(hostFileComment).join("");
+    await writeMarkers(staging, comments + formatSiteHeaders(rules, own.headers));
     await mkdir(out, { recursive: true });
-    const notices = [...editWarnings(out, staging), ...(await clearSite(out, staging))];
+    const earlierHeaders = readText(out, "_headers");
+    const wasCopied = (path: string) => earlierHeaders.includes(hostFileComment(path));
+    const notices = [...editWarnings(out, staging), ...(await clearSite(out, staging, wasCopied))];
     // These come first, so that the next build also replaces an interrupted one.
     for (const name of MARKERS) await cp(join(staging, name), join(out, name));
     await cp(staging, out, { recursive: true });
