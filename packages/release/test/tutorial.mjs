@@ -47,9 +47,7 @@ async function writeLesson(terminal, page) {
   await page.locator("#cell-first-cell").waitFor();
   for (const heading of ["Write a protocol", "Caption a scene", "Make it a game"])
     await follow(terminal, heading);
-  await page
-    .locator("#cell-lose-it .lc-scene-caption", { hasText: "A confirms the order at once" })
-    .waitFor();
+  await page.locator("#cell-lose-it .lc-scene-caption", { hasText: "A takes the order" }).waitFor();
 }
 
 /** The tutorial builds the site, and links to the commands that push it. @param {Terminal} terminal */
