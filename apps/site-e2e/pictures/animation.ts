@@ -1,50 +1,67 @@
-/** The animation of the README: a reader wins the game of the introduction, and the exercise breaks a hasty repair. */
-import type { Cell, Course } from "../src/course.ts";
+/** The animation of the README: a reader breaks the checkout of the lesson `fallacies`, and repairs it. */
+import { type Cell, type Course, expect } from "../src/course.ts";
 import { Camera } from "./camera.ts";
-import { hastyRepair, openGame } from "./games.ts";
 import { encodeGif } from "./gif.ts";
 
-export async function animation(course: Course): Promise<Buffer> {
-  await course.page.setViewportSize({ width: 800, height: 850 });
-  const cell = await openGame(course);
-  await course.page.addStyleTag({
-    content:
-      "#cell-lose-the-photo ~ :not(#exercise-keep-the-photo), p:has(~ #cell-lose-the-photo) { opacity: 0 }",
-  });
+/** Each of the views below fills this height. */
+const heightPx = 554;
+const longestMs = 20_000;
 
-  const camera = await Camera.start(cell.locator);
-  await win(camera, cell);
-  await camera.click(cell.locator.getByRole("link", { name: "Go to the exercise" }));
-  await repairBadly(camera, course);
+export async function animation(course: Course): Promise<Buffer> {
+  const { page } = course;
+  await course.open("lessons/fallacies/");
+  const game = course.cell("lost-answer");
+  await game.scene.wake();
+
+  const camera = await Camera.start(game.locator, heightPx);
+  camera.turnTo(page.locator("#the-network-is-reliable"), 20);
+  await camera.hold(2_400);
+  camera.turnTo(page.getByText("Your lamp shop never failed"));
+  await attack(camera, game);
+  camera.turnTo(page.getByText("The scene runs exactly the lines below"));
+  await repair(camera, course.cell("checkout"));
+  camera.turnTo(game.locator.locator(".lc-scene-caption"));
+  await watchReplay(camera, game);
+
+  const totalMs = camera.frames.reduce((sum, { durationMs }) => sum + durationMs, 0);
+  expect(totalMs, "the length of the animation").toBeLessThanOrEqual(longestMs);
   return encodeGif(camera.frames);
 }
 
-async function win(camera: Camera, { scene }: Cell): Promise<void> {
-  await camera.hold(1_500);
-  await camera.click(scene.button("Next"));
-  await camera.rollUntil(scene.caption.filter({ hasText: "A has the photo" }));
-  await camera.hold(1_200);
+const captionOf = ({ scene }: Cell, hasText: string) => scene.caption.filter({ hasText });
 
-  await camera.click(scene.button(/^Message Copy/));
+async function attack(camera: Camera, game: Cell): Promise<void> {
+  const { scene } = game;
+  await scene.button("Next").click();
+  await camera.skipUntil(captionOf(game, "The shop sends"));
+  await scene.button("Next").click();
+  await camera.skipUntil(captionOf(game, "The bank takes $20"));
+  await camera.hold(2_000);
+
+  await camera.click(scene.button(/^Message receipt/));
+  await camera.hold(500);
   await camera.click(scene.item("Lose it"));
-  await camera.rollUntil(scene.button("Replay"));
-
-  await camera.click(scene.button(/^Node A/));
-  await camera.click(scene.item("Crash A"));
-  await camera.rollUntil(scene.caption.filter({ hasText: "The photo is gone" }));
-  await camera.hold(3_000);
+  await camera.rollUntil(captionOf(game, "was lost"));
+  await camera.hold(800);
+  await camera.skipUntil(captionOf(game, "You win."));
+  await camera.hold(2_400);
+  await scene.button("Edit the code").click();
 }
 
-async function repairBadly(camera: Camera, course: Course): Promise<void> {
-  const card = course.page.locator("#exercise-keep-the-photo");
-  const cell = course.cell("keep-the-photo");
-  const editor = cell.locator.locator(".lc-light-input");
-  await camera.turnTo(card);
+async function repair(camera: Camera, checkout: Cell): Promise<void> {
+  const editor = checkout.locator.locator(".lc-light-input");
+  await camera.skipUntil(editor);
+  await camera.retype(editor, "crypto.randomUUID() }, // a new key", "order }, // the same key");
+  await camera.retype(editor, '"payment failed";', "checkout(order); // try again");
+  await camera.click(checkout.button("Attack my code"));
+}
+
+async function watchReplay(camera: Camera, game: Cell): Promise<void> {
+  await camera.skipUntil(captionOf(game, "No answer has come"));
+  await expect(game.locator).toContainText("Your repair held.");
   await camera.hold(1_500);
-  await camera.click(cell.button("Edit"));
-  await camera.rollUntil(editor);
-  await camera.retype(editor, hastyRepair.before, hastyRepair.after);
-  await camera.click(card.getByRole("button", { name: "Check", exact: true }));
-  await camera.rollUntil(card.locator(".lc-scene").first());
-  await camera.hold(5_000);
+  await camera.rollUntil(captionOf(game, "The bank has seen this key"));
+  await camera.hold(1_800);
+  await camera.skipUntil(captionOf(game, "She has paid once"));
+  await camera.hold(3_000);
 }

@@ -8,23 +8,32 @@ type Point = { readonly x: number; readonly y: number };
 
 /** A GIF counts time in hundredths of a second. */
 const frameMs = 80;
-const framesPerGlide = 5;
-const longestRollMs = 20_000;
+const framesPerGlide = 3;
+const charactersPerFrame = 4;
+/** How much faster than on the page a scene plays. */
+const speed = 3;
+const longestWaitMs = 60_000;
+const marginPx = 8;
+/** The picture begins below the header of the site. */
+const topPx = 100;
 
 export class Camera {
   readonly frames: Frame[] = [];
   private readonly page: Page;
   private readonly clip: Box;
+  private subject: Locator;
+  private headroomPx = marginPx;
   private pointer: Point;
 
-  private constructor(page: Page, clip: Box) {
-    this.page = page;
+  private constructor(subject: Locator, clip: Box) {
+    this.page = subject.page();
+    this.subject = subject;
     this.clip = clip;
     this.pointer = { x: clip.x + clip.width / 2, y: clip.y + clip.height - 30 };
   }
 
-  /** Films from the subject down, so that it can grow. Stops the clock, which must have been installed before the page was opened. */
-  static async start(subject: Locator): Promise<Camera> {
+  /** The picture has the subject's width. Stops the clock, which must have been installed before the page was opened. */
+  static async start(subject: Locator, height: number): Promise<Camera> {
     const page = subject.page();
     const now = await page.evaluate(async () => {
       await document.fonts.ready;
@@ -33,46 +42,44 @@ export class Camera {
     // The moment must still be in the future when a busy browser hears of it.
     await page.clock.pauseAt(now + expectTimeoutMs);
     await page.evaluate(addPointer);
-    await subject.evaluate((element) => element.scrollIntoView({ block: "start", behavior: "instant" }));
-    const box = await boxOf(subject);
-    const camera = new Camera(page, { ...box, height: page.viewportSize()!.height - box.y });
-    await page.mouse.move(camera.pointer.x, camera.pointer.y);
-    return camera;
+    const { x, width } = await boxOf(subject);
+    return new Camera(subject, { x: x - marginPx, y: topPx, width: width + 2 * marginPx, height });
   }
 
-  /** Scrolls another subject to the top of the picture. */
-  async turnTo(subject: Locator): Promise<void> {
-    await subject.evaluate(
-      (element, top) => scrollBy({ top: element.getBoundingClientRect().top - top, behavior: "instant" }),
-      this.clip.y,
-    );
+  /** From now on, this subject stays at the top of the picture, even if the page scrolls or grows. */
+  turnTo(subject: Locator, headroomPx = marginPx): void {
+    this.subject = subject;
+    this.headroomPx = headroomPx;
   }
 
   /** Shows the page as it is, without advancing its clock. If nothing has changed, the last frame lasts longer. */
   async hold(durationMs: number): Promise<void> {
-    const png = await this.page.screenshot({ clip: this.clip, animations: "disabled" });
+    const png = await this.shoot();
     const earlierMs = this.frames.at(-1)?.png.equals(png) ? this.frames.pop()!.durationMs : 0;
     this.frames.push({ png, durationMs: earlierMs + durationMs });
   }
 
-  /** Films the page until something appears. The time that a cell needs to run is left out. */
+  /** Films the page until something appears. The time in which nothing moves is left out. */
   async rollUntil(sign: Locator): Promise<void> {
-    for (let elapsedMs = 0; elapsedMs < longestRollMs; elapsedMs += frameMs) {
-      await this.page.clock.runFor(frameMs);
-      await expect(this.page.locator(".lc-scene-player[aria-busy=true]")).toHaveCount(0);
-      await this.hold(frameMs);
-      if (await sign.isVisible()) return;
-    }
-    throw new Error(`${sign} did not appear within ${longestRollMs} ms. Has the lesson changed?`);
+    await this.runUntil(sign, async () => {
+      const png = await this.shoot();
+      if (!this.frames.at(-1)?.png.equals(png)) this.frames.push({ png, durationMs: frameMs });
+    });
+  }
+
+  /** Cuts to the moment at which something appears. The pointer leaves the picture, so that it covers nothing. */
+  async skipUntil(sign: Locator): Promise<void> {
+    await this.page.mouse.move(0, 0);
+    await this.runUntil(sign, () => this.aim());
   }
 
   /** Moves the pointer to a target, and clicks it. */
   async click(target: Locator): Promise<void> {
     const { x, y, width, height } = await boxOf(target);
     await this.glideTo({ x: x + width / 2, y: y + height / 2 });
-    await this.hold(250);
+    await this.hold(160);
     await this.page.mouse.down();
-    await this.hold(150);
+    await this.hold(frameMs);
     await this.page.mouse.up();
   }
 
@@ -84,13 +91,35 @@ export class Camera {
       (element: HTMLTextAreaElement, range) => element.setSelectionRange(range.start, range.end),
       { start, end: start + before.length },
     );
-    await this.hold(800);
-    for (const character of after) {
-      await this.page.keyboard.insertText(character);
+    await this.hold(600);
+    for (let typed = 0; typed < after.length; typed += charactersPerFrame) {
+      await this.page.keyboard.insertText(after.slice(typed, typed + charactersPerFrame));
       await this.page.clock.runFor(frameMs);
       await this.hold(frameMs);
     }
-    await this.hold(800);
+    await this.hold(400);
+  }
+
+  private async runUntil(sign: Locator, onFrame: () => Promise<void>): Promise<void> {
+    for (let elapsedMs = 0; elapsedMs < longestWaitMs; elapsedMs += speed * frameMs) {
+      await this.page.clock.runFor(speed * frameMs);
+      await expect(this.page.locator(".lc-scene-player[aria-busy=true]")).toHaveCount(0);
+      if (await sign.isVisible()) return;
+      await onFrame();
+    }
+    throw new Error(`${sign} did not appear within ${longestWaitMs} ms. Has the lesson changed?`);
+  }
+
+  private async aim(): Promise<void> {
+    await this.subject.evaluate(
+      (element, top) => scrollBy({ top: element.getBoundingClientRect().top - top, behavior: "instant" }),
+      topPx + this.headroomPx,
+    );
+  }
+
+  private async shoot(): Promise<Buffer> {
+    await this.aim();
+    return this.page.screenshot({ clip: this.clip, animations: "disabled" });
   }
 
   private async glideTo(to: Point): Promise<void> {

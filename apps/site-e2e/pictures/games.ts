@@ -2,14 +2,8 @@
 import { type Cell, type Course, expect } from "../src/course.ts";
 import { button } from "../src/notebook/notebook.ts";
 import type { Scene } from "../src/scene.ts";
-import { applyEdit, type Edit } from "./editing.ts";
+import { applyEdit } from "./editing.ts";
 import { closeUp } from "./screenshot.ts";
-
-/** Sending the copy first does not help, because it can still be lost. So no picture gives the solution away. */
-export const hastyRepair: Edit = {
-  before: '"tell the phone", "copy to B"',
-  after: '"copy to B", "tell the phone"',
-};
 
 export async function openGame(course: Course): Promise<Cell> {
   await course.open("lessons/introduction/");

@@ -11,6 +11,6 @@ export function encodeGif(frames: readonly Frame[]): Promise<Buffer> {
   const pictures = frames.map(({ png }) => png);
   const delay = frames.map(({ durationMs }) => durationMs);
   return sharp(pictures, { join: { animated: true } })
-    .gif({ delay, loop: 0, colours: 16, dither: 0, interFrameMaxError: 4 })
+    .gif({ delay, loop: 0, colours: 16, dither: 0 })
     .toBuffer();
 }

@@ -3,8 +3,8 @@ import { type Course, expect } from "../src/course.ts";
 import { button } from "../src/notebook/notebook.ts";
 import { savedAnswers } from "../src/saved-work.ts";
 import { Scene } from "../src/scene.ts";
-import { applyEdit } from "./editing.ts";
-import { hastyRepair, openGame } from "./games.ts";
+import { applyEdit, type Edit } from "./editing.ts";
+import { openGame } from "./games.ts";
 import { closeUp, wholeWindow } from "./screenshot.ts";
 
 export async function lesson(course: Course): Promise<Buffer> {
@@ -28,6 +28,12 @@ export async function cell(course: Course): Promise<Buffer> {
   await expect(tickets.button("Reset")).toBeVisible();
   return closeUp(tickets.locator);
 }
+
+/** Sending the copy first does not help, because it can still be lost. So the picture does not give the solution away. */
+const hastyRepair: Edit = {
+  before: '"tell the phone", "copy to B"',
+  after: '"copy to B", "tell the phone"',
+};
 
 export async function exercise(course: Course): Promise<Buffer> {
   await course.open("lessons/introduction/");
