@@ -35,6 +35,10 @@ test.each([
   ["_config.yml", "> ```\n> a\n\n<div hidden>SECRET</div>"],
   ["_config.yml", "1) ```\n   a\n   ```\n\n<div hidden>SECRET</div>"],
   ["_config.yml", "<!--\n```\n-->\n\n<div hidden>SECRET</div>\n\n```\na\n```"],
+  ...["1. a\n   ```\n   b\n```", "> ```\na\n```", "```\na\n    ```", "    ```\na\n```"].map((code) => [
+    "_config.yml",
+    `${code}\n\n<div hidden>SECRET</div>\n\n\`\`\`js\na\n\`\`\``,
+  ]),
 ])("with %s, leaves out %j", async (settings, written) => {
   const { text, printed } = await convert(settings, written);
   expect(text).not.toContain("SECRET");

@@ -1,5 +1,5 @@
 /** Lets a search skip the code of a note. The results keep the length and the lines of the text, so offsets apply to both. */
-import { mapMarkdown } from "@lightcone/base";
+import { findFencedBlocks, mapMarkdown } from "@lightcone/base";
 
 const blank = (text: string) => text.replace(/[^\n]/g, "\0");
 
@@ -9,20 +9,28 @@ const containsText =
 
 const spanOrComment = /`[^`\n]+`|<!--[^]*?(?:-->|(?![^]))/;
 
-export const maskCode = (text: string): string =>
-  mapMarkdown(text, {
+/**
+ * Tools disagree about a fence that is never closed or badly indented, so the text after it may still have hidden parts.
+ * A block is therefore masked only if it stays the same when lists, quotations and indentation are ignored.
+ */
+export function maskCode(text: string): string {
+  const flat = text.replace(/^(?:[ \t>]|(?:[-*+]|\d+[.)])[ \t])+/gm, (markers) => " ".repeat(markers.length));
+  const flatEnds = new Map(
+    findFencedBlocks(flat, { skip: spanOrComment }).map(({ start, end }) => [start, end]),
+  );
+  return mapMarkdown(text, {
     dialect: "markdown",
     skip: spanOrComment,
     prose: (source) => source.replace(/(?<!`)(`{1,3})[^`\n]+\1(?!`)/g, blank),
-    block(source, { info, isClosed }) {
-      // Tools disagree about a fence that is never closed, so the text after it may still have hidden parts.
-      if (!isClosed) return source;
-      if (!containsText.test(info.trim())) return blank(source);
+    block(source, block) {
+      if (!block.isClosed || flatEnds.get(block.start) !== block.end) return source;
+      if (!containsText.test(block.info.trim())) return blank(source);
       const start = source.indexOf("\n");
       const end = source.lastIndexOf("\n");
       return blank(source.slice(0, start)) + maskCode(source.slice(start, end)) + blank(source.slice(end));
     },
   });
+}
 
 export const maskComments = (text: string): string => text.replace(/<!--[^]*?(?:-->|$)/g, blank);
 
