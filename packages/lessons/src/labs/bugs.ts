@@ -1,4 +1,3 @@
-import { findFencedBlocks, mapMarkdown } from "@lightcone/base";
 import type { LessonProblem } from "../model/ir.ts";
 import type { Lab, LabStage } from "./types.ts";
 
@@ -20,21 +19,21 @@ type Words = Pick<LessonProblem, "message" | "hint">;
 export const plantedBugs = (lab: Lab): (PlantedBug | LessonProblem)[] =>
   lab.stages.flatMap((stage) => {
     const { file, text } = stage.bugs;
-    const prose = mapMarkdown(text, {
-      block: (source, { isClosed }) => (isClosed ? " ".repeat(source.length) : source),
-    });
-    return [...prose.matchAll(/^## +(.+)(?:\n(?!## ).*)*/gm)].map(({ 0: section, 1: name, index }) => {
+    return [...text.matchAll(/^## +(.+)((?:\n(?!## ).*)*)/gm)].map(({ 1: name, 2: section, index }) => {
       const at = { file, line: text.slice(0, index).split("\n").length };
-      const bug = readBug(text.slice(index, index + section.length), lab);
+      const bug = readBug(section!, lab);
       return "message" in bug ? { ...at, column: 1, ...bug } : { ...at, name: name!.trim(), stage, ...bug };
     });
   });
 
+/** Only this exact fence marks a change. Existing labs may have any other fence in their remarks, even one that is never closed. */
+const diffs = /^```diff *\n([^]*?)^```/gm;
+
 function readBug(section: string, lab: Lab): Pick<PlantedBug, "text" | "says"> | Words {
   const versions = lab.stages.map(({ number, reference }) => ({ name: `stage-${number}`, text: reference }));
   const solutions = [...lab.solutions, ...versions];
-  const prose = mapMarkdown(section, { block: () => "" });
-  const field = (name: string) => new RegExp(`^[-*] ${name}: *(.+)`, "m").exec(prose)?.[1]!.trim();
+  const field = (name: string) =>
+    new RegExp(`^[-*] ${name}: *(.+)`, "m").exec(section.replace(diffs, ""))?.[1]!.trim();
   const says = field("says") ?? null;
   const base = field("in") ?? "solution";
   if (says === null && field("survives") === undefined)
@@ -48,17 +47,16 @@ function readBug(section: string, lab: Lab): Pick<PlantedBug, "text" | "says"> |
       message: `there is no solution \`${base}\``,
       hint: `Name one of ${solutions.map(({ name }) => name).join(", ")}.`,
     };
-  const changes = findFencedBlocks(section).filter(
-    ({ prefix, info, isClosed }) => isClosed && prefix === "" && info.trim() === "diff",
-  );
+  const changes = [...section.matchAll(diffs)];
   if (changes.length === 0)
     return {
       message: "this bug changes nothing",
       hint: "Write the change in a block of the language `diff`.",
     };
-  for (const { code } of changes) {
+  for (const [, diff] of changes) {
     const without = (sign: string) =>
-      code
+      diff!
+        .split("\n")
         .filter((line) => !line.startsWith(sign))
         .map((line) => line.replace(/^[-+]/, ""))
         .join("\n")

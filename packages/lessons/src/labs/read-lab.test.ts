@@ -52,11 +52,10 @@ test("a bug fits any layout, but only one place", () => {
   ]);
 });
 
-test("a bug's change can have any fence, and a listing begins no bug", () => {
-  const bugs = "````md\n## example\n```diff\n````\n## bug\n- says: wrong\n~~~diff\n- f(a, a)\n+ g()\n~~~\n";
-  expect(plantedBugs(read({ "stages/2-b/bugs.md": bugs }).value)).toMatchObject([
-    { name: "bug", line: 5, text: "g();" },
-  ]);
+test.each(["```", "~~~diff\n- an example\n~~~"])("the remark %j affects no bug", (remark) => {
+  const bug = "## bug\n- says: wrong\n```diff\n- f(a, a)\n+ g()\n```\n";
+  const lab = read({ "stages/2-b/bugs.md": `${bug}${remark}\n${bug}` }).value;
+  expect(plantedBugs(lab)).toMatchObject([{ text: "g();" }, { text: "g();" }]);
 });
 
 test("links follow the base path, and tags stay text", async () => {

@@ -9,7 +9,7 @@ export type Piece = {
   readonly line: number;
   /** The whole piece, with its fences. */
   readonly text: string;
-  /** False if a block of code in it is still open at the end of the whole text. */
+  /** False if a block of code in it would take in later text. One in a quotation cannot. */
   readonly isClosed: boolean;
   readonly cell: { readonly fence: string; readonly marker: string; readonly source: string } | null;
 };
@@ -51,7 +51,7 @@ export function piecesOf(text: string): Piece[] {
         cell: { fence, marker: block.marker, source: block.code.join("\n") },
       });
       from = block.lastLine + 1;
-    } else isClosed = block.isClosed || block.end < text.length;
+    } else isClosed = block.isClosed || block.end < text.length || block.prefix.includes(">");
     at = block.lastLine;
   }
   endText(lines.length);

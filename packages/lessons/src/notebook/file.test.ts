@@ -231,3 +231,8 @@ test("the tree of a text has only known tags and properties", () => {
     node("Question", ["So."], { ask: "Why?" }),
   ]);
 });
+
+test.each(["> $$\n> ```\n> $$", "> ```\n> > ```"])("the quotation %j is kept as typed", (source) => {
+  const blocks = [text(source), text(source)];
+  expect(again({ ...ring, blocks }).blocks).toEqual(blocks);
+});
