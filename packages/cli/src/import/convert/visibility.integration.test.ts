@@ -32,6 +32,7 @@ test.each([
   ["_quarto.yml", "```{r}\nknitr::opts_chunk$set(echo = FALSE)\n```\n```{r}\nSECRET\n```"],
   ["_config.yml", '{% if jekyll.environment != "production" %}SECRET{% endif %}'],
   ["_config.yml", "SECRET\n{: .hidden}"],
+  ["_toc.yml", "```{note}\n```js\na\n```\n```\n\n<div hidden>SECRET</div>\n\n```js\na\n```"],
   ["_config.yml", "> ```\n> a\n\n<div hidden>SECRET</div>"],
   ["_config.yml", "1) ```\n   a\n   ```\n\n<div hidden>SECRET</div>"],
   ["_config.yml", "<!--\n```\n-->\n\n<div hidden>SECRET</div>\n\n```\na\n```"],

@@ -18,15 +18,20 @@ export function maskCode(text: string): string {
   const flatEnds = new Map(
     findFencedBlocks(flat, { skip: spanOrComment }).map(({ start, end }) => [start, end]),
   );
+  let hasStrayFence = false;
   return mapMarkdown(text, {
     dialect: "markdown",
     skip: spanOrComment,
     prose: (source) => source.replace(/(?<!`)(`{1,3})[^`\n]+\1(?!`)/g, blank),
     block(source, block) {
-      if (!block.isClosed || flatEnds.get(block.start) !== block.end) return source;
+      if (hasStrayFence || !block.isClosed || flatEnds.get(block.start) !== block.end) return source;
       if (!containsText.test(block.info.trim())) return blank(source);
       const start = source.indexOf("\n");
       const end = source.lastIndexOf("\n");
+      // The end of an inner block has closed the directive, so the directive's own end opens a block.
+      hasStrayFence = findFencedBlocks(source.slice(start, end)).some(
+        ({ isClosed, marker }) => !isClosed && marker.startsWith(block.marker),
+      );
       return blank(source.slice(0, start)) + maskCode(source.slice(start, end)) + blank(source.slice(end));
     },
   });
