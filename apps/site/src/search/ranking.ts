@@ -30,7 +30,7 @@ const countedSections = 3;
  * other sections of its guide match too.
  */
 export const guideRanking: Ranking = {
-  options: { boost: { title: 0.5 }, bm25: { k: 2, b: 0.5, d: 0 } },
+  options: { boost: { title: 0.5 }, bm25: { k: 2, b: 0.75, d: 0 } },
   weigh(hits) {
     const scores = new Map<string, number[]>();
     for (const { entry, result } of hits) {
