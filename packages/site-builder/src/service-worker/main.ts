@@ -34,6 +34,7 @@ function answerTo(event: FetchEvent): Promise<Response> | null {
   if (mode === "navigate" && path.startsWith("embed/")) return null; // embeds are never stored
   if (mode === "navigate") return answerPage(event, pagePathOf(url) ?? path);
   if (/^(?:_next\/static|generated|assets)\//.test(path)) return answerFixedFile(event, path);
-  if (/^(?:search|docs\/names|lessons\/[^/]+\/notebook)\.json$/.test(path)) return answerData(event, path);
+  if (/^(?:search|docs\/(?:search|names)|lessons\/[^/]+\/notebook)\.json$/.test(path))
+    return answerData(event, path);
   return destination === "image" ? answerChangingFile(event, path) : null;
 }
