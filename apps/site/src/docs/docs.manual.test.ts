@@ -46,6 +46,11 @@ describe("the guides", () => {
     expect(urls.slice(0, 3)).toContainEqual(expect.stringContaining(`/docs/${slug}/`));
   });
 
+  test("for contributors come after others, but are found by their own subjects", () => {
+    expect(search("my tests fail")[0].entry.url).not.toContain("code-style");
+    expect(search("quick and deep tests")[0].entry.url).toContain("code-style");
+  });
+
   test("link to each other and to the reference of protocols", () => {
     expect(linksOf(guides)).toEqual(expect.arrayContaining(["/docs/games/", "/docs/protocols/raft/"]));
   });

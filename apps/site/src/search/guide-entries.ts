@@ -6,6 +6,9 @@ import { inGroups } from "../docs/groups.ts";
 import { type Docs, docsPath } from "../docs/sources.ts";
 import { type Entry, gap } from "./entry.ts";
 
+/** Few readers are contributors, whose guides use the same words as all others. */
+const contributorWeight = 0.6;
+
 /** The content of `/docs/search.json`: the sections of the site's guides, and the pages of its API reference. */
 export function guideEntries({ guides, entryPoints }: Pick<Docs, "guides" | "entryPoints">): Entry[] {
   const reference = entryPoints.map((entryPoint): Entry => ({
@@ -15,7 +18,13 @@ export function guideEntries({ guides, entryPoints }: Pick<Docs, "guides" | "ent
     within: "API reference",
     texts: [summaryOf(entryPoint.comment)],
   }));
-  return [...inGroups(guides).flatMap((group) => group.guides.flatMap(sectionEntries)), ...reference];
+  const sections = inGroups(guides).flatMap((group) => {
+    const entries = group.guides.flatMap(sectionEntries);
+    return group.id === "contribute"
+      ? entries.map((entry) => ({ ...entry, weight: contributorWeight }))
+      : entries;
+  });
+  return [...sections, ...reference];
 }
 
 function sectionEntries({ slug, lesson }: Guide): Entry[] {

@@ -68,7 +68,7 @@ export function createSearch(entries: readonly Entry[], ranking = courseRanking)
       prefix: (stem, place, stems) => isOpen && place === stems.length - 1 && stem.length > 1,
       fuzzy: (stem) => (known.has(stem) || stem.length < 4 ? false : stem.length < 7 ? 1 : 2),
       ...ranking.options,
-      boostDocument: (id) => weights[entries[id as number]!.kind],
+      boostDocument: (id) => weights[entries[id as number]!.kind] * (entries[id as number]!.weight ?? 1),
     };
   };
 
