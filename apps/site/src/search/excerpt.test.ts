@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { Entry } from "./entry.ts";
-import { addressOf, excerptOf } from "./excerpt.ts";
+import { addressOf, echoOf, excerptOf } from "./excerpt.ts";
 import { createSearch } from "./search-entries.ts";
 
 describe("a result", () => {
@@ -33,9 +33,21 @@ describe("a result", () => {
     ).toBe("With n > 2f any two-node quorum, shares a node.");
   });
 
+  test("leads to its heading if the matching words could occur earlier in the page", () => {
+    expect(addressOf(firstOf("canvas", "Canvas\uE000 · the name of the file"))).toBe("/lessons/a/#b");
+    const text = "Any two quorums share at least one node.";
+    const search = createSearch([{ ...entry([text.toUpperCase()]), url: "/lessons/a/" }, entry([text])]);
+    expect(search("quorum").map(addressOf)).toContain("/lessons/a/#b");
+  });
+
   test("shows the beginning of its text if only the title matches", () => {
     const found = firstOf("title", "The beginning.");
     expect(excerptOf(found)).toEqual([{ text: "The beginning.", isMatch: false }]);
     expect(addressOf(found)).toBe("/lessons/a/#b");
   });
+});
+
+test("a message repeats only the beginning of a long question", () => {
+  expect(echoOf("quorum")).toBe("quorum");
+  expect(echoOf("x".repeat(5000))).toBe(`${"x".repeat(60)}…`);
 });

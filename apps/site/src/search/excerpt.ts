@@ -1,6 +1,6 @@
 /** What a result shows of its text, and the address that leads to this text. */
 import { stemmer } from "stemmer";
-import { gap } from "./entry.ts";
+import { gap, pageUrl } from "./entry.ts";
 import type { Found } from "./search-entries.ts";
 import { type Word, wordsOf } from "./words.ts";
 
@@ -41,11 +41,19 @@ export function excerptOf(found: Found): Piece[] {
   return pieces;
 }
 
+const maxEchoed = 60;
+
+/** The question as a message repeats it. */
+export function echoOf(question: string): string {
+  const letters = Array.from(question);
+  return letters.length > maxEchoed ? `${letters.slice(0, maxEchoed).join("")}…` : question;
+}
+
 /** A browser looks for this many words of a paragraph. Fewer might occur earlier in the page, too. */
 const sought = 8;
 
 /**
- * The address of a result. It ends with some words of the matching paragraph, and browsers scroll to them and highlight them
+ * The address of a result. If possible, it ends with some words of the matching paragraph, and browsers scroll to them and highlight them
  * (https://wicg.github.io/scroll-to-text-fragment/).
  */
 export function addressOf(found: Found): string {
@@ -60,8 +68,22 @@ export function addressOf(found: Found): string {
   const first = Math.max(0, words.findIndex((word) => word.from >= at - from) - 2);
   const chosen = words.slice(Math.min(first, Math.max(0, words.length - sought)), first + sought);
   const text = part.slice(chosen[0]!.from, chosen.at(-1)!.to);
+  if (!isDistinctive(text, found)) return url;
   const written = encodeURIComponent(text).replaceAll("-", "%2D");
   return `${url}${url.includes("#") ? "" : "#"}:~:text=${written}`;
+}
+
+/** A shorter text may also occur in a menu, an output or another part of the page that the index lacks. */
+const minSoughtLetters = 30;
+
+/** A browser scrolls to the first occurrence of a text in the page, even if the anchor names another section. */
+function isDistinctive(text: string, { entry, among = [] }: Found): boolean {
+  const elsewhere = among
+    .filter((other) => other !== entry && pageUrl(other) === pageUrl(entry))
+    .flatMap(({ title, texts }) => [title, ...texts])
+    .join("\n")
+    .replaceAll(gap, "");
+  return text.length >= minSoughtLetters && !elsewhere.toLowerCase().includes(text.toLowerCase());
 }
 
 type Match = { readonly text: string; readonly words: readonly Word[] };

@@ -3,7 +3,7 @@ import type { Messages } from "@lightcone/components/messages";
 import { useMessages } from "@lightcone/components/language";
 import { NotLoaded } from "@lightcone/components/loading";
 import { useEffect, useId, useMemo, useRef, useState, type KeyboardEvent } from "react";
-import { addressOf, excerptOf } from "./excerpt.ts";
+import { addressOf, echoOf, excerptOf } from "./excerpt.ts";
 import type { Found } from "./search-entries.ts";
 import { maxShown } from "./site-search.ts";
 import { type SearchState, useSearch } from "./use-search.ts";
@@ -160,7 +160,7 @@ function messageOf(
   const count = found.length;
   if (words.trim() === "") return "";
   if (isLoading) return t.node("searching");
-  if (count === 0) return hasFailed ? "" : t.node("noResults", { words });
+  if (count === 0) return hasFailed ? "" : t.node("noResults", { words: echoOf(words) });
   return count > maxShown
     ? t.node("firstResults", { count, shown: maxShown })
     : t.node("resultCount", { count });

@@ -1,11 +1,11 @@
 /**
- * Finds and ranks entries in the page. MiniSearch does the search, because it is small and knows beginnings of words and typing
- * mistakes.
+ * Finds and ranks entries in the page. MiniSearch does the search, because it is small and knows beginnings of words.
  */
-import MiniSearch, { type SearchOptions } from "minisearch";
+import MiniSearch from "minisearch";
 import { stemmer } from "stemmer";
 import { type Entry, pageUrl } from "./entry.ts";
 import { courseRanking } from "./ranking.ts";
+import { Vocabulary } from "./vocabulary.ts";
 import { topicOf, wordsOf } from "./words.ts";
 
 export type Found = {
@@ -16,6 +16,8 @@ export type Found = {
   readonly isNamed: boolean;
   /** How many words of the question the entry lacks. */
   readonly missingWords: number;
+  /** All entries of the index in which it was found. */
+  readonly among?: readonly Entry[];
 };
 
 export type Search = (question: string) => readonly Found[];
@@ -27,7 +29,7 @@ const mostOfPage = 3;
 const weights = { term: 1.2, lesson: 1, guide: 1, claim: 0.3, page: 0.3, code: 0.1 };
 const order = { term: 0, lesson: 0, guide: 0, claim: 1, page: 1, code: 2 };
 
-/** Texts repeat their words, and stemming each occurrence would take much of the time to build an index. */
+/** Each question is compared with the titles of all its hits. */
 const stemCache = new Map<string, string>();
 
 function stemsOf(text: string): string[] {
@@ -41,14 +43,11 @@ function stemsOf(text: string): string[] {
 const mostForms = 30;
 
 export function createSearch(entries: readonly Entry[], ranking = courseRanking): Search {
-  const known = new Set<string>();
+  const vocabulary = new Vocabulary();
   const index = new MiniSearch({
     fields: ["title", "texts", "within", "keywords"],
-    tokenize: stemsOf,
-    processTerm(stem) {
-      known.add(stem);
-      return stem;
-    },
+    tokenize: (text) => vocabulary.add(text),
+    processTerm: (stem) => stem,
   });
   index.addAll(entries.map((entry, id) => ({ id, ...indexedFields(entry) })));
 
@@ -56,38 +55,45 @@ export function createSearch(entries: readonly Entry[], ranking = courseRanking)
   const isEnglish = entries.every(({ language = "en" }) => /^en\b/i.test(language));
   function formsOf(stem: string): string[] {
     if (isEnglish || stem.length < 3) return [stem];
-    const longer = [...known].filter((word) => word !== stem && word.includes(stem));
+    const longer = [...vocabulary.stems].filter((word) => word !== stem && word.includes(stem));
     return [...longer.sort((a, b) => a.length - b.length).slice(0, mostForms), stem];
   }
 
-  const options = (question: string): SearchOptions => {
-    const isOpen = /[\p{L}\p{N}]$/u.test(question); // the reader may still be typing the last word
-    return {
-      tokenize: (text) => topicOf(text).map((word) => stemmer(word)),
-      processTerm: formsOf,
-      prefix: (stem, place, stems) => isOpen && place === stems.length - 1 && stem.length > 1,
-      fuzzy: (stem) => (known.has(stem) || stem.length < 4 ? false : stem.length < 7 ? 1 : 2),
-      ...ranking.options,
-      boostDocument: (id) => weights[entries[id as number]!.kind] * (entries[id as number]!.weight ?? 1),
-    };
-  };
+  /** The word that the reader may still be typing. After other words, a known word counts as complete. */
+  function unfinishedWord(question: string): string | undefined {
+    const words = wordsOf(question);
+    const last = words.at(-1);
+    if (last?.to !== question.length || last.text.length < 2) return undefined;
+    return words.length > 1 && vocabulary.has(last.text) ? undefined : last.text;
+  }
 
   return (question) => {
     const asked = stemsOf(question).join(" ");
+    const unfinished = unfinishedWord(question);
+    const stemFor = (word: string) =>
+      formsOf(stemmer(word)).length > 1 ? stemmer(word) : vocabulary.stemFor(word, word === unfinished);
+    const stems = [...new Set(topicOf(question).map(stemFor))];
+    const prefix = unfinished && stemFor(unfinished);
     const hits = index
-      .search(question, options(question))
+      .search(question, {
+        tokenize: () => stems,
+        processTerm: formsOf,
+        prefix: (stem) => stem === prefix,
+        ...ranking.options,
+        boostDocument: (id) => weights[entries[id as number]!.kind] * (entries[id as number]!.weight ?? 1),
+      })
       .map((result) => ({ entry: entries[result.id as number]!, result }));
-    const wordCount = new Set(topicOf(question).map((word) => stemmer(word))).size;
     const weight = ranking.weigh(hits);
     const ranked = hits
       .map(({ entry, result }) => {
         const isTitle = stemsOf(entry.title).join(" ") === asked;
-        const missingWords = Math.max(0, wordCount - result.queryTerms.length);
+        const missingWords = Math.max(0, stems.length - result.queryTerms.length);
         return {
           entry,
           stems: result.terms,
           isNamed: isNamedBy(asked, entry) || (missingWords === 0 && isNumberedIn(asked, entry)),
           missingWords,
+          among: entries,
           score: result.score * weight({ entry, result }) * (isTitle ? 4 : 1),
         };
       })

@@ -75,3 +75,19 @@ test("a term finds the section that introduces it in other words", () => {
     "/lessons/a/#disk",
   ]);
 });
+
+test.each([
+  ["linearizabilty", ["linearizability"]],
+  ["lineariza", ["linearizability"]],
+  ["qourum", ["quorum"]],
+  ["rfat", ["Raft"]],
+  ["Canvs", ["Canvas"]],
+  ["company", []],
+  ["see", ["see", "seeds"]],
+  ["what do I see", ["see"]],
+  ["what is a quo", ["quorum"]],
+])("mistyped and unfinished words: %j finds %j", (question, titles) => {
+  const words = ["linearizability", "quorum", "Raft", "Canvas", "can", "component", "see", "seeds"];
+  const inWords = createSearch(words.map((word) => entry("lesson", `/${word}/`, word, "")));
+  expect(inWords(question).map(({ entry }) => entry.title)).toEqual(titles);
+});

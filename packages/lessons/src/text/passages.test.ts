@@ -44,8 +44,8 @@ test("each passage has its section, and text as the page shows it", () => {
     "A very short text with code and “quotes”.",
     "a-heading: one",
     "a-heading: two",
-    "a-heading: | a| b",
-    "a-heading: | c| d",
+    "a-heading: a| · b",
+    "a-heading: c| · d",
   ]);
 });
 

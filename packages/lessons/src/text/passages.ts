@@ -81,7 +81,7 @@ export function passagesOf(
         return;
       }
       case "tableCell":
-        to.text += `${gap} `;
+        if (to.text !== "" && node.children.length > 0) to.text += `${gap} · `;
         return inside(to);
       case "paragraph":
       case "tableRow":
