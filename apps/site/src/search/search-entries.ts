@@ -42,6 +42,9 @@ function stemsOf(text: string): string[] {
 /** A word of a question finds at most this many longer words. */
 const mostForms = 30;
 
+/** A correction is only a guess: "blog" may not mean "log". */
+const correctionWeight = 0.4;
+
 export function createSearch(entries: readonly Entry[], ranking = courseRanking): Search {
   const vocabulary = new Vocabulary();
   const index = new MiniSearch({
@@ -72,13 +75,16 @@ export function createSearch(entries: readonly Entry[], ranking = courseRanking)
     const unfinished = unfinishedWord(question);
     const stemFor = (word: string) =>
       formsOf(stemmer(word)).length > 1 ? stemmer(word) : vocabulary.stemFor(word, word === unfinished);
-    const stems = [...new Set(topicOf(question).map(stemFor))];
+    const topic = topicOf(question);
+    const stems = [...new Set(topic.map(stemFor))];
+    const written = new Set(topic.map((word) => stemmer(word)));
     const prefix = unfinished && stemFor(unfinished);
     const hits = index
       .search(question, {
         tokenize: () => stems,
         processTerm: formsOf,
         prefix: (stem) => stem === prefix,
+        boostTerm: (stem) => (stems.includes(stem) && !written.has(stem) ? correctionWeight : 1),
         ...ranking.options,
         boostDocument: (id) => weights[entries[id as number]!.kind] * (entries[id as number]!.weight ?? 1),
       })

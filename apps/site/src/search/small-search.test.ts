@@ -91,3 +91,8 @@ test.each([
   const inWords = createSearch(words.map((word) => entry("lesson", `/${word}/`, word, "")));
   expect(inWords(question).map(({ entry }) => entry.title)).toEqual(titles);
 });
+
+test("a corrected word counts less than a word that matches as it is written", () => {
+  const inWords = createSearch(["log", "embed"].map((word) => entry("lesson", `/${word}/`, word, "")));
+  expect(inWords("blog embed").map(({ entry }) => entry.title)).toEqual(["embed", "log"]);
+});
