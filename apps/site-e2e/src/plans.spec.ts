@@ -17,7 +17,9 @@ test("a student follows the syllabus to the homework, on a phone and under a bas
   await course.open(`${basePathSite.url}map/`);
   await press(page, "Menu");
   await page.getByRole("banner").getByRole("link", { name: "Syllabus" }).click();
-  await expect(page.getByRole("list", { name: "Weeks" })).toContainText("Models, due 2100-01-01 12:00");
+  await expect(page.getByRole("list", { name: "Weeks" })).toContainText(
+    "Models, due January 1, 2100 at 12:00",
+  );
   await press(page, "Follow the syllabus");
   expect(await barriersInBothPalettes(page)).toEqual([]);
   await page.getByRole("link", { name: "System models" }).click();
@@ -27,7 +29,7 @@ test("a student follows the syllabus to the homework, on a phone and under a bas
   await next(page).click();
   await expect(position(page)).toHaveText("Syllabus Week 2, lab");
   await next(page).click();
-  await expect(next(page)).toContainText("Homework on <models>Due 2100-01-01 12:00");
+  await expect(next(page)).toContainText("Homework on <models>Due January 1, 2100 at 12:00");
   await next(page).click();
   await expect(page.getByText("This is the last step of the syllabus.")).toBeVisible();
   await expect(page.locator("a[rel=prev]")).toHaveAttribute("href", "/course/syllabus/#week-2");
