@@ -2,19 +2,21 @@
 import type { Course } from "./ir.ts";
 
 /** Whether these settings, such as `assignments.id`, were read as the author wrote them. */
-export const isIntact = ({ gaps = [] }: Course, ...settings: readonly string[]): boolean =>
+export const isIntact = (course: Course, ...settings: readonly string[]): boolean =>
   settings.every((setting) =>
-    gaps.every((gap) => setting.split(".").some((key, depth) => depth < gap.length && gap[depth] !== key)),
+    (course.gaps ?? []).every((gap) =>
+      setting.split(".").some((key, depth) => depth < gap.length && gap[depth] !== key),
+    ),
   );
 
 /** Whether the file is so far from JSON that any value may have been misread. */
-export const isGuessed = ({ gaps = [] }: Course): boolean => gaps.some((gap) => gap.length === 0);
+export const isGuessed = (course: Course): boolean => (course.gaps ?? []).some((gap) => gap.length === 0);
 
 /** The beginning of a text that takes the place of a missing one. */
 export const standIn = "unnamed-";
 
-export const isStandIn = ({ gaps }: Course, name: string): boolean =>
-  gaps !== undefined && name.startsWith(standIn);
+export const isStandIn = (course: Course, name: string): boolean =>
+  course.gaps !== undefined && name.startsWith(standIn);
 
 /** Whether the names and the files of all lessons are known. */
 export const knowsAllLessons = (course: Course): boolean =>
