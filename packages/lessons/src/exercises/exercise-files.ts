@@ -54,7 +54,9 @@ export function readExerciseFolder(
   const misnamed = own.filter((name) => name.endsWith(".ts") && !opened.known.includes(name));
   const find = (name: string) =>
     own.includes(name) ? name : misnamed.find((each) => meantBy(each, opened) === name);
-  const [start, test, solution] = ["start.ts", "test.ts", "solution.ts"].map(find);
+  const start = find("start.ts");
+  const test = find("test.ts");
+  const solution = find("solution.ts");
   if (!start || !test || !solution) return { texts: null, problems };
   return {
     texts: {
