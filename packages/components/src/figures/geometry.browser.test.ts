@@ -21,6 +21,7 @@ describe.each([1280, 360])("in a window of %i pixels", (width) => {
       "capstone/ben-test",
       "raft/figure-8-story",
       "crash-stop/crash",
+      "caches/with-lease",
       "quorums/labelled",
       "quorums/else-latency",
     ];

@@ -15,7 +15,7 @@ export type Timeline = {
   readonly layout: Layout;
   /** The factor by which the layout is magnified in the frame. */
   readonly magnification: number;
-  /** The space after the end of time, for the roles that the nodes have at the end. */
+  /** The space for the nodes' final roles. It lies beyond the layout, so that no label is placed there. */
   readonly margin: number;
 };
 
@@ -66,7 +66,7 @@ export function timelineOf(staging: Staging, size: Size, idle: ReadonlySet<numbe
   const busiest = Math.max(...linksOf(execution).byNode.map((own) => own.filter(shows.event).length));
   const room = (isDown ? height : width) - usual.frame.start - OVERHANG - margin - 4;
   const length = Math.max(room, busiest * EVENT[usual.frame.orientation]);
-  const frame = withLength(isDown ? usual.frame : withHeight(usual.frame, count, height), length, margin);
+  const frame = withLength(isDown ? usual.frame : withHeight(usual.frame, count, height), length);
   const spots = {
     along: Float64Array.from(execution.events, ({ at }) => position(frame.scale, at)),
     across: Float64Array.from(execution.events, ({ node }) => frame.lanes[node]!),
@@ -95,14 +95,14 @@ function withHeight(frame: Frame, count: number, height: number): Frame {
   return { ...frame, height, lanes, gap, axis: height - ACROSS.numbers };
 }
 
-function withLength(frame: Frame, length: number, margin: number): Frame {
+function withLength(frame: Frame, length: number): Frame {
   const folded = frame.scale.pieces.reduce(
     (sum, piece) => sum + (piece.folded ? piece.to - piece.from : 0),
     0,
   );
   const scale = zoomed(frame.scale, Math.max(1, length - folded) / (frame.end - frame.start - folded));
   const end = scale.pieces.at(-1)!.to;
-  const whole = end + OVERHANG + margin;
+  const whole = end + OVERHANG;
   return {
     ...frame,
     scale,

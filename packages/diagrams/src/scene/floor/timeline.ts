@@ -47,7 +47,7 @@ export function timelineFloor(staging: Staging, size: FloorSize): Floor {
   const isDown = frame.orientation === "vertical";
   const length = (isDown ? height : size.width) / magnification;
   const depth = isDown ? 28 : frame.start - 8;
-  const last = Math.max(0, wholeOf(layout).to - length);
+  const last = Math.max(0, wholeOf(layout).to + margin - length);
   const stride = 0.6 * (length - depth - margin);
   const grays = grayLanes(staging);
   const pages = new Map<number, Page>();
