@@ -2,7 +2,7 @@ import { textsOf } from "../model/contents.ts";
 import type { Assignment, Course, LessonIR, LessonProblem } from "../model/ir.ts";
 import { labNames } from "../labs/names.ts";
 import type { Lab } from "../labs/types.ts";
-import { didYouMean } from "../diagnostics/nearest.ts";
+import { didYouMean, likelyName } from "../diagnostics/nearest.ts";
 import { positionOf } from "../diagnostics/positions.ts";
 import { ownerOf } from "./tasks.ts";
 import { isIntact, isStandIn, knowsAllLessons } from "../model/gaps.ts";
@@ -14,7 +14,15 @@ export const assignmentProblems = (
   labs: readonly Lab[],
   file: string,
 ): LessonProblem[] =>
-  (course.assignments ?? []).flatMap((assignment) => problemsOf(assignment, course, lessons, labs, file));
+  (course.assignments ?? [])
+    .flatMap((assignment) => findingsOf(assignment, course, lessons, labs, file))
+    .map(({ problem }) => problem);
+
+type Finding = {
+  readonly problem: LessonProblem;
+  /** The known name that an unknown one probably means. */
+  readonly meant?: string | null;
+};
 
 function taskNames(lesson: LessonIR, key: "exercises" | "drills"): string[] {
   const ids = [...(lesson[key] ?? []).map(({ id }) => id), ...(lesson.possibleTasks ?? [])];
@@ -23,26 +31,24 @@ function taskNames(lesson: LessonIR, key: "exercises" | "drills"): string[] {
 
 /** The problems of the unknown names in assignments that probably mean this exercise. */
 export function misspellingsOf(id: string, lesson: LessonIR, course: Course, file: string): LessonProblem[] {
-  const name = `${lesson.slug}/${id}`;
-  const suggestion = didYouMean(name, [name]);
-  return assignmentProblems(course, [lesson], [], file).filter(({ hint }) => hint.startsWith(suggestion));
+  return (course.assignments ?? [])
+    .flatMap((assignment) => findingsOf(assignment, course, [lesson], [], file))
+    .filter(({ meant }) => meant === `${lesson.slug}/${id}`)
+    .map(({ problem }) => problem);
 }
 
-function problemsOf(
+function findingsOf(
   assignment: Assignment,
   course: Course,
   lessons: readonly LessonIR[],
   labs: readonly Lab[],
   file: string,
-): LessonProblem[] {
+): Finding[] {
   const subject = isStandIn(course, assignment.id)
     ? "this assignment"
     : `the assignment \`${assignment.id}\``;
-  const problem = (path: readonly string[], message: string, hint: string) => ({
-    file,
-    ...positionOf(assignment, ...path),
-    message: `${subject} ${message}`,
-    hint,
+  const finding = (path: readonly string[], message: string, hint: string): Finding => ({
+    problem: { file, ...positionOf(assignment, ...path), message: `${subject} ${message}`, hint },
   });
   const unreadLessons = textsOf(course)
     .map(({ slug }) => slug)
@@ -76,14 +82,15 @@ function problemsOf(
   const unknown = listed.flatMap(({ key, known, unread, what, hint }) =>
     Object.keys(assignment[key] ?? {})
       .filter((name) => !known.includes(name) && !unread.includes(ownerOf(name)))
-      .map((name) =>
-        problem([key, name], `has \`${name}\`, which is not ${what}`, didYouMean(name, known) + hint),
-      ),
+      .map((name) => ({
+        ...finding([key, name], `has \`${name}\`, which is not ${what}`, didYouMean(name, known) + hint),
+        meant: likelyName(name, known),
+      })),
   );
   const twice = Object.keys(assignment.labs)
     .filter((name) => name !== ownerOf(name) && Object.hasOwn(assignment.labs, ownerOf(name)))
     .map((name) =>
-      problem(
+      finding(
         ["labs", name],
         `counts \`${name}\` twice`,
         "Give points to the whole lab or to its stages, not to both.",
@@ -91,7 +98,7 @@ function problemsOf(
     );
   const isRepeated = course.assignments?.find(({ id }) => id === assignment.id) !== assignment;
   const repeated = isRepeated
-    ? [problem(["id"], "shares its id with another", "Give each assignment its own id.")]
+    ? [finding(["id"], "shares its id with another", "Give each assignment its own id.")]
     : [];
   return [...repeated, ...unknown, ...twice];
 }

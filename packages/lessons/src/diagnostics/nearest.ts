@@ -60,9 +60,13 @@ export function nearest(word: string, known: readonly string[]): string | null {
   return best && best.distance <= Math.max(1, Math.floor(word.length / 2)) ? best.name : null;
 }
 
+/** The first known name that begins with the word, or else the nearest one. */
+export const likelyName = (word: string, known: readonly string[]): string | null =>
+  known.find((name) => name.startsWith(word)) ?? nearest(word, known);
+
 /** "Did you mean `seed`? ", or "" if no known name begins with the word or resembles it. */
 export function didYouMean(word: string, known: readonly string[]): string {
-  const meant = known.find((name) => name.startsWith(word)) ?? nearest(word, known);
+  const meant = likelyName(word, known);
   return meant === null ? "" : `Did you mean \`${meant}\`? `;
 }
 
