@@ -35,7 +35,7 @@ test("the previews of the gallery work in another course, under a base path", as
   await expect(page.locator(".mermaid-diagram svg")).toContainText("Candidate");
   await expect(page.getByText("63% are slow.")).toBeHidden();
   const answers = course.cell("enough-answers").locator;
-  await answers.getByRole("slider", { name: "Replicas" }).press("End");
+  await answers.getByRole("slider", { name: "Replicas", disabled: false }).press("End");
   await expect(answers).toContainText("8 (enough)");
   const exercise = page.locator(".lc-exercise");
   await exercise.getByRole("button", { name: /^Check/ }).click();

@@ -57,7 +57,7 @@ test("a copied cell runs in another site without storage, and takes its work to 
   await expect(cell.status).toHaveText("recorded");
   await expect(embed.locator(".lc-cell")).toHaveCount(1); // the cell that defines `watch` is hidden
   await expectFit(page);
-  await embed.getByRole("slider", { name: "GST" }).press("ArrowLeft");
+  await embed.getByRole("slider", { name: "GST", disabled: false }).press("ArrowLeft");
   await expect(cell.locator.locator(".lc-output")).toContainText("GST at 425 ms");
   await pressInFrame(cell.button("Inspect"));
   await expect(cell.locator.locator(".lc-stage")).toBeVisible();

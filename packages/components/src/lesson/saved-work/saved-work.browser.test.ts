@@ -29,6 +29,8 @@ async function newReader() {
 
 const newVote = "const votes = 9;\n\nvotes >= quorum;";
 const sources = async (lesson: Lesson) => (await lesson.edits()).map(({ source }) => source);
+/** Monaco adds alerts of its own to the page. */
+const trouble = ({ page }: Lesson) => page.locator(".lc-trouble").getByRole("alert");
 const textOf = async (download: Download) => readFile(await download.path(), "utf8");
 
 describe("an edit", () => {
@@ -117,7 +119,7 @@ describe("a browser that cannot save work", () => {
     await debug.send("Storage.overrideQuotaForOrigin", { origin: stage.site, quotaSize: 1 });
     const vote = lesson.cell("vote");
     await vote.write(newVote);
-    const said = lesson.page.getByRole("alert");
+    const said = trouble(lesson);
     await expect.poll(() => said.textContent()).toContain("no space left");
     const downloading = lesson.page.waitForEvent("download");
     await lesson.page.locator(".lc-trouble").getByRole("button").click();
@@ -138,7 +140,7 @@ describe("a browser that cannot save work", () => {
     const lesson = await openLesson(reader);
     const vote = lesson.cell("vote");
     await vote.write(newVote);
-    await expect.poll(() => lesson.page.getByRole("alert").textContent()).toContain("the browser refuses");
+    await expect.poll(() => trouble(lesson).textContent()).toContain("the browser refuses");
     const downloading = lesson.page.waitForEvent("download");
     await lesson.page.locator(".lc-trouble").getByRole("button", { name: "Export all saved work" }).click();
     expect(JSON.parse(await textOf(await downloading))).toMatchObject({ edits: [{ source: newVote }] });
