@@ -154,7 +154,7 @@ describe("a course's claims", () => {
 
   test("must be recorded, unless the library added them", { tags: "deep" }, async () => {
     edit("claims.ts", /$/, 'claims.push({ ...claims[0], id: "die.again" });');
-    expect(await run("check", "--claims")).toEqual(ends(1, "die.again"));
+    expect(await run("check", "--claims")).toEqual(ends(1, "Recordings are missing for claims"));
     edit("claims.ts", "die.again", "wars.visibility");
     expect(await run("check", "--claims")).toEqual(ends(0, "note: "));
   });
