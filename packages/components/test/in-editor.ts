@@ -58,13 +58,15 @@ export function inEditor(page: Page, id: string) {
       return parts.join("").trim().replaceAll("\u00a0", " "); // Monaco may split it into several elements
     },
     /** The middle of the band on a failed line, in pixels from the top of the code; null if there is none. */
-    async band() {
-      const bands = root.locator(".lc-line-mark, .view-overlays .lc-failed-line");
-      if ((await bands.count()) === 0) return null;
-      const box = await bands.first().boundingBox();
-      const code = await root.locator(".lc-code").boundingBox();
-      return box!.y + box!.height / 2 - code!.y;
-    },
+    band: () =>
+      // One step in the page, because Monaco replaces the element whenever it redraws.
+      root.evaluate((cell) => {
+        const box = cell
+          .querySelector(".lc-line-mark, .view-overlays .lc-failed-line")
+          ?.getBoundingClientRect();
+        const code = cell.querySelector(".lc-code")!.getBoundingClientRect();
+        return box ? box.y + box.height / 2 - code.y : null;
+      }),
   };
 }
 

@@ -190,6 +190,7 @@ const plays = [
   ["a tree", () => runWith(views.trees), []],
   ["timers", () => runWith(views.checked, {}, timers), []],
   ["many nodes", () => runWith(views.checked, { nodes: 9 }), ["Cut A off @0ms", "Reconnect A"]],
+  ["idle nodes", () => runWith(views.checked, { nodes: 9 }, refuses), []],
   ["a crowd", () => runWith(views.cards, { nodes: 30 }), []],
   ["copies", () => runWith(views.checked, faulty({ duplication: 1 })), []],
   ["a crashed receiver", () => runWith(views.checked, { faults: [crash("B", { atMs: 1 })] }), []],

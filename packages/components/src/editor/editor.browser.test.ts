@@ -113,9 +113,10 @@ describe.each(Object.entries(readers))("in the %s editor", (kind, options) => {
     );
     expect(middle).toBeLessThan(12 + 3 * 24);
     await expect.poll(() => cell.output.textContent()).toContain("Line 3");
-    const beside = (await cell.root.locator(".lc-line-message, .lc-failed-message").first().boundingBox())!;
+    const message = cell.root.locator(".lc-line-message, .lc-failed-message").first();
     const { x } = (await cell.root.locator(".lc-code").boundingBox())!;
-    expect(beside.x - x, "after the end of the line").toBeGreaterThan(16 + line.length * 8);
+    const endOfLine = x + 16 + line.length * 8;
+    await expect.poll(async () => (await message.boundingBox())?.x).toBeGreaterThan(endOfLine);
 
     await page.keyboard.press("ControlOrMeta+End");
     await page.keyboard.type(" ");

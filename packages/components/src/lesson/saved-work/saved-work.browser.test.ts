@@ -29,7 +29,7 @@ async function newReader() {
 
 const newVote = "const votes = 9;\n\nvotes >= quorum;";
 const sources = async (lesson: Lesson) => (await lesson.edits()).map(({ source }) => source);
-/** Monaco adds alerts of its own to the page. */
+/** This stage serves no Monaco, so the editor soon has an alert too. */
 const trouble = ({ page }: Lesson) => page.locator(".lc-trouble").getByRole("alert");
 const textOf = async (download: Download) => readFile(await download.path(), "utf8");
 
