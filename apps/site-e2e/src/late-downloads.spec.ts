@@ -352,6 +352,23 @@ test("a button is busy while its dialog loads", async ({ course, network, page }
   await expect(page.locator(".search-button")).toHaveAttribute("aria-busy", "false");
 });
 
+test("the search keeps what a reader types while it loads @quick", async ({ course, network, page }) => {
+  const fault = network.hang(kinds["the search"].files);
+  await course.open("");
+  await button(page, "Search").click();
+  await page.keyboard.type("never mind");
+  await page.keyboard.press("Escape");
+  await page.keyboard.press("ControlOrMeta+k");
+  await page.keyboard.type("a time?");
+  await page.keyboard.press("Backspace");
+  fault.release();
+  const field = page.getByRole("dialog").getByRole("combobox");
+  await expect(field).toBeFocused();
+  await page.keyboard.type("out");
+  await expect(field).toHaveValue("a timeout");
+  await expect(page.locator("dialog[open]")).toHaveCount(1);
+});
+
 test("a script that arrives after the limit is used without a press", async ({ course, network, page }) => {
   (await disturb(course, network, "hang", kinds["the search"])).release();
   await expect(page.locator(".search-dialog input")).toBeFocused();

@@ -2,7 +2,7 @@ import { navigationMessages } from "@lightcone/base";
 import type { Messages } from "@lightcone/components/messages";
 import { useMessages } from "@lightcone/components/language";
 import { NotLoaded } from "@lightcone/components/loading";
-import { useEffect, useId, useMemo, useRef, useState, type KeyboardEvent } from "react";
+import { useId, useLayoutEffect, useMemo, useRef, useState, type KeyboardEvent } from "react";
 import { addressOf, echoOf, excerptOf } from "./excerpt.ts";
 import type { Found } from "./search-entries.ts";
 import { maxShown } from "./site-search.ts";
@@ -13,6 +13,8 @@ import { ErrorBoundary } from "@lightcone/components/error-boundary";
 export type SearchDialogProps = {
   /** The folder of the host in which the site is served. */
   readonly base: string;
+  readonly initialWords: string;
+
   readonly onClose: () => void;
 };
 
@@ -28,17 +30,19 @@ export function SearchDialog(props: SearchDialogProps) {
   );
 }
 
-function Dialog({ base, onClose }: SearchDialogProps) {
+function Dialog({ base, initialWords, onClose }: SearchDialogProps) {
   const t = useMessages(navigationMessages);
   const dialog = useRef<HTMLDialogElement>(null);
+  const field = useRef<HTMLInputElement>(null);
   const list = useId();
-  const [words, setWords] = useState("");
+  const [words, setWords] = useState(initialWords);
   const [chosen, setChosen] = useState(0);
   const search = useSearch(base, words, chosen);
   const shown = search.found.slice(0, maxShown);
 
-  useEffect(() => {
+  useLayoutEffect(() => {
     dialog.current?.showModal();
+    field.current?.setSelectionRange(initialWords.length, initialWords.length);
   }, []);
 
   const idOf = (place: number) => `${list}-${place}`;
@@ -67,6 +71,8 @@ function Dialog({ base, onClose }: SearchDialogProps) {
     >
       <div className="search-field">
         <input
+          ref={field}
+
           type="text"
           inputMode="search"
           enterKeyHint="go"

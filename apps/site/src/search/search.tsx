@@ -11,6 +11,9 @@ export function Search({ base }: { base: string }) {
   const isAlive = useDeferredValue(true, false); // false until the scripts run, because a click would have no effect
   const [isOpen, setOpen] = useState(false);
   const dialog = useLoaded(isOpen, () => import("./search-dialog.tsx"));
+  const isLoading = isOpen && dialog === null;
+  const [typedEarly, setTypedEarly] = useState("");
+  if (!isOpen && typedEarly !== "") setTypedEarly("");
 
   useEffect(() => {
     const listen = (event: KeyboardEvent) => {
@@ -24,6 +27,23 @@ export function Search({ base }: { base: string }) {
     return () => document.removeEventListener("keydown", listen);
   }, []);
 
+  // Readers begin to type before the field has arrived.
+  useEffect(() => {
+    if (!isLoading) return undefined;
+    const keep = (event: KeyboardEvent) => {
+      const { key } = event;
+      if (event.ctrlKey || event.metaKey || isTyping(event.target)) return;
+      if (key === "Escape") setOpen(false);
+      else if (key === "Backspace") setTypedEarly((text) => text.slice(0, -1));
+      else if (key.length === 1) setTypedEarly((text) => text + key);
+      else return;
+      event.preventDefault();
+      event.stopPropagation(); // a question mark is also a shortcut
+    };
+    addEventListener("keydown", keep, { capture: true });
+    return () => removeEventListener("keydown", keep, { capture: true });
+  }, [isLoading]);
+
   return (
     <>
       <button
@@ -31,13 +51,15 @@ export function Search({ base }: { base: string }) {
         className="search-button"
         disabled={!isAlive}
         aria-haspopup="dialog"
-        aria-busy={isOpen && dialog === null}
+        aria-busy={isLoading}
         onClick={() => setOpen(true)}
       >
         {t.node("search")}
       </button>
       {dialog === "failed" && <NotLoadedDialog onClose={() => setOpen(false)} />}
-      {isLoaded(dialog) && <dialog.SearchDialog base={base} onClose={() => setOpen(false)} />}
+      {isLoaded(dialog) && (
+        <dialog.SearchDialog base={base} initialWords={typedEarly} onClose={() => setOpen(false)} />
+      )}
     </>
   );
 }
