@@ -46,10 +46,18 @@ test.each(named)("the help of $name lists its options, and no other command", ({
   }
 });
 
-test.each(["help", "--help", "-h", "biuld"])("%s lists all commands", (word) => {
+test.each(["help", "--help", "-h"])("%s lists all commands", (word) => {
   const { text } = readCommand([word]);
   for (const { name } of named) expect(text).toContain(`\n  lightcone ${name} `);
   expect(text.split("\n").filter((line) => line.length > 120)).toEqual([]);
+});
+
+test.each(["biuld", "--bsae"])("%s is refused on one screen, with the names of all commands", (word) => {
+  const { status, text } = readCommand([word]);
+  expect(status).toBe(2);
+  expect(text.split("\n")[0]).toContain(word);
+  expect(text.split("\n").length).toBeLessThan(24);
+  for (const { name } of named) expect(text).toMatch(new RegExp(`\\s${name}[,.]`));
 });
 
 test.each([[["build", "--bsae"]], [["--port", "80", "build"]]])(

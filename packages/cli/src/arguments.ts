@@ -1,7 +1,7 @@
 /** Reads the arguments of `lightcone`. It imports little, so the help and the errors appear at once. */
 import type { Command } from "./command.ts";
 import { commandNamed, commands } from "./commands/index.ts";
-import { helpFor } from "./help.ts";
+import { helpFor, shortHelp } from "./help.ts";
 import { type Options, parseOptions, refuseForeign } from "./parse-options.ts";
 
 /** A command, what its arguments ask for, and the value of `--course`. */
@@ -64,5 +64,5 @@ function refusal(mistake: string, command: Command | undefined, isJson: boolean)
   const shown = mistake.replace(/(?!\n)\p{Cc}/gu, "?");
   return command?.startsProgram
     ? `${shown}\nFor all options, write lightcone ${command.name} --help.\n`
-    : `${shown}\n\n${helpFor(command?.name)}`;
+    : `${shown}\n\n${command?.name ? helpFor(command.name) : shortHelp()}`;
 }

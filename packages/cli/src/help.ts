@@ -28,6 +28,12 @@ export function helpFor(name?: string): string {
   return joined([...start, ...commands.flatMap(section)]);
 }
 
+/** Follows a mistake that belongs to no command. The whole help would push the mistake off the screen. */
+export function shortHelp(): string {
+  const names = commands.map(({ name }) => name).filter((name) => name !== "");
+  return joined([paragraph(`The commands are ${names.join(", ")}.`), table(helpUsage)]);
+}
+
 /** The part of the whole help about one command. Its options are indented below its usage. */
 function section(command: Command): string[] {
   const options = optionRows(command).map(([term, meaning]): Row => [`  ${term}`, meaning]);

@@ -38,7 +38,6 @@ describe("the command", () => {
   });
 
   test.each([
-    [["chekc"], 'There is no command "chekc".'],
     [["check", "sound"], 'Unexpected argument "sound". To choose a lesson, write --lesson SLUG.'],
     [["check", "--all"], "Unknown option '--all'"],
     [["check", "--lessons", "--claims"], "Use only one of --lesson, --lessons, --claims and --claim."],
