@@ -37,7 +37,7 @@ export async function proveUpgrade(terminal, earlier, current) {
 
   const commands = readFileSync(join(root, "docs/upgrading.md"), "utf8").match(/(?<=^\$ ).*/gm) ?? [];
   for (const command of commands) {
-        if (command.endsWith(" record")) await terminal.run("npx --no lightcone build"); // the earlier recordings suffice, too
+    if (command.endsWith(" record")) await terminal.run("npx --no lightcone build"); // the earlier recordings suffice, too
     if (!command.startsWith("rm ")) await terminal.run(command);
     // Until the version is raised, the new tarball overwrites that of the last release.
     else if (basename(earlier) !== basename(current))

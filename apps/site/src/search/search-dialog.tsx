@@ -14,7 +14,6 @@ export type SearchDialogProps = {
   /** The folder of the host in which the site is served. */
   readonly base: string;
   readonly initialWords: string;
-
   readonly onClose: () => void;
 };
 
@@ -72,7 +71,6 @@ function Dialog({ base, initialWords, onClose }: SearchDialogProps) {
       <div className="search-field">
         <input
           ref={field}
-
           type="text"
           inputMode="search"
           enterKeyHint="go"
