@@ -60,6 +60,13 @@ test.each(["biuld", "--bsae"])("%s is refused on one screen, with the names of a
   for (const { name } of named) expect(text).toMatch(new RegExp(`\\s${name}[,.]`));
 });
 
+test.each(["build", "check-history", "test"])(
+  "%s names a misspelled option without Node's advice",
+  (name) => {
+    expect(readCommand([name, "--otu"]).text.split("\n")[0]).toBe("Unknown option '--otu'.");
+  },
+);
+
 test.each([[["build", "--bsae"]], [["--port", "80", "build"]]])(
   "%j is refused with the help of its command",
   (args) => {

@@ -30,7 +30,7 @@ export function readCommand(all: readonly string[]): Invocation | Reply {
   try {
     return { ...read(args), chosen };
   } catch (error) {
-    return { status: 2, text: refusal((error as Error).message, meant, own.includes("--json")) };
+    return { status: 2, text: refusal(mistakeIn(error as Error), meant, own.includes("--json")) };
   }
 }
 
@@ -57,6 +57,9 @@ function read(args: readonly string[]): Omit<Invocation, "chosen"> {
   refuseForeign(values, Object.keys(command.options), name || "lightcone");
   return { command, request: command.read({ positionals: rest, values }) };
 }
+
+/** Node advises writing an unknown option after `--`, which does not help with a misspelled one. */
+const mistakeIn = ({ message }: Error) => message.replace(/ To specify a positional argument .*/s, "");
 
 function refusal(mistake: string, command: Command | undefined, isJson: boolean): string {
   if (isJson && command?.refuseAsJson) return command.refuseAsJson(mistake);
