@@ -30,7 +30,7 @@ jobs:
     name: ${{ matrix.part }}
     needs: parts
     runs-on: ubuntu-24.04
-    timeout-minutes: 300 # only ends a hang; two slow, busy cores need about 100 minutes for the longest part
+    timeout-minutes: 300 # only ends a hang; two slow, busy cores need over two hours for the longest part
     strategy:
       fail-fast: false
       matrix:
