@@ -34,16 +34,28 @@ async function pressUntil(key: string, isThere: () => Promise<boolean>) {
     .toBe(true);
 }
 
-/** The last press may arrive after the jump. The cell must not get it, or its cursor would jump again while the test types. */
-async function goToDefinitionIn(id: string) {
-  const guard = await cell(id).root.evaluateHandle((root) => {
-    const controller = new AbortController();
-    const ignoreF12 = (event) => event.key === "F12" && event.stopPropagation();
-    root.addEventListener("keydown", ignoreF12, { capture: true, signal: controller.signal });
-    return controller;
+const goToDefinitionIn = (id: string) => pressUntil("F12", async () => (await editedCell(page)) === id);
+
+/** Presses F12, and holds back its question to the language service. Returns a function that lets the answer arrive. */
+async function askSlowService() {
+  const held = await page.evaluateHandle(() => {
+    const { postMessage } = Worker.prototype;
+    const question = {};
+    Worker.prototype.postMessage = function (message, ...rest) {
+      const send = () => postMessage.call(this, message, ...rest);
+      if (message.args?.[0] !== "getDefinitionAtPosition") return send();
+      Worker.prototype.postMessage = postMessage;
+      question.answer = () =>
+        new Promise((resolve) => {
+          this.addEventListener("message", ({ data }) => data.seq === message.req && resolve());
+          send();
+        });
+    };
+    return question;
   });
-  await pressUntil("F12", async () => (await editedCell(page)) === id);
-  await guard.evaluate((controller) => controller.abort());
+  await page.keyboard.press("F12");
+  await page.waitForFunction((question) => "answer" in question, held);
+  return () => held.evaluate((question) => question.answer());
 }
 
 // This test must be the first: loaded sources stay loaded.
@@ -66,6 +78,46 @@ describe("Go to definition", () => {
     await goToDefinitionIn("share");
     await page.keyboard.type("our_");
     await expect.poll(() => cell("share").text()).toContain("const our_share = ");
+  });
+
+  test("jumps once if the reader asks twice", async () => {
+    await cell("use").open();
+    await cell("use").goTo(1, 15);
+    const answerFirst = await askSlowService();
+    const answerSecond = await askSlowService();
+    await answerFirst();
+    await page.keyboard.type("o");
+    await answerSecond();
+    await page.keyboard.type("ur_");
+    await expect.poll(() => cell("share").text()).toContain("const our_share = ");
+  });
+
+  test("does not interrupt a reader who has moved to another cell", async () => {
+    await cell("use").open();
+    await cell("use").goTo(1, 15);
+    const answer = await askSlowService();
+    await cell("free").open();
+    await cell("free").write("// one");
+    await answer();
+    await page.keyboard.type(" two");
+    await expect.poll(() => cell("free").text()).toBe("// one two");
+  });
+
+  test("works from a peek at the definition", { tags: "deep" }, async () => {
+    await cell("use").open();
+    await cell("use").goTo(1, 15);
+    await page.keyboard.press(process.platform === "linux" ? "Control+Shift+F10" : "Alt+F12");
+    await page.locator(".ref-tree .referenceMatch").dblclick();
+    await expect.poll(() => cell("share").root.locator(".lc-line-shown").count()).toBe(1);
+  });
+
+  test("works from the context menu", { tags: "deep" }, async () => {
+    await cell("use").open();
+    await cell("use").goTo(1, 15);
+    await page.keyboard.press("Shift+F10");
+    await page.getByRole("menuitem", { name: "Go to Definition" }).hover();
+    await page.keyboard.press("Enter");
+    await expect.poll(() => editedCell(page)).toBe("share");
   });
 
   test("scrolls to the definition in a long cell that was never opened", { tags: "deep" }, async () => {

@@ -62,6 +62,8 @@ function openCodeEditor(
 ): boolean {
   const here = from.getModel();
   if (here === null || here.uri.toString() === uri.toString()) return false; // the editor moves there itself
+  // An answer can take seconds, and Monaco cancels the question only if this editor's text or cursor changes.
+  if (isFocusOutside(from)) return true;
   const [line, column] = at === undefined ? [1, 1] : lineAndColumn(at);
   const target = cellAt(uri);
   if (target === null) {
@@ -73,6 +75,12 @@ function openCodeEditor(
   }
   target.project.of.openCell(target.cell, { line, column });
   return true;
+}
+
+/** Whether something else has the focus. Nothing has it during a jump from a peek, which Monaco hides first. */
+function isFocusOutside(editor: monaco.editor.ICodeEditor): boolean {
+  const { activeElement, body } = document;
+  return activeElement !== body && !editor.getContainerDomNode().contains(activeElement);
 }
 
 const lineAndColumn = (at: monaco.IRange | monaco.IPosition): [line: number, column: number] =>

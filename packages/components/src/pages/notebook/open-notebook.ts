@@ -1,4 +1,5 @@
 import type { Translation } from "@lightcone/base";
+import { flushSync } from "react-dom";
 import { showLine } from "../../ui/page/show-line.ts";
 import { openEntryPoints, type EntryPoints } from "../../session/entry-points/entry-points.ts";
 import type { Project } from "../../ui/editor.ts";
@@ -84,8 +85,11 @@ export function projectOf(session: Session, entryPoints: EntryPoints, sources: S
     cells,
     subscribe: store.subscribe,
     openCell(cell, { line, column }) {
-      if (runsCells(session)) session.open(cell); // the editor of a lab is always open
-      showLine(cell, line, column);
+      // The cursor must be in its place before the next key.
+      flushSync(() => {
+        if (runsCells(session)) session.open(cell); // the editor of a lab is always open
+        showLine(cell, line, column);
+      });
     },
     edit: session.edit,
     showSource(path, line, text) {
