@@ -28,17 +28,13 @@ export function inEditor(page: Page, id: string) {
     /** The text in the editor. */
     async text() {
       if ((await isLight()) > 0) return root.locator("textarea").inputValue();
-      const lines = await root.locator(".view-line").all();
-      const places = await Promise.all(
-        lines.map(async (line) => [
-          await line.evaluate((element) => Number.parseFloat((element as HTMLElement).style.top)),
-          (await line.textContent())!.replaceAll("\u00a0", " "),
-        ]),
+      // One step in the page, because Monaco may remove a line at any time.
+      return root.locator(".view-line").evaluateAll((lines) =>
+        lines
+          .sort((a, b) => Number.parseFloat(a.style.top) - Number.parseFloat(b.style.top))
+          .map((line) => line.textContent!.replaceAll("\u00a0", " "))
+          .join("\n"),
       );
-      return places
-        .sort(([a], [b]) => Number(a) - Number(b))
-        .map(([, text]) => text)
-        .join("\n");
     },
     /** Replaces the whole text. */
     async write(source: string) {
