@@ -49,6 +49,12 @@ test("a failed part fails the run, and the later parts still run", () => {
   expect(status).toBe(1);
 });
 
+test("with --bail, a failed part is the last one", () => {
+  const { status, stdout } = run(["--bail"], { FAILING: "test-platform" });
+  expect(stdout.match(/[✓✗] \w+/g)).toEqual(["✓ core", "✗ platform"]);
+  expect(status).toBe(1);
+});
+
 test.each([
   ["lint", 1, /^[^.\n]+ needs a Git clone[^.\n]+\.\n$/],
   ["site", 1, /^No Chromium/],

@@ -8,7 +8,7 @@ import { full, quick, type Part, type Suite } from "./parts.ts";
 
 const args = process.argv.slice(2);
 const suite = args.includes("--full") ? full : quick;
-const named = args.filter((arg) => arg !== "--full");
+const named = args.filter((arg) => arg !== "--full" && arg !== "--bail");
 const names = named.length > 0 ? named : suite.defaults;
 const unknown = names.find((name) => !suite.parts.some((part) => part.name === name));
 
@@ -34,7 +34,9 @@ function runParts(parts: readonly Part[]): void {
     const hasPassed = runTargets(part);
     const result = `${part.name} (${Math.round((performance.now() - startMs) / 1000)} s)`;
     summary.push(hasPassed ? `✓ ${result}` : `✗ ${result}. To repeat it: ${suite.command} -- ${part.name}`);
-    if (!hasPassed) process.exitCode = 1;
+    if (hasPassed) continue;
+    process.exitCode = 1;
+    if (args.includes("--bail")) break;
   }
   console.log(summary.join("\n"));
 }
@@ -56,6 +58,7 @@ function usage({ command, parts, defaults }: Suite): string {
   return [
     `\`${command}\` runs the parts with a star, and \`${command} -- PART...\` those that you name:`,
     ...parts.map(({ name, covers }) => `${defaults.includes(name) ? "*" : " "} ${name.padEnd(13)}${covers}`),
+    "With `--bail`, the first part that fails ends the run.",
     "`npm run check` covers every part that `npm test -- --help` lists.",
     "To run the tests of one package or file, write `npx vitest run PATH`.",
     "To check one lesson, write `npx --no lightcone check --lesson SLUG`.",
