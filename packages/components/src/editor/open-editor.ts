@@ -83,7 +83,7 @@ function standIn(element: HTMLElement, options: EditorOptions, onStatus: OnStatu
   function handOver(monaco: Monaco) {
     if (waiting.signal.aborted) return;
     const view = light.view();
-    const next = mountMonaco(monaco, element, options, onStatus);
+    const next = withoutFocusIn(element, () => mountMonaco(monaco, element, options, onStatus));
     light.dispose();
     element.removeAttribute("data-stands-in");
     next.resume(view);
@@ -131,6 +131,19 @@ function standIn(element: HTMLElement, options: EditorOptions, onStatus: OnStatu
       editor.dispose();
     },
   };
+}
+
+/** Monaco must see the focus enter its element. Otherwise its widgets, such as the one for renaming, ignore Enter and Escape. */
+function withoutFocusIn<Mounted>(element: HTMLElement, mount: () => Mounted): Mounted {
+  const focused = document.activeElement;
+  if (!(focused instanceof HTMLElement && element.contains(focused))) return mount();
+  focused.blur();
+  try {
+    return mount();
+  } catch (cause) {
+    focused.focus({ preventScroll: true }); // the light editor stays
+    throw cause;
+  }
 }
 
 /** Makes Tab indent, as in Monaco. Otherwise it would move the focus, and the next keys would trigger the page's shortcuts. */

@@ -197,6 +197,25 @@ describe("Go to definition", () => {
   });
 });
 
+describe("right after Monaco has replaced the light editor", () => {
+  test("Enter completes a renaming, also in other cells", async () => {
+    await cell("use").open();
+    await cell("use").goTo(1, 15);
+    await page.keyboard.press("F2");
+    await page.locator(".rename-input:focus").fill("portion");
+    await page.keyboard.press("Enter");
+    await expect.poll(() => cell("use").text()).toContain("portion(");
+    await expect.poll(() => cell("share").root.textContent()).toContain("const portion =");
+  });
+
+  test("Escape closes the search in the code", { tags: "deep" }, async () => {
+    await cell("use").open();
+    await page.keyboard.press("ControlOrMeta+F");
+    await page.locator(".find-widget.visible :focus").press("Escape");
+    await expect.poll(() => page.locator(".find-widget.visible").count()).toBe(0);
+  });
+});
+
 test("after a paste of long lines, the start of the code is visible", { tags: "deep" }, async () => {
   await cell("free").open();
   await cell("free").write(`const short = 1;\nconst long = "${"long ".repeat(60)}";`);
