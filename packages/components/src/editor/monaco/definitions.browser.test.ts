@@ -1,4 +1,4 @@
-/** Links from a cell in Monaco, in a real browser: to another cell and to a package's source; and automatic imports. */
+/** Links from a cell in Monaco, in a real browser: to another cell and to a package's source; renaming; and automatic imports. */
 import type { Page } from "@playwright/test";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { editedCell, inEditor, readers } from "../../../test/in-editor.ts";
@@ -36,14 +36,14 @@ async function pressUntil(key: string, isThere: () => Promise<boolean>) {
 
 const goToDefinitionIn = (id: string) => pressUntil("F12", async () => (await editedCell(page)) === id);
 
-/** Presses F12, and holds back its question to the language service. Returns a function that lets the answer arrive. */
-async function askSlowService() {
-  const held = await page.evaluateHandle(() => {
+/** Presses a key, and holds back its question to the language service. Returns a function that lets the answer arrive. */
+async function askSlowService(key = "F12", method = "getDefinitionAtPosition") {
+  const held = await page.evaluateHandle((heldMethod) => {
     const { postMessage } = Worker.prototype;
     const question = {};
     Worker.prototype.postMessage = function (message, ...rest) {
       const send = () => postMessage.call(this, message, ...rest);
-      if (message.args?.[0] !== "getDefinitionAtPosition") return send();
+      if (message.args?.[0] !== heldMethod) return send();
       Worker.prototype.postMessage = postMessage;
       question.answer = () =>
         new Promise((resolve) => {
@@ -52,8 +52,8 @@ async function askSlowService() {
         });
     };
     return question;
-  });
-  await page.keyboard.press("F12");
+  }, method);
+  await page.keyboard.press(key);
   await page.waitForFunction((question) => "answer" in question, held);
   return () => held.evaluate((question) => question.answer());
 }
@@ -208,12 +208,29 @@ describe("right after Monaco has replaced the light editor", () => {
     await expect.poll(() => cell("share").root.textContent()).toContain("const portion =");
   });
 
-  test("Escape closes the search in the code", { tags: "deep" }, async () => {
+  test.for([
+    ["ControlOrMeta+F", ".find-widget"],
+    ["Control+G", ".quick-input-widget"],
+    ["F1", ".quick-input-widget"],
+    ["F2", ".rename-box"],
+  ])("Escape after %s returns to the code", { tags: "deep" }, async ([key, widget]) => {
     await cell("use").open();
-    await page.keyboard.press("ControlOrMeta+F");
-    await page.locator(".find-widget.visible :focus").press("Escape");
-    await expect.poll(() => page.locator(".find-widget.visible").count()).toBe(0);
+    await page.keyboard.press(key);
+    await page.locator(`${widget} :focus`).press("Escape");
+    await expect.poll(() => page.locator(":focus").getAttribute("aria-label")).toBe("Code of use");
   });
+});
+
+test("a renaming says so if an edit has overtaken it", { tags: "deep" }, async () => {
+  await cell("use").open();
+  await cell("use").goTo(2, 1);
+  await page.keyboard.insertText("[].length");
+  await page.keyboard.press("F2");
+  await page.locator(".rename-input:focus").fill("size");
+  const answer = await askSlowService("Enter", "getRenameInfo");
+  await page.keyboard.type(";");
+  await answer();
+  expect(await page.locator(".monaco-editor-overlaymessage").textContent()).toContain("The code has changed");
 });
 
 test("after a paste of long lines, the start of the code is visible", { tags: "deep" }, async () => {

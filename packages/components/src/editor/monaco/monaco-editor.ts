@@ -142,6 +142,7 @@ export const monacoEditor: EditorKind<Editor & { resume(view: View): void }> = {
       id: "lightcone.leave",
       label: "Leave the editor",
       keybindings: [monaco.KeyCode.Escape],
+      keybindingContext: "editorTextFocus",
       precondition: nothingIsOpen,
       run: onLeave,
     });

@@ -20,6 +20,16 @@ type Renaming = {
 
 type RenameEdit = Place & { readonly cell: string; readonly length: number; readonly text: string };
 
+/** In a module, only members of objects can have these names. */
+const reservedWords =
+  `arguments await break case catch class const continue debugger default delete do else enum eval
+  export extends false finally for function if implements import in instanceof interface let new null package private
+  protected public return static super switch this throw true try typeof var void while with yield`.split(
+    /\s+/,
+  );
+
+const memberKinds = ["property", "method", "getter", "setter", "enum member"];
+
 /** The edits in all cells that rename the name at a place, or a sentence that says why it cannot be renamed. */
 export async function renameEdits(
   { folder, cells, service }: Renaming,
@@ -61,9 +71,15 @@ export async function renameEdits(
       for (const [file, offset] of ends) found.push(...(await find(file, offset)));
     }
   }
-  const { canRename } = await service.getRenameInfo(...cursor, { providePrefixAndSuffixTextForRename: true });
+  const { canRename, kind } = await service.getRenameInfo(...cursor, {
+    providePrefixAndSuffixTextForRename: true,
+  });
   if (!canRename || found.some(({ fileName }) => !fileName.startsWith(`${folder}/`)))
     return `“${name}” is defined by a library, so it cannot be renamed.`;
+  // In `{ name }`, the service reports a property, but renames the variable.
+  const isMember = memberKinds.includes(kind) && found.every(({ prefixText }) => prefixText === undefined);
+  if (!isMember && reservedWords.includes(newName))
+    return `“${newName}” is a reserved word. Choose another name.`;
 
   return cells.flatMap((cell) => {
     const inCell = found.filter(

@@ -20,9 +20,9 @@ async function provideRenameEdits(
   const service = await project.currentService(model.uri);
   const at = { cell: here.cell, line: lineNumber, column: atColumn };
   const edits = await renameEdits({ folder: folderOf(project.of.slug), cells, service }, at, newName.trim());
-  if (typeof edits === "string") return refuse(edits);
   if (project.of.cells().some(({ source }, place) => source !== cells[place]?.source))
     return refuse("The code has changed in the meantime. Try again.");
+  if (typeof edits === "string") return refuse(edits);
   return {
     edits: edits.map(({ cell, line, column, length, text }) => ({
       resource: project.modelOf(cell)!.uri,

@@ -117,5 +117,7 @@ test("renames a name in all cells, from its definition or from a use, and nothin
     );
   expect(await rename("a", "rate", "both")).toMatch(/“b” already defines/);
   expect(await rename("a", "rate", "two words")).toMatch(/is not a name/);
+  for (const id of ["a", "b", "c"]) expect(await rename(id, "rate", "class")).toMatch(/reserved word/);
+  expect((await rename("b", "term", "new")).c).toContain("state.new");
   expect(await rename("c", "length", "size")).toMatch(/defined by a library/);
 });
