@@ -10,7 +10,9 @@ beforeAll(async () => {
 });
 afterAll(() => stage.close());
 
-test.each(["scene", "table", "value"])(
+const outputs = { scene: ".lc-scene-player", table: "table", value: "[aria-label^=Value]" };
+
+test.each(Object.keys(outputs))(
   "the slider of a %s keeps its drag and its focus through any output",
   async (kind) => {
     const { page, cell } = lesson;
@@ -18,15 +20,15 @@ test.each(["scene", "table", "value"])(
     const { root } = cell("figure");
     const slider = (await root.getByRole("slider").elementHandle())!;
     await slider.waitForElementState("enabled");
-    await root.locator(".lc-scene-player, table, .lc-printed").waitFor();
+    await root.locator(outputs[kind]).waitFor();
     await slider.hover({ position: { x: 10, y: 20 } });
     const { x, y, width } = (await slider.boundingBox())!;
     await page.mouse.down();
     for (const [share, output] of [
       [0.9, ".lc-failure"],
-      [0.5, "table"],
-      [0.7, "[aria-label^=Value]"],
-      [0.3, ".lc-scene-player"],
+      [0.5, outputs.table],
+      [0.7, outputs.value],
+      [0.3, outputs.scene],
     ] as const) {
       await page.mouse.move(x + share * width, y + 20);
       await root.locator(output).waitFor();
@@ -71,19 +73,17 @@ test("the key for Edit opens the closed fold of an edited cell", async () => {
   await expect.poll(() => figure.root.locator("textarea:focus").count()).toBe(1);
 });
 
-test.each(["scene", "table", "value"])(
-  "the mark on an outdated %s ends above its first words",
-  async (kind) => {
-    await showNew(lesson.page, kind);
-    const output = lesson.cell("figure").root.locator(".lc-output");
-    await output.locator(".lc-scene-player, table, .lc-printed").waitFor();
-    const gap = await output.evaluate((element) => {
-      const words = new Range();
-      words.selectNode(document.createTreeWalker(element, NodeFilter.SHOW_TEXT).nextNode());
-      const endOfMark =
-        element.getBoundingClientRect().bottom - parseFloat(getComputedStyle(element, "::after").bottom);
-      return words.getBoundingClientRect().top - endOfMark;
-    });
-    expect(gap).toBeGreaterThanOrEqual(0);
-  },
-);
+test.each(Object.keys(outputs))("the mark on an outdated %s ends above its first words", async (kind) => {
+  // A new reader, because a saved value of the slider would run the cell and replace the recorded output.
+  const { cell } = await openLesson(await stage.reader(), `/?what=${kind}`);
+  const output = cell("figure").root.locator(".lc-output");
+  await output.locator(outputs[kind]).waitFor();
+  const gap = await output.evaluate((element) => {
+    const words = new Range();
+    words.selectNode(document.createTreeWalker(element, NodeFilter.SHOW_TEXT).nextNode());
+    const endOfMark =
+      element.getBoundingClientRect().bottom - parseFloat(getComputedStyle(element, "::after").bottom);
+    return words.getBoundingClientRect().top - endOfMark;
+  });
+  expect(gap).toBeGreaterThanOrEqual(0);
+});
