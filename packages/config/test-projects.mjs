@@ -1,5 +1,5 @@
-// Divides the test files among Vitest's projects, by what they need. Each project NAME has a cached target `test-NAME`, whose
-// inputs are in the root's project.json. So a corrected word in a lesson or a guide reruns only the tests that read it.
+// Divides the test files among Vitest's projects, by what they need. Cached targets `test-NAME` run the project NAME; the README
+// says where they are. Their inputs in nx.json repeat these patterns, so an edited test reruns only its own target.
 import { corePackages } from "./layers.mjs";
 
 /** Any folder, because a test file that the pattern missed would never run. */
@@ -11,7 +11,8 @@ const ofKind = (/** @type {string} */ kind) => [`**/*.${kind}.test.{ts,tsx}`, `*
 /** A file belongs to the first project that has a pattern for it. */
 const patterns = {
   browser: ofKind("browser"),
-  repository: [`packages/config/${testFiles}`],
+  // The second test reads every style sheet of its package. Among the unit tests, it would rerun all of them after each edit there.
+  repository: [`packages/config/${testFiles}`, "packages/components/src/figures/drawing-styles.test.ts"],
   smoke: ofKind("smoke"),
   manual: ofKind("manual"),
   content: ofKind("content"),

@@ -31,7 +31,7 @@ export function sourceFiles() {
 }
 
 const ignored =
-  /^packages\/[^/]+\/(node_modules|dist|test|test-results|bench|template)$|\/fixtures$|\/\.|\.test\.|\.md$/;
+  /^packages\/[^/]+\/(node_modules|dist|test|test-results|bench|template)$|\/fixtures$|\/\.|\.test(-d)?\.|\.md$/;
 
 /** @param {string} folder @returns {string[]} */
 const sourcesIn = (folder) =>

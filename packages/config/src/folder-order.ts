@@ -9,7 +9,7 @@ export type Source = { readonly path: string; readonly text: string };
 export function readSources(folder: string): Source[] {
   const paths = readdirSync(folder, { recursive: true, encoding: "utf8" })
     .map((path) => path.replaceAll("\\", "/"))
-    .filter((path) => /(?<!\.test)\.tsx?$/.test(path));
+    .filter((path) => /(?<!\.test|\.test-d)\.tsx?$/.test(path));
   if (paths.length === 0) throw new Error(`${folder} has no sources`);
   return paths.map((path) => ({ path, text: readFileSync(join(folder, path), "utf8") }));
 }

@@ -6,10 +6,17 @@ import { expect, test } from "vitest";
 import { layerOf } from "../../layers.mjs";
 import { testProjects } from "../../test-projects.mjs";
 import { root } from "../root.ts";
-import { full, quick } from "../test-run/parts.ts";
-import { traceModules } from "./used-files.ts";
+import { full, quick, type Part } from "../test-run/parts.ts";
+import { filesQuotedIn, traceModules } from "./used-files.ts";
 
-type Task = { id: string; command: string; folder: string; files: string[]; runtime: string[] };
+type Task = {
+  id: string;
+  command: string;
+  folder: string;
+  files: string[];
+  runtime: string[];
+  runsAfter: string[];
+};
 
 const node = (...args: string[]) =>
   execFileSync(process.execPath, args, { cwd: root, encoding: "utf8", maxBuffer: Infinity });
@@ -20,6 +27,7 @@ const { sourceFiles, sourceHash } = await import(
 );
 const commandSources: string[] = sourceFiles();
 const lightcone = "packages/cli/bin/lightcone.mjs";
+const commandBuild = "packages/cli/build/build.mjs";
 const commandHash = "packages/cli/build/hash.mjs";
 
 const cached: Task[] = JSON.parse(node("--import", "tsx/esm", join(import.meta.dirname, "print-tasks.ts")));
@@ -34,14 +42,24 @@ const testsIn = (folder: string) => matching(new RegExp(`^${folder}/.*\\.(test|s
 
 const isAmong = (path: string, patterns: string[]) =>
   patterns.some((pattern) => posix.matchesGlob(path, pattern));
-const testsOfProjects = testProjects.map(({ name, include, exclude }) => [
-  `lightcone:test-${name}`,
-  matching(/\.test\./).filter((path) => isAmong(path, include) && !isAmong(path, exclude)),
-]);
+const vitestFiles = matching(/\.test\.tsx?$/);
+
+/** The test files of `vitest run`, in a project's folder or as `vitest run --project NAME... [FOLDER/]` at the root. */
+function testsOfVitest({ command, folder }: Task): string[] {
+  if (folder !== ".") return testsIn(folder);
+  const words = command.split(" ");
+  const filter = words.find((word) => word.endsWith("/")) ?? "";
+  return testProjects
+    .filter(({ name }) => words.includes(name))
+    .flatMap(({ include, exclude }) =>
+      vitestFiles.filter(
+        (path) => path.includes(filter) && isAmong(path, include) && !isAmong(path, exclude),
+      ),
+    );
+}
 
 /** The modules that a task gives to a tool, which neither its command nor an import shows. */
 const givenToTools: Record<string, string[]> = {
-  ...Object.fromEntries(testsOfProjects),
   "lightcone:lint": ["packages/config/lint/plugin.mjs"],
   "@lightcone/site:build": [lightcone],
   "@lightcone/site:build-under-course": [lightcone],
@@ -52,13 +70,14 @@ const givenToTools: Record<string, string[]> = {
   ),
 };
 
-function firstModules({ id, command, folder }: Task): string[] {
+function findFirstModules(task: Task): string[] {
+  const { id, command, folder } = task;
   const cwd = posix.join(folder, /^cd (\S+)/.exec(command)?.[1] ?? "");
   const tag = /--grep (\S+)/.exec(command)?.[1] ?? "";
   const hasTag = (path: string) => readFileSync(join(root, path), "utf8").includes(tag);
   return [
     ...(command.match(/\S+\.(ts|mjs)\b/g) ?? []).map((path) => posix.join(cwd, path)),
-    ...(command.startsWith("vitest") ? ["vitest.config.ts", ...testsIn(folder)] : []),
+    ...(command.startsWith("vitest") ? ["vitest.config.ts", ...testsOfVitest(task)] : []),
     ...(command.startsWith("playwright")
       ? [`${folder}/playwright.config.ts`, ...testsIn(folder).filter(hasTag)]
       : []),
@@ -66,11 +85,20 @@ function firstModules({ id, command, folder }: Task): string[] {
   ].filter((path) => files.includes(path));
 }
 
+const firstModulesById = new Map(cached.map((task) => [task.id, findFirstModules(task)]));
+const firstModules = ({ id }: Task) => firstModulesById.get(id)!;
+
+/** The files that the tests of a task find in the text of pages. */
+const quoted: Record<string, string[]> = {
+  "lightcone:test-manual": matching(/\.md$/).flatMap(filesQuotedIn),
+  "lightcone:test-content": matching(/^content\/.*\.mdx$/).flatMap(filesQuotedIn),
+};
+
+const hashedFiles = (task: Task) =>
+  new Set([...task.files, ...(task.runtime.includes(`node ${commandHash}`) ? commandSources : [])]);
+
 function unhashed(task: Task, used: readonly string[]): string[] {
-  const hashed = new Set([
-    ...task.files,
-    ...(task.runtime.includes(`node ${commandHash}`) ? commandSources : []),
-  ]);
+  const hashed = hashedFiles(task);
   return used.filter((path) => !hashed.has(path));
 }
 
@@ -79,10 +107,12 @@ const selective = cached.filter((task) => unhashed(task, files).length > 0);
 const usedBy = await traceModules(selective.flatMap(firstModules), files);
 
 function missedBy(task: Task): string[] {
-  const used = usedBy(firstModules(task));
-  const startsCommand = used.includes(lightcone);
+  // In Node, Vitest replaces an imported style sheet with an empty module.
+  const ignoresImportedStyles = task.command.startsWith("vitest") && !task.command.includes("browser");
+  const used = usedBy(firstModules(task), { ignoresImportedStyles });
+  const startsCommand = used.includes(lightcone) || used.includes(commandBuild);
   const ofCommand = startsCommand ? commandSources.filter((path) => !path.startsWith("node_modules/")) : [];
-  return unhashed(task, ["package-lock.json", ...used, ...ofCommand]);
+  return unhashed(task, ["package-lock.json", ...used, ...ofCommand, ...(quoted[task.id] ?? [])]);
 }
 
 test.each(selective)("$id runs again if a file that it uses changes", (task) => {
@@ -103,6 +133,11 @@ test.each([
   ["@lightcone/site-e2e:e2e-lessons", "content"],
   ["lightcone:lessons", "runtime"],
   ["lightcone:test-core", "recorder"],
+  ["lightcone:test-manual", "release"], // a guide quotes a fixture
+  ["@lightcone/authoring:test-integration", "site-builder"], // a part of the built command
+  ["@lightcone/authoring:test-integration", "cell-library"], // imported by a module that a test names
+  ["@lightcone/cli:test-integration", "processes"],
+  ["@lightcone/components:test-browser", "site"], // its style sheets
 ])("the comparison notices if %s misses the package %s", (id, name) => {
   const task = taskNamed(id);
   const broken = { ...task, runtime: [], files: task.files.filter((path) => layerOf(path)?.name !== name) };
@@ -126,25 +161,82 @@ test("a changed protocol or lesson compiles no page", () => {
   expect(hashed.filter((path) => /^(content|packages\/protocols\/src)\//.test(path))).toEqual([]);
 });
 
+const isIn = ({ projects, targets }: Part, { id }: Task) =>
+  targets.some((target) => id.endsWith(`:${target}`)) &&
+  projects.some((project) => project === "*" || id.replace("@lightcone/", "").startsWith(`${project}:`));
+
+const gates = quick.parts.find(({ name }) => name === "gates")!;
+const compiledSite = ["@lightcone/site:compile", "@lightcone/site:cell-modules"].map(taskNamed);
+
+/** The cached tasks of `npm run check`, with those that only run before others. */
+const checked = [...cached.filter((task) => quick.parts.some((part) => isIn(part, task))), ...compiledSite];
+const hashedBy = new Map(checked.map((task) => [task.id, hashedFiles(task)]));
+
+/** The tasks of `npm run check` that run again after an edit, besides the gates. An edit may change the outputs of an earlier task. */
+function rerunAfter(path: string): string[] {
+  const isStale = ({ id, runsAfter }: Task) =>
+    [id, ...runsAfter].some((each) => hashedBy.get(each)?.has(path));
+  return checked
+    .filter((task) => !isIn(gates, task) && isStale(task))
+    .map(({ id }) => id.replace(/^(@lightcone\/|lightcone:)/, ""))
+    .sort();
+}
+
+const runnersOf = (path: string) =>
+  checked.filter((task) => task.command.startsWith("vitest") && firstModules(task).includes(path));
+
+test("`npm run check` runs each test file once", () => {
+  const advice = "Give the package the target of this kind; see packages/config/README.md#cached-tasks";
+  expect(
+    vitestFiles.filter((path) => runnersOf(path).length !== 1),
+    advice,
+  ).toEqual([]);
+});
+
+test("an edited test file reruns only its own target", () => {
+  const others = vitestFiles.flatMap((path) =>
+    rerunAfter(path)
+      .filter((name) => !runnersOf(path).some(({ id }) => id.endsWith(name)))
+      .map((name) => `${path}: ${name}`),
+  );
+  // The manual's test makes sure that this file runs the example of its README.
+  expect(others).toEqual(["packages/sandbox/src/runs.browser.test.ts: test-manual"]);
+});
+
 test.each([
-  ["docs/grading.md", ["format", "site", "test-manual", "test-repository"]],
+  ["a test of the site", /\.spec\.ts$/, ["site-e2e:e2e-quick"]],
+  ["a test of types", /\.test-d\.ts$/, []],
+  ["a source of recorder", /^packages\/recorder\/src\//, ["test-platform"]],
+  ["a source of bench", /^packages\/bench\/src\//, ["bench:test-integration"]],
   [
-    "content/lessons/03-impossibility/05-cap/lesson.mdx",
-    ["claims", "format", "lessons", "main-lessons", "site", "test-content", "test-repository"],
+    "a style sheet of components",
+    /^packages\/components\/.*\.css$/,
+    [
+      "components:test-browser",
+      "components:test-integration",
+      "release:test-integration",
+      "site",
+      "site-e2e:e2e-quick",
+      "site-e2e:sites",
+      "site:cell-modules",
+      "site:compile",
+      "site:test-integration",
+    ],
   ],
-])("a corrected word in %s reruns only what reads it", (path, readers) => {
-  const targets = new Set(quick.parts.flatMap((part) => part.targets));
-  const rerun = cached.filter((task) => task.files.includes(path)).map(({ id }) => id.split(":")[1]);
-  expect(rerun.filter((target) => targets.has(target)).sort()).toEqual(readers);
+  ["a guide", /^docs\/(grading|performance)\.md$/, ["site", "test-manual"]],
+  [
+    "a lesson's text",
+    /^content\/.*-cap\/lesson\.mdx$/,
+    ["claims", "lessons", "main-lessons", "release:test-integration", "site", "test-content"],
+  ],
+])("%s reruns only what reads it", (_edited, pattern, readers) => {
+  expect(matching(pattern)).not.toEqual([]);
+  expect([...new Set(matching(pattern).flatMap(rerunAfter))].sort()).toEqual(readers);
 });
 
 // A mistyped name is no error for Nx, but it would test nothing.
-test.each([...quick.parts, ...full.parts])(
-  "the part $name names only existing tasks",
-  ({ projects, targets }) => {
-    const exists = (project, target) =>
-      taskNamed(`${project}:${target}`) ?? taskNamed(`@lightcone/${project}:${target}`);
-    expect(targets.filter((target) => !projects.some((project) => exists(project, target)))).toEqual([]);
-    expect(projects.filter((project) => !targets.some((target) => exists(project, target)))).toEqual([]);
-  },
-);
+test.each([...quick.parts, ...full.parts])("the part $name names only existing tasks", (part) => {
+  const isEmpty = (narrowed: Partial<Part>) => !cached.some((task) => isIn({ ...part, ...narrowed }, task));
+  expect(part.targets.filter((target) => isEmpty({ targets: [target] }))).toEqual([]);
+  expect(part.projects.filter((project) => isEmpty({ projects: [project] }))).toEqual([]);
+});

@@ -11,13 +11,15 @@ const tasks = Object.values(graph.nodes).flatMap(({ name: project, data: { root,
     .filter(([, { cache }]) => cache)
     .map(([target, { options, metadata }]) => {
       const id = `${project}:${target}`;
-      const { files, runtime } = inspector.inspectTaskInputs({ project, target }, {}, {}, true)[id]!;
+      const inputsOfTasks = inspector.inspectTaskInputs({ project, target });
+      const { files, runtime } = inputsOfTasks[id]!;
       return {
         id,
         command: options.command ?? metadata?.["scriptContent"],
         folder: options.command === undefined ? root : (options.cwd ?? "."),
         files,
         runtime,
+        runsAfter: Object.keys(inputsOfTasks).filter((other) => other !== id),
       };
     }),
 );
