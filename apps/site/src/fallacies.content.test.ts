@@ -224,6 +224,10 @@ const tickets: Record<string, Ticket> = {
     ],
     hintWords: "Move the two lines that find `host` to the top of `lampsLeft`",
     right: {
+      "an address that counts as expired until the first lookup": [
+        [lookup, 'let host = ""; let checkedAt = 0;'],
+        [beforeCount, `if (Date.now() > checkedAt + 45_000) { host = ${findHost}; checkedAt = Date.now(); }`],
+      ],
       "an address that expires": [
         ["const host", "let since = Date.now(); let host"],
         [beforeCount, `if (Date.now() - since > 30_000) { host = ${findHost}; since = Date.now(); }`],

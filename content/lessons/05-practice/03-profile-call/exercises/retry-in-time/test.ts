@@ -6,33 +6,36 @@ type _Reply = 200 | 404 | 503 | "silence";
 
 /** One use of the answer. The service gives these replies in order, and then repeats the last one. */
 function _play(replies: readonly _Reply[], { limitMs = 200, takesMs = 20, seed = 1 }) {
-  const services = defineServices({
-    async front({ report }) {
-      try {
-        const value = await getWithin("http://users/7", limitMs);
-        report({ role: "returned", value, endedAtMs: Date.now() });
-      } catch (error) {
-        if (error instanceof TypeError || error instanceof ReferenceError) throw error;
-        report({
-          role: "threw",
-          error: error instanceof Error ? error.name : String(error),
-          endedAtMs: Date.now(),
-        });
-      }
+  const services = defineServices(
+    {
+      async front({ report }) {
+        try {
+          const value = await getWithin("http://users/7", limitMs);
+          report({ role: "returned", value, endedAtMs: Math.floor(performance.now()) });
+        } catch (error) {
+          if (error instanceof TypeError || error instanceof ReferenceError) throw error;
+          report({
+            role: "threw",
+            error: error instanceof Error ? error.name : String(error),
+            endedAtMs: Math.floor(performance.now()),
+          });
+        }
+      },
+      users({ report }) {
+        const callsAtMs: number[] = [];
+        return async () => {
+          const reply = replies[Math.min(callsAtMs.length, replies.length - 1)]!;
+          callsAtMs.push(Math.floor(performance.now()));
+          report({ callsAtMs });
+          await sleep(reply === "silence" ? 60_000 : takesMs - 10);
+          return reply === 200
+            ? Response.json({ name: "Ann" })
+            : Response.json("no user", { status: reply === 404 ? 404 : 503 });
+        };
+      },
     },
-    users({ report }) {
-      const callsAtMs: number[] = [];
-      return async () => {
-        const reply = replies[Math.min(callsAtMs.length, replies.length - 1)]!;
-        callsAtMs.push(Date.now());
-        report({ callsAtMs });
-        await sleep(reply === "silence" ? 60_000 : takesMs - 10);
-        return reply === 200
-          ? Response.json({ name: "Ann" })
-          : Response.json("no user", { status: reply === 404 ? 404 : 503 });
-      };
-    },
-  });
+    { startDate: "2025-01-15" },
+  );
   const run = simulate(services, {
     nodes: ["front", "users"],
     model: dataCenter,

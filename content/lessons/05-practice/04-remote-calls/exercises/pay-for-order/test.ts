@@ -52,20 +52,22 @@ const _bank =
         if (!isDeclined) report({ charges: ++charges });
         statuses.set(key, isDeclined ? 402 : 200);
       }
-      if (Date.now() < silentUntilMs) await new Promise(() => {});
+      if (performance.now() < silentUntilMs) await new Promise(() => {});
       const isReplaced = hasProxyError && isNew && statuses.size === 1;
       return new Response(null, { status: isReplaced ? 504 : statuses.get(key)! });
     }
     return (request) => {
       const response = handle(request);
-      const isOut = proxyOutages.some(({ atMs, forMs }) => atMs <= Date.now() && Date.now() < atMs + forMs);
+      const isOut = proxyOutages.some(
+        ({ atMs, forMs }) => atMs <= performance.now() && performance.now() < atMs + forMs,
+      );
       return isOut ? new Response(null, { status: 504 }) : response;
     };
   };
 
 function _unlessBug(error: unknown): string {
   if (error instanceof TypeError || error instanceof ReferenceError) throw error;
-  return `${String(error)}, thrown at ${Date.now()} ms`;
+  return `${String(error)}, thrown at ${Math.floor(performance.now())} ms`;
 }
 
 function _label({ type, headers, status }: DrawnMessage) {
@@ -103,6 +105,7 @@ function _play(day: _Day) {
   const services = defineServices(
     { shop, bank: _bank(day) },
     {
+      startDate: "2025-01-15",
       view: ({ results, charges }, { self }) =>
         self === "shop"
           ? { result: results?.join(", ") ?? null }

@@ -7,6 +7,7 @@ import {
   type Fault,
   links,
   pause,
+  perfectClocks,
   simulate,
   systemModel,
 } from "lightcone/simulation";
@@ -54,10 +55,17 @@ const _shopFrom =
   };
 
 function _run(fromMs: number, counted: number, faults: Fault[]) {
-  const services = defineServices<_Facts>({ shop: _shopFrom(fromMs, counted), database: _database });
+  const services = defineServices<_Facts>(
+    { shop: _shopFrom(fromMs, counted), database: _database },
+    { startDate: "2025-01-15" },
+  );
   const run = simulate(services, {
     nodes: ["shop", "database"],
-    model: systemModel({ timing: asynchronous(), links: links({ loss: 0, latency: constant({ ms: 10 }) }) }),
+    model: systemModel({
+      timing: asynchronous(),
+      clocks: perfectClocks,
+      links: links({ loss: 0, latency: constant({ ms: 10 }) }),
+    }),
     faults,
     until: { timeMs: fromMs + (counted + 1) * _gapMs + _patienceMs, events: 100_000 },
   });

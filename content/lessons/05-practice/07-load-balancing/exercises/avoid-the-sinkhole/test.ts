@@ -10,8 +10,8 @@ function _play(conditionOf: (server: string, timeMs: number) => _Condition, from
   const server: Service = ({ self, report }) => {
     let requests = 0;
     return async ({ url }) => {
-      const role = conditionOf(self, Date.now());
-      if (Date.now() >= fromMs) requests++;
+      const role = conditionOf(self, performance.now());
+      if (performance.now() >= fromMs) requests++;
       report({ role, requests });
       const { pathname } = new URL(url);
       if (role === "broken") return new Response(`Disk full for ${pathname}`, { status: 503 });
@@ -25,15 +25,15 @@ function _play(conditionOf: (server: string, timeMs: number) => _Condition, from
     let returned = 0;
     /** Counts the responses that are a server's own answer to this very request. */
     async function ask(counts: boolean) {
-      const path = `/page/${Date.now()}`;
+      const path = `/page/${Math.floor(performance.now())}`;
       const response = await forward(path);
       const expected = `${response.status === 503 ? "Disk full" : "A page"} for ${path}`;
       if (counts && !response.bodyUsed && (await response.text()) === expected)
         report({ returned: ++returned });
       return response;
     }
-    while (Date.now() < toMs) {
-      const counts = Date.now() >= fromMs;
+    while (performance.now() < toMs) {
+      const counts = performance.now() >= fromMs;
       void succeeds(() => ask(counts)).then((isOk) => isOk && counts && report({ succeeded: ++succeeded }));
       await sleep(20);
     }
@@ -42,6 +42,7 @@ function _play(conditionOf: (server: string, timeMs: number) => _Condition, from
     defineServices(
       { node: (context) => (context.self === "balancer" ? client : server)(context) },
       {
+        startDate: "2025-01-15",
         view: ({ role = null, requests = 0, succeeded = 0 }, { self }) =>
           self === "balancer" ? { succeeded } : { role, requests },
       },

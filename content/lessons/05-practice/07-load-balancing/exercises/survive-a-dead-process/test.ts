@@ -42,6 +42,7 @@ function _run(outages: readonly _Outage[], endMs: number, workMs: number) {
     { balancer, A: server, B: server, C: server },
     {
       crashes: "process",
+      startDate: "2025-01-15",
       picture: { label: ({ type }) => ({ Call: "payment", Answer: "receipt" })[type] },
       view: ({ payments = 0 }, { self }) => (self === "balancer" ? {} : { payments }),
     },

@@ -53,7 +53,10 @@ function _play(writes: readonly (readonly [_Name, number])[], reader: _Name) {
     { at: reader, operation: { f: "get" } },
   ];
   const run = simulate(
-    defineServices({ node: (context) => (context.self === "database" ? database : _server)(context) }),
+    defineServices(
+      { node: (context) => (context.self === "database" ? database : _server)(context) },
+      { startDate: "2025-01-15" },
+    ),
     {
       nodes: ["database", ...new Set(steps.map(({ at }) => at))],
       model: dataCenter,
@@ -91,7 +94,11 @@ function _readsAtOnce(reader: _Name, nth: number) {
     return fetch(`http://${reader}/`, { method: "POST", body: JSON.stringify({ f: "get" }) });
   };
   const services: Record<string, Service> = { database: databaseWith({ price: 5 }), v2, [reader]: _server };
-  const run = simulate(defineServices({ node: (context) => services[context.self]!(context) }), {
+  const fleet = defineServices(
+    { node: (context) => services[context.self]!(context) },
+    { startDate: "2025-01-15" },
+  );
+  const run = simulate(fleet, {
     nodes: ["database", "v2", reader],
     model: dataCenter,
     faults: [delay("v2", "database", { nth, forMs: 300 })],

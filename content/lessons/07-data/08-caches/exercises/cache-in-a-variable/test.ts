@@ -12,7 +12,7 @@ const _write = (client: string, atMs: number, price: number) => ({
 type _Script = (ReturnType<typeof _read> | ReturnType<typeof _write>)[];
 
 const _run = (script: _Script, ...faults: Fault[]) =>
-  simulate(defineServices({ api: priceApi, db: priceServer(10) }), {
+  simulate(defineServices({ api: priceApi, db: priceServer(10) }, { startDate: "2025-01-15" }), {
     nodes: ["api", "db"],
     model: shopNetwork,
     workload: scripted(script),

@@ -47,7 +47,7 @@ const _database =
 
 function _play(faults: Fault[], interestMs: number[] = [], payments = _payments, timeMs = 2_000) {
   const services = { broker: brokerOf([payments], ["A", "B"]), database: _database(interestMs) };
-  const run = simulate(defineServices({ ...services, A: _worker, B: _worker }), {
+  const run = simulate(defineServices({ ...services, A: _worker, B: _worker }, { startDate: "2025-01-15" }), {
     nodes: ["broker", "A", "database", "B"],
     model: dataCenter,
     faults,

@@ -44,6 +44,7 @@ const booking = defineServices(
     },
   },
   {
+    startDate: "2025-01-15",
     always: {
       "Ann is not turned away from her own seat": ([phone, office]) =>
         !(phone!.state.told === "Sold out" && office!.state.owner === "Ann"),

@@ -1,0 +1,122 @@
+/**
+ * `let fetchedAt = 0; if (Date.now() - fetchedAt > 30_000) …` is right in Node, but fails in 1970, and in a model without clocks.
+ * So this test runs everything in which a reader can write async code, and reads the date on every node that starts.
+ */
+import { library } from "@lightcone/cell-library";
+import { deep } from "@lightcone/config/covered";
+import { exerciseTest, piecesOf, textsOf } from "@lightcone/lessons";
+import { openCourse } from "@lightcone/lessons/load";
+import { answerRequest, inputCell, notebook, servicesModule, usesServices } from "@lightcone/notebook";
+import { stageRequest } from "@lightcone/notebook/labs";
+import { executeChain } from "@lightcone/runtime";
+import { readdirSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { beforeAll, expect, test } from "vitest";
+
+const root = join(import.meta.dirname, "../../..");
+const reader = openCourse(join(root, "content"));
+const course = (await reader.course()).value;
+const { templates } = await import(
+  join(root, "packages/components/src/pages/own-notebook/templates/index.ts")
+);
+
+/** A quick run stops a long test of an exercise or a stage after this many events. */
+const mostEvents = deep(10_000, Infinity);
+
+beforeAll(() => library.load(library.names));
+
+/** Async code runs only beside an import of the services, so the other folders need not be parsed. */
+function mayUseServices(folder: string): boolean {
+  const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((name) =>
+    /\.(ts|mdx?)$/.test(name),
+  );
+  return usesServices(files.map((name) => ({ source: readFileSync(join(folder, name), "utf8") })));
+}
+
+/** The dates that the nodes see when they start, in all simulations of a request. */
+function datesIn(request): string[] {
+  const dates = new Set<string>();
+  function doors(meter, divide) {
+    const modules = library.doors(meter, divide);
+    const { defineServices, web } = modules[servicesModule];
+    const watched = (service) => (context) => {
+      try {
+        dates.add(new web.Date().toISOString().slice(0, 10));
+      } catch {
+        dates.add("no clock");
+      }
+      return service(context);
+    };
+    const defineWatched = (services, options) =>
+      defineServices(
+        Object.fromEntries(Object.entries(services).map(([name, service]) => [name, watched(service)])),
+        options,
+      );
+    return { ...modules, [servicesModule]: { ...modules[servicesModule], defineServices: defineWatched } };
+  }
+  const budget = Math.min(request.budget, mostEvents);
+  const { error } = executeChain(
+    { ...request, budget },
+    { library: { ...library, doors }, realm: globalThis },
+  );
+  if (error?.kind !== "budget") expect.soft(error?.message, request.chain.at(-1).id).toBeUndefined();
+  return [...dates];
+}
+
+function cellRequests(pieces, cells) {
+  const related = notebook(pieces);
+  return cells.map(({ id, seed, budget }) => {
+    const chain = related.chainOf(id).map((each) => pieces.find((piece) => piece.id === each));
+    return [id, { chain, seed, budget }];
+  });
+}
+
+async function lessonRequests(entry) {
+  const lesson = (await reader.lesson(entry)).value;
+  const pieces = piecesOf(lesson);
+  const answers = lesson.exercises.map((exercise) => [
+    exercise.id,
+    answerRequest(pieces, exerciseTest(exercise), exercise.solution.text),
+  ]);
+  return [...cellRequests(pieces, lesson.cells), ...answers];
+}
+
+async function labRequests(path: string) {
+  const { tests, stages, solutions } = (await reader.lab(path)).value;
+  return stages.map(({ id, checks }) => [id, stageRequest(tests, checks, solutions.at(-1).text)]);
+}
+
+function templateRequests({ blocks }) {
+  const cells = blocks.filter(({ kind }) => kind === "code");
+  const inputs = blocks.filter(({ kind }) => kind === "input").map(({ input }) => inputCell(input));
+  return cellRequests([...inputs, ...cells], cells);
+}
+
+const lessons = textsOf(course)
+  .filter(({ path }) => mayUseServices(dirname(join(reader.folder, path))))
+  .map((entry) => ({ name: `lesson ${entry.slug}`, requests: () => lessonRequests(entry) }));
+const labs = course.labs
+  .filter((path) => mayUseServices(join(reader.folder, path)))
+  .map((path) => ({ name: path, requests: () => labRequests(path) }));
+const notebooks = templates
+  .filter(({ notebook }) => usesServices(notebook.blocks.filter(({ kind }) => kind === "code")))
+  .map(({ id, notebook }) => ({ name: `template ${id}`, requests: () => templateRequests(notebook) }));
+
+test("async code is found in lessons, in labs and in the templates of notebooks", () => {
+  for (const found of [lessons, labs, notebooks]) expect(found).not.toEqual([]);
+});
+
+test("the templates of the command have no async code that this test would have to run", () => {
+  expect(mayUseServices(join(root, "packages/cli/template"))).toBe(false);
+});
+
+test.for([...lessons, ...labs, ...notebooks])(
+  "all nodes have clocks and a real date in $name",
+  async ({ requests }) => {
+    const seen = (await requests())
+      .filter(([, request]) => usesServices(request.chain))
+      .flatMap(([id, request]) => datesIn(request).map((date) => ({ id, date })));
+    expect(seen, "No service has started").not.toEqual([]);
+    expect(seen.filter(({ date }) => date !== "2025-01-15")).toEqual([]);
+  },
+);
