@@ -77,8 +77,8 @@ async function gradeClass(command: GradeCommand, given: CommandContext): Promise
     }
     if (download) {
       const commentOn = (mark: Mark) => (gradebook?.writesComments ? commentLines(mark, graded, t) : []);
-      const planned = decideRows(download.book, marks, possible, commentOn, t);
-      decisions = await writeUpload(download, planned, {
+      decisions = decideRows(download.book, marks, possible, commentOn, t);
+      await writeUpload(download, decisions, {
         assignment: assignment!.id,
         possible,
         outputs,

@@ -42,6 +42,11 @@ export type Download = {
   readonly file: string;
   readonly bytes: Buffer;
   readonly book: Gradebook;
+  /**
+   * When the file was last written, but at most now. Its creation time could be that of last week's download, which this one has
+   * replaced, and Moodle would then skip marks.
+   */
+  readonly downloadedAt: Date;
   /** A sentence for the instructor if the request names one of our uploads. */
   readonly notice?: string;
 };
@@ -84,7 +89,8 @@ async function readDownload(file: string, request: Download["request"], cwd: str
         `it has more than ${mostTableBytes / 1e6} MB. Export only the column of this assignment, or one group at a time.`,
       );
     const bytes = await readFile(path);
-    return { request, file, bytes, book: readGradebook(bytes, request.column) };
+    const downloadedAt = new Date(Math.min(found.mtimeMs, Date.now()));
+    return { request, file, bytes, downloadedAt, book: readGradebook(bytes, request.column) };
   } catch (error) {
     throw error instanceof Refusal ? new Refusal(`${file}: ${error.message}`) : error;
   }

@@ -225,7 +225,7 @@ test(
     const { status, text } = await grade("moodle --gradebook sheet.csv --column Grade --out moodle.csv");
     expect([status, read("sheet-graded.csv")]).toEqual([
       2,
-      "Identifier,Grade,Last modified (grade)\nParticipant 1,100,-\n",
+      expect.stringMatching(/^Identifier,Grade,Last modified \(grade\)\nParticipant 1,100,[-\dT:]+Z\n$/),
     ]);
     expect(text).toMatch(/9 "passes"\..*scaled to the column's 100 points.*Participant \(3\), mark 100/s);
     expect(read("moodle.csv")).not.toContain("Typed");

@@ -14,11 +14,11 @@ export type Outputs = {
   removeVersions(name: string, current: string | null): Promise<string[]>;
   /** The changed files, each with the file that was written instead, or null if there is none. */
   readonly spared: ReadonlyMap<string, string | null>;
-  /** Remembers the times of the input behind a file. Returns the keys for which a run in its folder has had a later time. */
-  recordTimes(name: string, times: ReadonlyMap<string, string>): Promise<Set<string>>;
+  /** Remembers when the rows of these students were downloaded. Returns whether a run in the file's folder has had newer ones. */
+  recordDownload(name: string, students: readonly string[], moment: Date): Promise<boolean>;
   /** Remembers the upload for a download. Returns whether an earlier run has made a different one from it. */
   recordUpload(name: string, download: Uint8Array, upload: string | Uint8Array): Promise<boolean>;
-  /** Saves the hashes and times. */
+  /** Saves the hashes and moments. */
   close(): Promise<void>;
 };
 
@@ -27,27 +27,27 @@ const texts = z.record(z.string(), z.string());
 const ledgerSchema = z.object({
   version: z.literal(1),
   hashes: texts,
-  times: texts.default({}),
+  downloads: texts.default({}),
   uploads: texts.default({}),
 });
 
-type Ledger = Readonly<Record<"hashes" | "times" | "uploads", Map<string, string>>>;
+type Ledger = Readonly<Record<"hashes" | "downloads" | "uploads", Map<string, string>>>;
 
 const hashOf = (content: string | Uint8Array) => createHash("sha256").update(content).digest("hex");
 
 /** Without a readable ledger, every file counts as changed. */
 async function readLedger(folder: string): Promise<Ledger> {
   try {
-    const { hashes, times, uploads } = ledgerSchema.parse(
+    const { hashes, downloads, uploads } = ledgerSchema.parse(
       JSON.parse(await readFile(join(folder, ledgerName), "utf8")),
     );
     return {
       hashes: new Map(Object.entries(hashes)),
-      times: new Map(Object.entries(times)),
+      downloads: new Map(Object.entries(downloads)),
       uploads: new Map(Object.entries(uploads)),
     };
   } catch {
-    return { hashes: new Map(), times: new Map(), uploads: new Map() };
+    return { hashes: new Map(), downloads: new Map(), uploads: new Map() };
   }
 }
 
@@ -111,14 +111,12 @@ export function openOutputs(cwd: string): Outputs {
       }
       return removed;
     },
-    async recordTimes(name, times) {
-      const seen = (await openLedger(resolve(cwd, dirname(name)))).times;
-      const outdated = new Set<string>();
-      for (const [key, time] of times) {
-        if (time < (seen.get(key) ?? "")) outdated.add(key);
-        else if (time !== "") seen.set(key, time);
-      }
-      return outdated;
+    async recordDownload(name, students, moment) {
+      const { downloads } = await openLedger(resolve(cwd, dirname(name)));
+      const time = moment.toISOString();
+      const current = students.filter((student) => time >= (downloads.get(student) ?? ""));
+      for (const student of current) downloads.set(student, time);
+      return current.length < students.length;
     },
     async recordUpload(name, download, upload) {
       const { uploads } = await openLedger(resolve(cwd, dirname(name)));
@@ -131,13 +129,13 @@ export function openOutputs(cwd: string): Outputs {
       return isRevised;
     },
     async close() {
-      for (const [folder, { hashes, times, uploads }] of ledgers)
+      for (const [folder, { hashes, downloads, uploads }] of ledgers)
         await writeFile(
           join(folder, ledgerName),
           JSON.stringify({
             version: 1,
             hashes: Object.fromEntries(hashes),
-            times: Object.fromEntries(times),
+            downloads: Object.fromEntries(downloads),
             uploads: Object.fromEntries(uploads),
           }),
         );

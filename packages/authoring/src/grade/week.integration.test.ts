@@ -110,22 +110,6 @@ test("a deduction for a member of a late group is that member's alone", async ()
   expect(gamma).toMatch(/4 of 5 points\.<.*the checks gave 5/);
 });
 
-test("a worksheet that is older than an earlier run's gets a warning", { tags: "deep" }, async () => {
-  handIn("old/in/Student Alpha_1_assignsubmission_file", "Student Alpha");
-  const warnings = [];
-  for (const time of [
-    "-",
-    "10 December 2026, 9:00 AM",
-    "-",
-    "9 December 2026, 9:00 AM",
-    "10 December 2026, 9:00 AM",
-  ]) {
-    write("old/a.csv", worksheet("Status", [`Student Alpha,${submitted}`]).replace(",-,", `,"${time}",`));
-    warnings.push((await lightcone("grade old/in --gradebook old/a.csv")).text.includes("is older than"));
-  }
-  expect(warnings).toEqual([false, false, true, true, false]);
-});
-
 test("namesakes and partners are not signs of copying, but a borrower is", async () => {
   const pair = "Learner Beta & Reader Gamma";
   const people = [

@@ -18,7 +18,7 @@ export type MarkOutcome =
   | "maybeLocked"
   | "aboveMaximum"
   | "reservedTitle"
-  | "unreadableTime";
+  | "noTimeColumn";
 
 export type Decision = {
   readonly row: Enrolled;
@@ -107,12 +107,12 @@ function compareMark(book: Gradebook, row: Enrolled, mark: number): MarkOutcome 
 /** Canvas takes a column for one of its totals if these words are anywhere in the title. */
 export const reservedTitle = /(Current|Final) (Score|Points|Grade)|Override (Score|Grade)/;
 
-/** Moodle takes the comment of a locked mark, and a guessed time could let the row overwrite a later change. */
-function findObstacle(book: Gradebook, { isLocked, gradedAt }: Enrolled): MarkOutcome | null {
+/** Moodle takes the comment of a locked mark, and refuses a file without the column for the time of grading. */
+function findObstacle(book: Gradebook, { isLocked }: Enrolled): MarkOutcome | null {
   if (book.platform === "Canvas" && reservedTitle.test(book.column)) return "reservedTitle";
   if (isLocked) return "locked";
   if (isLocked === null) return "maybeLocked";
-  return gradedAt === null ? "unreadableTime" : null;
+  return book.platform === "Moodle" && book.source.layout.gradingTimeAt === undefined ? "noTimeColumn" : null;
 }
 
 function planComment(

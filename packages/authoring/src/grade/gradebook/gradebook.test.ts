@@ -9,6 +9,8 @@ import { readGradebook } from "./gradebook.ts";
 import { formatUpload } from "./upload-file.ts";
 import { listDecisions, listUnmatched } from "./upload-lists.ts";
 
+const downloadedAt = new Date("2026-12-03T10:00:20Z");
+
 const encodings = [
   (text) => Buffer.from(text),
   (text) => Buffer.from(`\uFEFF${text.replaceAll("\n", "\r\n")}`),
@@ -34,7 +36,7 @@ function fills(
     const decisions = decideRows(book, marks, 10);
     const encodeUpload = book.platform === "Canvas" ? encodings[0] : encode;
     const lineEnd = book.platform === "Canvas" && encode === encodings[1] ? "\r\n" : "\n";
-    expect(formatUpload(book, decisions)?.toString("latin1")).toBe(
+    expect(formatUpload(book, decisions, downloadedAt)?.toString("latin1")).toBe(
       upload.length > 0 ? encodeUpload(upload.join(lineEnd) + lineEnd).toString("latin1") : undefined,
     );
     return { outcomes: decisions.map(({ outcome }) => outcome), unmatched: listUnmatched(book, marks, 10) };
@@ -132,7 +134,7 @@ describe("Moodle", () => {
     };
     const upload = [
       'ID,"Vollständiger Name",Bewertung,"Zuletzt geändert (Bewertung)"',
-      `Teilnehmer/in501,"Zoë O'Neil","72,5",-`,
+      `Teilnehmer/in501,"Zoë O'Neil","72,5",2026-12-03T09:59:20Z`,
     ];
     expect(fills(table, "Bewertung", points, upload).unmatched).toEqual([
       expect.stringContaining("Gruppe A (502)"),
@@ -147,9 +149,28 @@ describe("Moodle", () => {
     expect(
       fills(table, "Grade", { "Bo Li_503_assignsubmission_file/r": 2.5 }, [
         "Identifier,Full name,Grade,Last modified (grade)",
-        "Participant 503,Bo Li,2.5,-",
+        "Participant 503,Bo Li,2.5,2026-12-03T09:59:20Z",
       ]).outcomes,
     ).toEqual(["new"]);
+  });
+
+  test.each([1, 2, 3, 5])("a group gets its mark beside %d markers, whose cells name no group", (count) => {
+    const titles = Array.from({ length: count }, (_, at) => `Marker ${at + 1}`);
+    const markers = (cell) => titles.map(() => cell);
+    const rest = ",100.00,Not marked,Yes,-,-";
+    const table = [
+      `Identifier,Full name,Status,Group,${titles},Grade,Maximum,Workflow,Changeable,Time (submission),Time (grade)`,
+      `Participant 1,Bo Li,Submitted,7,${markers("")},${rest}`,
+      `Participant 2,Wei Li,Submitted,7,${markers("7")},${rest}`,
+      `Participant 3,Bo Ek,Submitted,8,${markers("7")},${rest}`,
+    ];
+    expect(
+      fills(table, "Grade", { "7_4_assignsubmission_file/r": 5 }, [
+        "Identifier,Full name,Grade,Time (grade)",
+        "Participant 1,Bo Li,50,2026-12-03T09:59:20Z",
+        "Participant 2,Wei Li,50,2026-12-03T09:59:20Z",
+      ]).outcomes,
+    ).toEqual(["new", "new", "noFile"]);
   });
 
   test("anonymous marking matches the participant's number", () => {
@@ -160,7 +181,7 @@ describe("Moodle", () => {
     expect(
       fills(table, "Grade", { "Participant_503_assignsubmission_file/r": 2.5 }, [
         "Identifier,Grade,Last modified (grade)",
-        '"Participant 503",2.5,-',
+        '"Participant 503",2.5,2026-12-03T09:59:20Z',
       ]).outcomes,
     ).toEqual(["new"]);
     expect(() => fills(table, "Maximum grade", {})).toThrow('Write one of "Grade".');
@@ -180,7 +201,7 @@ test.each([
     `Participant 4,Submitted,"","${maximum}",Yes,-`,
   ];
   const points = { "Participant_3_assignsubmission_file/r": 5, "Participant_4_assignsubmission_file/r": 5 };
-  const upload = ["Identifier,Grade,Last modified (grade)", `Participant 4,"${after}",-`];
+  const upload = ["Identifier,Grade,Last modified (grade)", `Participant 4,"${after}",2026-12-03T09:59:20Z`];
   expect(fills(table, "Grade", points, upload).outcomes).toEqual(["unchanged", "new"]);
 });
 

@@ -1,5 +1,4 @@
 /** Where the table of each platform has its students, its columns for marks, and their possible points. */
-import { minuteIn } from "../submissions/dates.ts";
 import type { Platform } from "../submissions/platforms.ts";
 import { readLocks } from "./moodle-locks.ts";
 import { findStatusColumn, readStatus, type Status } from "./moodle-status.ts";
@@ -16,8 +15,6 @@ export type Listed = {
   /** The cells that may name the student's group. The folders of the download show which one does. */
   readonly groups?: readonly string[];
   readonly status?: Status;
-  /** When Moodle's mark was last changed, like `2026-12-01 09:30`. Empty for never, and null if the time is missing or unreadable. */
-  readonly gradedAt?: string | null | undefined;
   /** Whether Moodle refuses a new mark. Null if that is unclear. */
   readonly isLocked?: boolean | null;
 };
@@ -78,7 +75,7 @@ function canvas(header: Row, rows: readonly Row[]): Layout | null {
 
 /**
  * The headers are translated, but their order is fixed. Those in brackets are optional: `Participant 17`, [name, other details], status,
- * [three dates of overrides], [group], [marker], grade, maximum, [workflow], whether the grade can be changed, the time of the
+ * [three dates of overrides], [group], [markers], grade, maximum, [workflow], whether the grade can be changed, the time of the
  * submission, [online text], the time of the grade, [comments].
  */
 function moodle(header: Row, rows: readonly Row[]): Layout | null {
@@ -94,18 +91,21 @@ function moodle(header: Row, rows: readonly Row[]): Layout | null {
   const columns = header.map((title, at) => [title, ...students.map((row) => row[at] ?? "")]);
   const statusAt = findStatusColumn(columns.slice(0, gradeAt));
   const timesAt = findTimes(columns, maximumAt);
-  const gradingTimeAt = timesAt.at(-1);
   const [submittedAt = -1] = timesAt;
   const lockAt =
     submittedAt > 0 ? submittedAt - 1 : maximumAt + (isWorkflowState(first, maximumAt + 1) ? 2 : 1);
   const { isLocked, assumedYes } = readLocks(columns[lockAt]?.slice(1) ?? []);
+  const optionalAt = [...header.keys()]
+    .slice(Math.max(2, statusAt + 1), gradeAt)
+    .filter((at) => !numberedMarker.test(header[at]!));
   const mayHaveMarker = submittedAt === maximumAt + 3;
-  const groupsFrom = Math.max(2, statusAt + 1, gradeAt - (mayHaveMarker ? 2 : 1));
+  const groupsAt = optionalAt.slice(mayHaveMarker ? -2 : -1);
+  const hasOverrides = optionalAt.length >= 3;
   const commentsAt = timesAt.length > 1 ? timesAt.at(-1)! + 1 : indexOf(header, "feedback comments");
   return {
     platform: "Moodle",
     copiedColumns: statusAt === 1 || gradeAt === 1 ? [0] : [0, 1],
-    gradingTimeAt,
+    gradingTimeAt: timesAt.at(-1),
     assumedYes,
     commentsAt: header[commentsAt] ? commentsAt : undefined,
     studentIn(row) {
@@ -117,17 +117,19 @@ function moodle(header: Row, rows: readonly Row[]): Layout | null {
         writtenId: row[0]!,
         name,
         keys: [row[1] ?? "", word].map((each) => `${id} ${nameParts(each).join(" ")}`),
-        gradedAt: gradingTimeAt === undefined ? null : readGradingTime(row[gradingTimeAt] ?? ""),
         isLocked: isLocked(row[lockAt] ?? ""),
-        groups: row.slice(groupsFrom, gradeAt),
+        groups: groupsAt.map((at) => row[at] ?? ""),
         ...(statusAt > 0 && {
-          status: readStatus(row[statusAt]!, row[submittedAt] ?? "", gradeAt - statusAt > 3),
+          status: readStatus(row[statusAt]!, row[submittedAt] ?? "", hasOverrides),
         }),
       };
     },
     columnAt: (index) => (index === gradeAt ? { title: header[index]!, possible: first[maximumAt]! } : null),
   };
 }
+
+/** A title such as `Marker 2`. Older versions of Moodle have at most one marker, whose title has no number. */
+const numberedMarker = /\p{Nd}/u;
 
 /** A group or a department may also be a number that all students share. Only the maximum has yes or no and a time after it. */
 function findMaximum(students: readonly Row[]): number {
@@ -162,8 +164,6 @@ function findTimes(columns: readonly Row[], maximumAt: number): number[] {
   const alike = timed.filter((at) => title(at).slice(0, 4) === title(timed[0]!).slice(0, 4));
   return alike.length === 2 ? alike : timed;
 }
-
-const readGradingTime = (cell: string) => (/^'?-$/.test(cell) ? "" : minuteIn(cell));
 
 /** Moodle writes a dash if there is no time. */
 const isTime = (cell: string) =>

@@ -44,6 +44,18 @@ test("optional columns hide neither the group nor the comments", () => {
   });
 });
 
+test.each([
+  [[], false],
+  [["From", "Due", "Cut-off"], true],
+])("markers are not taken for the dates of overrides: %j", (dates, hasOwnDeadline) => {
+  const titles = [...dates, "Group", "Marker 1", "Marker 2", "Marker 3"];
+  const table = [
+    `Id,Name,Status,${titles},Grade,Maximum,Workflow,Changeable,Time (submission),Time (grade)`,
+    `P 1,Bo Li,Submitted,${titles.map(() => "")},,100.00,Not marked,Yes,"${early}",-`,
+  ];
+  expect(readGradebook(Buffer.from(table.join("\n"))).students[0].status).toMatchObject({ hasOwnDeadline });
+});
+
 test("an unclear status is not guessed", () => {
   expect(studentWith(["Student Alpha", "Physics", "Other words"]).status).toBeUndefined();
 });

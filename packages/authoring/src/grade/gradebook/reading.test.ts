@@ -89,7 +89,7 @@ function expectReading(platform, texts, saved) {
   );
   if (platform !== "Moodle") return;
   expect(book.students.map(book.commentFor)).toEqual(texts);
-  expect(book.students[0]).toMatchObject({ gradedAt: "", status: { state: "draft", time } });
+  expect(book.students[0]).toMatchObject({ status: { state: "draft", time } });
 }
 
 describe.each(Object.keys(tables))("no cell decides how a table of %s is read", (platform) => {
@@ -154,7 +154,10 @@ test("a number that all students share is not taken for Moodle's maximum", () =>
 test("comments that look like times are comments, also under titles without parentheses", () => {
   const [header, row] = tables.Moodle([time]);
   const book = readGradebook(save([header.map((text) => text.replace(/[()]/g, "")), row]));
-  expect([book.students[0].gradedAt, book.commentFor(book.students[0])]).toEqual(["", time]);
+  expect([header[book.source.layout.gradingTimeAt], book.commentFor(book.students[0])]).toEqual([
+    header.at(-2),
+    time,
+  ]);
 });
 
 test("a name is text in the upload, and a username stays as it is", () => {

@@ -2,7 +2,7 @@
 import { escapeFormulas } from "../csv.ts";
 import type { Platform } from "../submissions/platforms.ts";
 import { isUploaded, needsCommentColumn, type Decision } from "./decide.ts";
-import type { Enrolled, Gradebook } from "./gradebook.ts";
+import type { Gradebook } from "./gradebook.ts";
 
 /** A spreadsheet may have saved the download with a delimiter that its platform does not read. */
 const refusedDelimiters: Partial<Record<Platform, string>> = { Canvas: "\t", Blackboard: ";" };
@@ -11,6 +11,7 @@ const refusedDelimiters: Partial<Record<Platform, string>> = { Canvas: "\t", Bla
 export function formatUpload(
   { platform, source }: Gradebook,
   decisions: readonly Decision[],
+  downloadedAt: Date,
 ): Uint8Array | null {
   const { sheet, layout, headerAt, markAt, decimalSign } = source;
   const changes = decisions.filter(isUploaded);
@@ -24,9 +25,9 @@ export function formatUpload(
 
   function cellText({ row, mark, outcome, comment }: Decision, column: number): string {
     // Moodle keeps its mark if the cell is empty.
-    if (column === markAt) return outcome === "new" ? formatMark(mark!, row).replace(".", decimalSign) : "";
-    // Moodle skips a row if its own record is newer than this time, which it cannot read in a translated form.
-    if (column === layout.gradingTimeAt) return row.gradedAt || "-";
+    if (column === markAt)
+      return outcome === "new" ? formatMark(mark!, platform).replace(".", decimalSign) : "";
+    if (column === layout.gradingTimeAt) return formatGradingTime(downloadedAt);
     const text = sheet.exactText(row.row, column);
     return column === commentsAt ? (comment?.html ?? text) : escapeName(text, platform);
   }
@@ -59,8 +60,15 @@ function escapeName(text: string, platform: Platform): string {
 }
 
 /**
- * If a tutor has saved a comment without a mark, Moodle takes that empty mark for equal to 0, and skips the change. It stores
- * five decimals, so a millionth arrives as exactly 0.
+ * Moodle takes 0 for equal to an empty mark, and versions after 5.1 skip every 0. It stores five decimals, so a millionth arrives as
+ * exactly 0.
  */
-const formatMark = (mark: number, { cell, gradedAt }: Enrolled) =>
-  mark === 0 && cell === "" && gradedAt ? "0.000001" : String(mark);
+const formatMark = (mark: number, platform: Platform) =>
+  mark === 0 && platform === "Moodle" ? "0.000001" : String(mark);
+
+/**
+ * Moodle skips a row if its own record is over a minute newer than this cell. The worksheet's times cannot serve, because Moodle writes
+ * them in the teacher's zone and reads them in the server's. Nor can its dash, which loses the mark once anybody opens the submission.
+ */
+const formatGradingTime = (downloadedAt: Date) =>
+  new Date(downloadedAt.getTime() - 60_000).toISOString().replace(/\.\d+/, "");

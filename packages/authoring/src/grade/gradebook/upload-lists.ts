@@ -19,7 +19,6 @@ type Lists = Record<string, readonly string[]>;
 const MAX_LINE_LENGTH = 110;
 
 export function listDecisions(book: Gradebook, decisions: readonly Decision[]): Lists {
-  const inEnglish = "switch Moodle to English, and download both files again";
   const isSentAgain = ({ outcome, row, mark }: Decision) =>
     outcome === "new" && isNumber(row.cell) && book.numberIn(row.cell) === mark;
   const byOutcome: Record<MarkOutcome, [heading: string, list: (group: Decision[]) => string[]]> = {
@@ -27,9 +26,12 @@ export function listDecisions(book: Gradebook, decisions: readonly Decision[]): 
       "Left out, because Moodle does not allow this mark to be changed; enter it in the gradebook, or unlock it and grade a new worksheet",
       listMarks,
     ],
-    maybeLocked: [`Left out, because it is unclear which marks are locked; ${inEnglish}`, listMarks],
-    unreadableTime: [
-      `Left out, because the time of the last grading is missing or unreadable; ${inEnglish}`,
+    maybeLocked: [
+      "Left out, because it is unclear which marks are locked; switch Moodle to English, and download both files again",
+      listMarks,
+    ],
+    noTimeColumn: [
+      'Left out, because the worksheet lacks the column "Last modified (grade)"; download it again, and do not edit it',
       listMarks,
     ],
     aboveMaximum: [

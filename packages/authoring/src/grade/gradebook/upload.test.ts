@@ -1,10 +1,10 @@
 /** What an upload for Moodle contains, and what the instructor reads about it. */
 import { createHash } from "node:crypto";
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parse } from "csv-parse/sync";
-import { beforeEach, describe, expect, test } from "vitest";
+import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { openGradebook } from "../inputs.ts";
 import { openOutputs } from "../outputs.ts";
 import { withFeedback } from "./comments.ts";
@@ -24,6 +24,11 @@ const uploads = () => readdirSync(folder).filter((name) => name.startsWith("a-gr
 const uploadedRows = () => parse(read("a-graded.csv")).slice(1);
 
 const morning = "martes, 1 de diciembre de 2026, 09:30";
+const downloadedAt = "2024-12-03T10:00:20.750Z";
+/** Moodle adds a minute to this cell. */
+const timeCell = "2024-12-03T09:59:20Z";
+const setTime = (name, time) => utimesSync(join(folder, name), new Date(time), new Date(time));
+const momentIn = (text) => new Date(/changed after (.*? GMT\S*)\./.exec(text)[1]);
 const linesFor = (points) => [`${points} points.`];
 /** Our passage as Moodle exports it. */
 const passage = (points) => withFeedback("", linesFor(points), points).html.replace(/<\/?p>/g, "  ");
@@ -35,6 +40,7 @@ function download(rows, maximum = "100,00") {
       `P${at + 1},Student,Enviado,"${mark}","${maximum}",${canChange},"${morning}","${time}","${comment}"`,
   );
   write("a.csv", [header, ...lines].join("\n"));
+  setTime("a.csv", downloadedAt);
 }
 
 /** Gives each row its points out of 100, or null for no file. */
@@ -42,13 +48,13 @@ async function grade(points, { writesComments = false, file = "a.csv", column, l
   const opened = await openGradebook({ gradebook: { file, column, writesComments } }, folder);
   const { book } = opened;
   const marks = book.students.map((row, at) => ({ row, points: points[at], isAbsent: points[at] === null }));
-  const planned = decideRows(book, marks, 100, (mark) =>
+  const decisions = decideRows(book, marks, 100, (mark) =>
     writesComments && !mark.isAbsent ? linesFor(mark.points) : [],
   );
   const outputs = openOutputs(folder);
   const lines = [];
   const say = (line) => lines.push(line);
-  const decisions = await writeUpload(opened, planned, {
+  await writeUpload(opened, decisions, {
     assignment: "one",
     possible: 100,
     outputs,
@@ -79,22 +85,67 @@ test("the summary counts the marks in the file, and names every other student", 
     { time: morning, comment: "Where is your file?" },
     { mark: "70,00", time: morning, comment: passage(40) },
   ]);
-  expect((await grade([62.5, 50, 50, 50, 50, 110, null, 50])).text).toMatchInlineSnapshot(`
-    "a-graded.csv has 2 marks for Moodle.
+  const { text } = await grade([62.5, 50, 50, 50, 50, 110, null, 50]);
+  expect(text.replace(/Dec .* GMT[^.]*/, "MOMENT")).toMatchInlineSnapshot(`
+    "a-graded.csv has 3 marks for Moodle.
     The marks are in the column "Grade".
-    Check that your Moodle profile uses the server's time zone. If it does not, change it and grade a new worksheet, or Moodle may skip marks or overwrite newer ones.
+    Moodle keeps marks that were changed after MOMENT. If that is not when you downloaded a.csv, download a new worksheet, and grade again.
     When you have read this summary, upload a-graded.csv to Moodle.
     Left out, because Moodle does not allow this mark to be changed; enter it in the gradebook, or unlock it and grade a new worksheet: Student (4), mark 50
-    Left out, because the time of the last grading is missing or unreadable; switch Moodle to English, and download both files again: Student (5), mark 50
     Left out, because Moodle takes no mark above 100; lower your correction: Student (6), mark 110
     Left out, because somebody has changed the mark in Moodle; to replace it, empty its cell in the worksheet: Student (8) keeps 70,00 instead of 50. The earlier mark was 40.
     No new mark, because no file was found: Student (7)
     The gradebook already has the right mark: Student (3)
     The upload replaces an earlier mark: Student (2): 50 instead of 10,00"
   `);
-  expect(read("a-graded.csv")).toBe(
-    'Id,Name,Grade,Time (grade)\nP1,Student,"62,5","-"\nP2,Student,"50","2026-12-01 09:30"\n',
-  );
+  expect(read("a-graded.csv").split("\n")).toEqual([
+    "Id,Name,Grade,Time (grade)",
+    `P1,Student,"62,5","${timeCell}"`,
+    `P2,Student,"50","${timeCell}"`,
+    `P5,Student,"50","${timeCell}"`,
+    "",
+  ]);
+});
+
+describe("the moment of the download", () => {
+  const uploadedTimes = () => uploadedRows().map((row) => row.at(-1));
+
+  test("is in every row, whatever time the worksheet shows", async () => {
+    const times = ["-", morning, "2026年 12月 1日 09:30", "۱۰ آذر ۱۴۰۵، ۹:۳۰", "46357.39", ""];
+    download(times.map((time) => ({ time })));
+    await grade(times.map(() => 5));
+    expect(uploadedTimes()).toEqual(times.map(() => timeCell));
+  });
+
+  test("is named in the summary with its day and zone", async () => {
+    download([{}]);
+    expect(momentIn((await grade([5])).text)).toEqual(new Date("2024-12-03T10:00:20Z"));
+  });
+
+  test("is that of the new download, if it was saved over last week's", async () => {
+    onTestFinished(() => vi.useRealTimers());
+    download([{}]);
+    const nextWeek = Math.ceil(statSync(join(folder, "a.csv")).birthtimeMs / 1000) * 1000 + 7 * 86_400_000;
+    vi.setSystemTime(nextWeek + 5000);
+    setTime("a.csv", nextWeek);
+    await grade([5]);
+    expect(Date.parse(uploadedTimes()[0])).toBe(nextWeek - 60_000);
+  });
+
+  test("is never in the future, where it would protect no change", async () => {
+    onTestFinished(() => vi.useRealTimers());
+    vi.setSystemTime("2024-12-03T08:00:00Z");
+    download([{}]);
+    expect(momentIn((await grade([5])).text)).toEqual(new Date("2024-12-03T08:00:00Z"));
+    expect(uploadedTimes()).toEqual(["2024-12-03T07:59:00Z"]);
+  });
+
+  test("is not mentioned if nothing goes to Moodle", async () => {
+    download([{ mark: "5,00" }]);
+    expect((await grade([5])).text).not.toContain("changed after");
+    write("a.csv", "Student,ID,Section,One (7)\nStudent,1,A,");
+    expect((await grade([5])).text).not.toContain("changed after");
+  });
 });
 
 test.each([
@@ -125,7 +176,7 @@ test("an unknown word in all rows is taken for yes, with a warning", async () =>
 
 test("a worksheet without times gives no upload, which Moodle would refuse", async () => {
   write("a.csv", "Id,Name,Status,Grade,Maximum,Can be changed\nP1,Student,Enviado,,100,Yes");
-  expect((await grade([5])).text).toMatch(/nothing to upload.*is missing.*Student \(1\), mark 5/s);
+  expect((await grade([5])).text).toMatch(/nothing to upload.*lacks the column.*Student \(1\), mark 5/s);
 });
 
 test("one table of Canvas serves two assignments without a reminder", async () => {
@@ -150,16 +201,16 @@ test("a mark that may be shown rounded is sent again", async () => {
   expect(uploadedRows().map(([id]) => id)).toEqual(["P1", "P2"]);
 });
 
-test("a zero differs from the empty mark that a tutor has saved", async () => {
+test("every zero is a millionth, because Moodle may take 0 for no mark", async () => {
   download([{ time: morning }, {}, { mark: "5,00", time: morning }]);
   await grade([0, 0, 0]);
-  expect(uploadedRows().map(([, , mark]) => mark)).toEqual(["0,000001", "0", "0"]);
+  expect(uploadedRows().map(([, , mark]) => mark)).toEqual(["0,000001", "0,000001", "0,000001"]);
 });
 
 test("full points are not rounded above the maximum", async () => {
   download([{}], "1,125");
   await grade([100]);
-  expect(uploadedRows()).toEqual([["P1", "Student", "1,125", "-"]]);
+  expect(uploadedRows()).toEqual([["P1", "Student", "1,125", timeCell]]);
 });
 
 describe("with comments", () => {
@@ -177,13 +228,13 @@ describe("with comments", () => {
   test("a new comment leaves a right mark alone", async () => {
     download([{ mark: "5,00" }]);
     expect((await grade([5], options)).text).toContain("0 marks and 1 comment");
-    expect(uploadedRows()).toEqual([["P1", "Student", "", "-", expect.stringContaining("5 points")]]);
+    expect(uploadedRows()).toEqual([["P1", "Student", "", timeCell, expect.stringContaining("5 points")]]);
   });
 
   test("a new mark never erases a tutor's words, and a loss of formatting is announced", async () => {
     download([{ comment: `Good. ${passage(5)}` }, {}]);
     expect((await grade([5, null], options)).text).not.toContain("formatting");
-    expect(uploadedRows()).toEqual([["P1", "Student", "5", "-"]]);
+    expect(uploadedRows()).toEqual([["P1", "Student", "5", timeCell]]);
     expect((await grade([5, 5], options)).text).toMatch(/formatting.*without --comments: Student \(1\)$/);
     expect(uploadedRows()[0][4]).toMatch(/Good\..*5 points/);
   });
@@ -237,16 +288,32 @@ describe("after an earlier upload", () => {
     expect((await grade([6])).text).toContain("If you have uploaded");
   });
 
-  test("a row of an older download keeps its time, and is not counted", async () => {
-    download([{}, {}]);
-    expect((await grade([5, 5])).text).toMatch(/has 1 mark .*is older than.*not counted.*Student \(1\)$/s);
-    expect(uploadedRows()[0]).toEqual(["P1", "Student", "5", "-"]);
+  test("a later copy of the same download is not another result", async () => {
+    setTime("a.csv", "2024-12-04T00:00:00Z");
+    expect((await grade([5])).text).not.toMatch(/If you have uploaded|Warning/);
+  });
+
+  test("an older download gets a warning instead of the advice to upload", async () => {
+    setTime("a.csv", "2024-12-02T00:00:00Z");
+    expect((await grade([5])).text).toMatch(/Warning: a.csv is older than.*grade again\.$/);
+  });
+
+  test("an older download of other students gets no warning", async () => {
+    write("a.csv", read("a.csv").replace("P1", "P2"));
+    setTime("a.csv", "2024-12-02T00:00:00Z");
+    expect((await grade([5])).text).not.toContain("Warning");
+  });
+
+  test("a new download is not older because its times are in a zone further west", async () => {
+    download([{ time: morning.replace("09:30", "03:30") }]);
+    expect((await grade([5])).text).not.toContain("Warning");
   });
 
   test("that upload stands for its download, unless it was edited", async () => {
     const file = "a-graded.csv";
     expect((await grade([5], { file })).text).toContain("a.csv was read instead");
     expect(uploads()).toEqual([file]);
+    expect(uploadedRows()).toEqual([["P1", "Student", "5", timeCell]]);
     write(file, read(file).replace('"5"', "7"));
     await expect(grade([5], { file })).rejects.toThrow("is an earlier upload");
   });
@@ -262,4 +329,11 @@ test("an upload of release 1.2.0 is removed too", async () => {
   download([{ mark: "5,00" }]);
   await grade([5]);
   expect(uploads()).toEqual([]);
+});
+
+test("the local times that release 1.3.0 has stored make no download look older", async () => {
+  const times = { "one 1": "2024-12-04 00:30" };
+  write(".lightcone-graded.json", JSON.stringify({ version: 1, hashes: {}, times, uploads: {} }));
+  download([{}]);
+  expect((await grade([5])).text).not.toContain("Warning");
 });

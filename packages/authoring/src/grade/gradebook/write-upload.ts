@@ -2,10 +2,9 @@
 import { uploadName, type Download } from "../inputs.ts";
 import type { Outputs } from "../outputs.ts";
 import { counted } from "../sentence.ts";
-import { isUploaded, type Decision } from "./decide.ts";
+import type { Decision } from "./decide.ts";
 import type { Gradebook } from "./gradebook.ts";
 import { formatUpload } from "./upload-file.ts";
-import { listNames } from "./upload-lists.ts";
 
 type Options = {
   readonly assignment: string;
@@ -16,48 +15,45 @@ type Options = {
   readonly say: (line: string) => void;
 };
 
-/** Returns the decisions that take effect: all but the rows that Moodle is known to skip. */
 export async function writeUpload(
   download: Download,
   decisions: readonly Decision[],
   { assignment, possible, outputs, lacksCorrections, say }: Options,
-): Promise<Decision[]> {
-  const { book, request, file } = download;
+): Promise<void> {
+  const { book, request, file, downloadedAt } = download;
   const { commentsAt, assumedYes } = book.source.layout;
   // An earlier upload that stands for its download is replaced, unless it may have the marks of another column.
   const name = uploadName(request.column === undefined ? file : request.file);
-  const keyOf = ({ row }: Decision) => `${assignment} ${row.id}`;
-  const times = decisions.flatMap((each) =>
-    typeof each.row.gradedAt === "string" ? [[keyOf(each), each.row.gradedAt] as const] : [],
-  );
-  const outdated = await outputs.recordTimes(name, new Map(times));
-  // These rows stay in the file, because a reopened attempt also has an earlier time, and Moodle makes the final check.
-  const skipped = new Set(decisions.filter((each) => isUploaded(each) && outdated.has(keyOf(each))));
-  const effective = decisions.filter((each) => !skipped.has(each));
+  const isMoodle = book.platform === "Moodle";
+  // A worksheet may have only one group, so its age is compared student by student.
+  const students = book.students.map(({ id }) => `${assignment} ${id}`);
+  const isOutdated = isMoodle && (await outputs.recordDownload(name, students, downloadedAt));
 
   if (download.notice) say(download.notice);
-  const bytes = formatUpload(book, decisions);
+  const bytes = formatUpload(book, decisions, downloadedAt);
   // One download may serve several assignments.
   const source = Buffer.concat([Buffer.from(book.column), download.bytes]);
-  const isRevised = await outputs.recordUpload(name, source, bytes ?? "");
+  // A later copy of the download changes the upload's time, but not its result.
+  const result = formatUpload(book, decisions, new Date(0));
+  const isRevised = await outputs.recordUpload(name, source, result ?? "");
   const written = bytes && (await outputs.write(name, bytes));
   if (written === null) say(`There is nothing to upload to ${book.platform}.`);
-  else say(`${written} has ${describeChanges(book, effective, possible)}.`);
+  else say(`${written} has ${describeChanges(book, decisions, possible)}.`);
   for (const removed of await outputs.removeVersions(name, written))
     say(`The earlier ${removed} was removed, so that nobody uploads it by mistake.`);
   if (written !== null && request.column === undefined) say(`The marks are in the column "${book.column}".`);
   if (written !== null && request.writesComments && commentsAt === undefined)
     say(`It has no comments, because only Moodle's worksheet takes them, in its column "Feedback comments".`);
-  if (effective.some((each) => isUploaded(each) && each.row.gradedAt))
+  if (written !== null && isMoodle)
     say(
-      "Check that your Moodle profile uses the server's time zone. If it does not, change it and grade a new worksheet, or Moodle may skip marks or overwrite newer ones.",
+      `Moodle keeps marks that were changed after ${formatMoment(downloadedAt)}. If that is not when you downloaded ${file}, download a new worksheet, and grade again.`,
     );
 
   if (written !== null && assumedYes !== undefined)
     say(
       `Warning: "${assumedYes}" in ${file} is taken to mean yes. If it means no, all marks are locked, so do not upload.`,
     );
-  if (outdated.size > 0)
+  if (isOutdated)
     say(
       `Warning: ${file} is older than a worksheet that you have graded before. Download a new worksheet, and grade again.`,
     );
@@ -65,15 +61,24 @@ export async function writeUpload(
     say(
       `If you have uploaded an earlier result of ${file}, download that table anew and grade again, or ${book.platform} may miss today's changes.`,
     );
-  if (skipped.size > 0)
-    say("These rows are not counted, because Moodle skips a row if it has a later change:");
-  for (const line of listNames([...skipped])) say(`  ${line}`);
   if (written !== null && lacksCorrections)
     say("Before you upload it, see the corrections below that were not read or not applied.");
-  else if (written !== null && outdated.size === 0)
+  else if (written !== null && !isOutdated)
     say(`When you have read this summary, upload ${written} to ${book.platform}.`);
-  return effective;
 }
+
+/** Like `Dec 3, 2026, 22:59:20 GMT+01:00`, in this computer's zone. */
+const formatMoment = (moment: Date) =>
+  moment.toLocaleString("en-US", {
+    year: "numeric",
+    month: "short",
+    day: "numeric",
+    hour: "numeric",
+    hourCycle: "h23",
+    minute: "2-digit",
+    second: "2-digit",
+    timeZoneName: "longOffset",
+  });
 
 function describeChanges(book: Gradebook, decisions: readonly Decision[], possible: number): string {
   const marks = decisions.filter(({ outcome }) => outcome === "new").length;
