@@ -1,5 +1,6 @@
 /** Small functions that every layer may import. They are bundled into their users, and have no public entry point. */
 export { counted, plainCount, plural } from "./counts.ts";
+export { cutText } from "./cut-text.ts";
 export { escapeHtml } from "./escape-html.ts";
 export { escapeId } from "./escape-id.ts";
 export { fixedShuffle } from "./fixed-shuffle.ts";

@@ -1,3 +1,5 @@
+import { cutText } from "@lightcone/base";
+
 /** Font sizes in a drawing (pixels). The layout reserves space for them and the style sheet sets them. */
 export const typeSize = { name: 13, label: 11, tick: 10.5 } as const;
 
@@ -27,10 +29,10 @@ function advance(character: string): number {
  */
 export function shortened(text: string, width: number, size: TypeSize): string {
   if (textWidth(text, size) <= width) return text;
-  const number = /(?<=\D)\d{1,2}$/.exec(text)?.[0] ?? "";
+  const number = /(?<=\D)(?<![\d…]e[+-])\d{1,2}$/.exec(text)?.[0] ?? "";
   const characters = [...text.slice(0, text.length - number.length)];
   for (let kept = characters.length - 1; kept > 0; kept--) {
-    const shorter = `${characters.slice(0, kept).join("").trimEnd()}…${number}`;
+    const shorter = cutText(text, characters.slice(0, kept).join("").trimEnd().length) + number;
     if (textWidth(shorter, size) <= width) return shorter;
   }
   return "";

@@ -1,3 +1,5 @@
+import { cutText } from "@lightcone/base";
+
 /**
  * Makes text from a learner's code safe to display: invisible or disruptive characters (control characters,
  * bidirectional overrides, lone surrogates, long runs of combining marks) are replaced by escapes. Markup is escaped
@@ -26,7 +28,7 @@ function escaped(character: string): string {
 export function clip(text: string, limit: number): string {
   // Look only at the part of a huge string that can be shown: a code point takes at most two units.
   const characters = [...text.slice(0, 2 * limit + 2)];
-  return characters.length <= limit ? text : `${characters.slice(0, limit - 1).join("")}…`;
+  return characters.length <= limit ? text : cutText(text, characters.slice(0, limit - 1).join("").length);
 }
 
 /** Text from a learner's code on one line of at most `limit` characters, with invisible characters escaped. */

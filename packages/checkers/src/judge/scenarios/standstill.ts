@@ -1,4 +1,4 @@
-import { listed, plainCount, statusIn } from "@lightcone/base";
+import { cutText, listed, plainCount, statusIn } from "@lightcone/base";
 import type { NodeId, Run } from "@lightcone/simulation";
 import { messageWords, ms } from "../../shrink/story/words.ts";
 import { envelopesOf, protocolOf, type Sent } from "./envelopes.ts";
@@ -152,7 +152,7 @@ const longestMessage = 120;
 
 function told({ message, from, to, sentAt, arrivesAt, deliveredBy }: Sent, { metrics }: Run): string {
   const words = messageWords(message);
-  const brief = words.length > longestMessage ? `${words.slice(0, longestMessage - 1)}…` : words;
+  const brief = words.length > longestMessage ? cutText(words, longestMessage - 1) : words;
   const isLost = deliveredBy < 0 && (arrivesAt === Infinity || arrivesAt < metrics.endedAt);
   return `${brief} from ${from} to ${to} at ${ms(sentAt)}${isLost ? ", which never arrived" : ""}`;
 }

@@ -1,4 +1,4 @@
-import { listed } from "@lightcone/base";
+import { cutText, listed } from "@lightcone/base";
 import type { Execution, ExecutionEvent, Value } from "@lightcone/simulation";
 import { hiddenTimerText, httpText, isRecord, resumedAtIn } from "@lightcone/simulation/parts";
 
@@ -24,7 +24,7 @@ export function fields(state: Value): string {
         .map(([key, value]) => `${key} = ${JSON.stringify(value)}`)
         .join(", ")
     : JSON.stringify(state);
-  return text.length <= longest ? text : `${text.slice(0, longest - 1)}…`;
+  return text.length <= longest ? text : cutText(text, longest - 1);
 }
 
 export const hasNoFacts = (state: unknown): boolean =>

@@ -1,3 +1,4 @@
+import { cutText } from "@lightcone/base";
 import { latestBy, statePicture, type Layout, type Value } from "@lightcone/diagrams/executions";
 import { memo, useState } from "react";
 import { nodeOf } from "../nodes.tsx";
@@ -29,5 +30,5 @@ const longest = 20_000;
 
 function allOf(state: Value | undefined): string {
   const text = JSON.stringify(state, null, 2) ?? "";
-  return text.length > longest ? `${text.slice(0, longest)}…` : text;
+  return text.length > longest ? cutText(text, longest) : text;
 }
