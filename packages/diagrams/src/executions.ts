@@ -48,3 +48,41 @@ export { sentence } from "./words/sentence.ts";
 export { stoppedSentence } from "./words/stopped.ts";
 export { table } from "./words/table.ts";
 export { type Field, fieldsAround } from "./words/world.ts";
+
+// Programs for the releases without a package import these names from the workspace.
+export {
+  type Attributes,
+  causalFuture,
+  causalPast,
+  type Change,
+  type Comparison,
+  type Difference,
+  differenceSentence,
+  type Disturbable,
+  type DrawOptions,
+  envelopeSentence,
+  type EventKind,
+  type ExecutionFault,
+  type ExecutionTimer,
+  type ExecutionViolation,
+  type Fate,
+  type LayoutOptions,
+  type Letter,
+  lightCone,
+  type LightCone,
+  type Members,
+  type MessageTypes,
+  type NodeNow,
+  type Overlaid,
+  type Overview,
+  type PointOfNoReturn,
+  renderSvg,
+  spaceTime,
+  stateChange,
+  styleSheet,
+  type SvgElement,
+  type SvgTag,
+  type Table,
+  type Traveler,
+  worldAfter,
+} from "./compatible/executions.ts";

@@ -24,3 +24,6 @@ export { readShownReport } from "./shown/report.ts";
 export { standaloneChecksPage } from "./report/checks-page.ts";
 export { standaloneProcessesPage } from "./processes/page.ts";
 export type * from "./processes/trace.ts";
+
+// Programs for the releases without a package import these names from the workspace.
+export { reportView, type ReportViewOptions } from "./report/report-view.ts";

@@ -5,7 +5,7 @@ import { toyLibrary } from "../test/toy-library.ts";
 import { attemptChain } from "./division/attempt-chain.ts";
 import { executeChain } from "./execute-chain.ts";
 import type { CellSource, RunRequest } from "./result.ts";
-import { openStanding } from "./compatible/index.ts";
+import { openStanding } from "./index.ts";
 import { openWarmRealm } from "./warm-realm.ts";
 
 /** The results of chains that run one after another in one warm realm. */

@@ -72,11 +72,14 @@ function offeredIn(checker, exports) {
   };
 }
 
+/** Members of an earlier release that the latest one lacks. */
+const restored = ["simulation/parts.withAppearance(background).model"];
+
 /** @param {Member} member @param {(member: Member) => boolean} isOffered */
 function memberProblem(member, isOffered) {
   const { path, before, after, isConstructed } = member;
   if (after === undefined) return gone(path);
-  if (before === undefined && !isOffered(member))
+  if (before === undefined && !restored.includes(path) && !isOffered(member))
     return `${path} is new, and only the entry points for older programs reach it. Mark it /** @internal */, and expect callers that leave it out.`;
   if (isConstructed && isRequired(after) && !isRequired(before))
     return `${path} is required, but released programs leave it out. Make it optional.`;

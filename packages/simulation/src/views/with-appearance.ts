@@ -1,5 +1,6 @@
 /** Calls the functions that describe a picture. If one fails, the picture says so and is drawn without it. */
 import type { ReadOptions } from "../engine/options.ts";
+import type { SystemModel } from "../model/system-model.ts";
 import type { AnyProtocol } from "../protocol/protocol.ts";
 import type { Execution } from "../trace/execution.ts";
 import type { HistoryEvent } from "../trace/history.ts";
@@ -20,6 +21,8 @@ type Background = {
   readonly history?: readonly HistoryEvent[];
   readonly options?: ReadOptions;
   readonly deeds?: Appearance["deeds"];
+  /** This option has no effect. Programs for 1.0.0 pass it. */
+  readonly model?: SystemModel;
 };
 
 /**
