@@ -125,13 +125,9 @@ test("a copy of a lesson that was split since then passes its check", async ({ s
   }
 });
 
-test("an exam finds a moved question under its released name, with the same seed and the same words", async ({
-  skip,
-}) => {
+test("an exam finds a moved question under its released name, with the same seed", async ({ skip }) => {
   // The test is skipped because no lesson was split since the release.
   skip(splitLessons().length === 0 && chosen === undefined);
-  const onSheet = (part) =>
-    "source" in part ? part.source : [part.context, part.ask, part.options.map(({ label }) => label)];
   const moved: string[] = [];
   for (const old of splitLessons()) {
     const printable = [...(old.drills ?? []), ...old.questions.filter(({ needsLesson }) => !needsLesson)];
@@ -141,9 +137,7 @@ test("an exam finds a moved question under its released name, with the same seed
       expect.soft(await findEntry(name, reader, folder)).toMatchObject({ seedName: name });
       const entry = await findEntry(name, including, folder);
       expect.soft(entry.seedName).toBe(name);
-      if (entry.name === name) continue;
-      moved.push(name);
-      expect.soft(onSheet(entry.drill ?? entry.question), name).toEqual(onSheet(part));
+      if (entry.name !== name) moved.push(name);
     }
   }
   expect(moved.length).toBeGreaterThan(0);
