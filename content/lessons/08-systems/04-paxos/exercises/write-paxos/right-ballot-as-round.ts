@@ -1,4 +1,4 @@
-/** @evidence */
+/** The last ballot serves as the round, so ballots grow exponentially. */
 import { defineProtocol, effects, isMajority } from "lightcone/simulation";
 
 type Proposal = { ballot: number; value: string };
@@ -31,7 +31,6 @@ const consensus = defineProtocol<NodeState, Message>({
   init: () => [{ promised: 0, accepted: null, attempt: null }],
   onRequest(state, { id, operation }, { self, cluster }) {
     const { value } = operation as { value: string };
-    // Ballots grow exponentially. Above 2 ** 53, they are rounded and no longer unique.
     const last = Math.max(state.promised, state.attempt?.ballot ?? 0);
     const round = last + 1;
     const ballot = round * cluster.length + cluster.indexOf(self);
