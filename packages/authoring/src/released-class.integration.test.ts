@@ -160,3 +160,26 @@ describe("the files that are new in release 38eabbb42", () => {
     expect(codes()).toEqual(printed);
   });
 });
+
+describe("the files that are new in release 5155bee8d", () => {
+  beforeEach(() => {
+    restore("38eabbb42");
+    cpSync(join(import.meta.dirname, "../test/fixtures/upgrades/5155bee8d-class"), folder, {
+      recursive: true,
+    });
+  });
+
+  test("`grade` recognizes its table of marks as unedited, and replaces it", async () => {
+    edit("course.json", (text) => text.replace('"points": 1', '"points": 2'));
+    await lightcone("grade receipts --marks marks.csv");
+    expect(read("marks.csv")).toContain(",7,7,");
+  });
+
+  test("the file to translate can still be translated and used", async () => {
+    edit("course.json", (text) => JSON.stringify({ ...JSON.parse(text), language: "fr" }));
+    edit("translations.todo.json", (text) => text.replace('"TODO: Lessons"', '"Leçons"'));
+    renameSync(join(folder, "translations.todo.json"), join(folder, "translations.json"));
+    const { value: course } = await openCourseAt(folder).course();
+    expect(JSON.stringify(course)).toContain('"Leçons"');
+  });
+});

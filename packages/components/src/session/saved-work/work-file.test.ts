@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { secondTryId } from "./second-try.ts";
 import { studentNameIn } from "./student-name.ts";
 import { triesIn } from "./tries.ts";
 import { noWork, type Json, type Work } from "./work.ts";
@@ -51,6 +52,13 @@ test("an export of release 38eabbb42 keeps the student's name and the tries at a
     { number: 1, isRight: false, answer: { answer: "1" }, questionHash: expect.any(String) },
     { number: 2, isRight: true },
   ]);
+});
+
+test("an export of release 5155bee8d keeps the second tries at quizzes", () => {
+  const path = new URL("../../../test/fixtures/upgrades/5155bee8d-saved-work.json", import.meta.url);
+  const { answers } = readWorkFile(readFileSync(path, "utf8")).file;
+  const saved = Object.fromEntries(answers.map(({ id, answer }) => [id, answer]));
+  expect(saved).toEqual({ even: [0], [secondTryId("even")]: [1], odd: [1], [secondTryId("odd")]: "skipped" });
 });
 
 test("a written file can be read, whatever its answers", () => {
