@@ -1,11 +1,12 @@
 /** Courses that earlier releases recorded, checked by today's command. */
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { deep } from "@lightcone/config/covered";
 import { latestRelease, releases } from "@lightcone/config/releases";
 import { afterAll, beforeEach, describe, expect, test } from "vitest";
 import { built } from "../test/built.ts";
+import { reworded } from "../test/reword.ts";
 import { openCache } from "./cache/result-cache.ts";
 
 const fixtures = join(import.meta.dirname, "../test/fixtures/upgrades");
@@ -45,9 +46,7 @@ describe.each(deep(["e2b1c9e"], recorded))("a course that release %s recorded", 
   beforeEach(() => restore(release));
 
   test("passes without a new recording", async () => {
-    const words = ["e2b1c9e", "03b44aab"].includes(release)
-      ? "note: cell `printed` has the same result"
-      : "✓ claims";
+    const words = ["e2b1c9e", "03b44aab"].includes(release) ? "note: cell `printed` differs" : "✓ claims";
     expect(await run("check")).toEqual(ends(0, words));
   });
 
@@ -55,31 +54,41 @@ describe.each(deep(["e2b1c9e"], recorded))("a course that release %s recorded", 
     expect(await run("check", "--quick")).toEqual(ends(0, "✓ claims"));
   });
 
+  test("passes if the library has reworded every sentence", async () => {
+    const cells = readdirSync(join(cwd, "lessons"), { recursive: true, encoding: "utf8" })
+      .filter((file) => /recorded.[\w-]+\.json$/.test(file))
+      .map((file) => join("lessons", file));
+    // An error must still contain the text of its `expect-throws`.
+    for (const file of cells.filter((each) => !each.includes("error")))
+      writeFileSync(join(cwd, file), reworded(read(file)));
+    const { status, text } = await run("check");
+    expect(status, text).toBe(0);
+    for (const id of ["exploration", "history", "judgment", "printed"])
+      expect(text).toContain(`note: cell \`${id}\``);
+  });
+
   test.each([
     ["run", /"fingerprint": "./, '"fingerprint": "x'],
+    ["packed", /"fingerprint": "./, '"fingerprint": "x'],
     ["packed", '"seed": 1', '"seed": 2'],
     ["sweep", 'hits\\":5', 'hits\\":4'],
     ["exploration", '"distinct": 4', '"distinct": 5'],
-    ["exploration", "3 nodes", "2 nodes"],
-    ["exploration", "All is well", "All is fine"],
+    ["exploration", '"kind": "ok"', '"kind": "unknown"'],
     ["printed", "complete: true", "complete: false"],
-    ["printed", "not exhausted", "exhausted"],
-    ["printed", "2 nodes; asynchronous", "2 nodes; synchronous"],
     ["history", '"illegal"', '"ok"'],
-    ["judgment", "2 steps", "7 steps"],
-    ["own", "large", "small"],
-    ["own", "proper", "tidy"],
-    ["own", "listens", "talks"],
+    ["judgment", '"passes": true', '"passes": false'],
+    ["judgment", /"fingerprint": "./, '"fingerprint": "x'],
     ["own", "bytes: 12", "bytes: 13"],
-    ["own", " events: 3,", ""],
-    ["own", "was slow", "was fast"],
-    ["omitted", /"lines": /, '"lines": 1'],
-    ["own-error", "today", "yet"],
-    ["library-error", "of 2", "of 3"],
+    ["own", '"error": null', '"error": { "message": "No." }'],
     ["exercises/quorum", /two quorums overlap|check 1/, "another check"],
   ])("fails if the result of %s was not %s", { tags: "deep" }, async (id, from, to) => {
     edit(recording(id), from, to);
     expect(await run("check")).toEqual(ends(1, "changed (- recorded, + now)"));
+  });
+
+  test("shows another number in a sentence in a note", { tags: "deep" }, async () => {
+    edit(recording("judgment"), "2 steps", "7 steps");
+    expect(await run("check")).toEqual(ends(0, "7 steps"));
   });
 });
 
@@ -100,16 +109,16 @@ describe("after a new recording", () => {
     ["printed", "timers fire", "timers expire"],
     ["run", /"gst": null,/, ""],
     ["own", "12, ", "12,\\n  "],
-  ])("other wording, fields or layout in %s give a note", { tags: "deep" }, async (id, from, to) => {
+    ["sweep", /"events": \d+/, '"events": 1'],
+  ])("other wording, fields or layout in %s fail", { tags: "deep" }, async (id, from, to) => {
     edit(recording(id), from, to);
-    expect(await run("check")).toEqual(ends(0, `note: cell \`${id}\``));
+    expect(await run("check")).toEqual(ends(1, `\`${id}\` has changed`));
   });
 
   test.each([
     ["exploration", /"bytes": \d+/, '"bytes": 1'],
     ["printed", /bytes: \d+/, "bytes: 1"],
-    ["sweep", /"events": \d+/, '"events": 1'],
-  ])("other costs in %s change no file", { tags: "deep" }, async (id, from, to) => {
+  ])("other memory figures in %s change no file", { tags: "deep" }, async (id, from, to) => {
     edit(recording(id), from, to);
     const before = read(recording(id));
     expect((await run("check")).text).not.toMatch(/note|✗/);
@@ -121,6 +130,8 @@ describe("after a new recording", () => {
     edit(lesson, 'expect-throws="events"', 'expect-throws="are spent"');
     expect(await run("check")).toEqual(ends(1, "is used up"));
     edit(recording("library-error"), /"message": ".*"/, '"message": "All 2 steps are spent."');
+    expect(await run("check")).toEqual(ends(1, "`library-error` has changed"));
+    edit(recording("library-error"), /"release": ".*"/, '"release": "0.9.0"');
     expect(await run("check")).toEqual(ends(0, "correct `expect-throws`"));
     expect(await run("record")).toEqual(ends(1, "is used up"));
   });
@@ -131,7 +142,7 @@ describe("after a new recording", () => {
   });
 
   test("a newer version is neither read nor overwritten", async () => {
-    edit(recording("own"), '"version": 1', '"version": 2');
+    edit(recording("own"), '"version": 2', '"version": 3');
     for (const command of ["check", "record"])
       expect(await run(command)).toEqual(ends(1, "Upgrade Lightcone"));
   });
@@ -152,11 +163,26 @@ describe("a course's claims", () => {
     expect(await run("check", "--claim", "die")).toEqual(ends(1, "have changed"));
   });
 
+  test("are compared exactly once this release has recorded them, also one by one", async () => {
+    edit(
+      "claims.ts",
+      /$/,
+      'claims.push({ ...claims[0], id: "coin.sum", sentence: "A coin has two sides." });',
+    );
+    await run("record", "--claim", "coin");
+    edit("claims.ts", "A die has", "Every die has");
+    expect(await run("check", "--claims")).toEqual(ends(0, "Every die has"));
+    edit("claims.ts", "two sides", "three sides");
+    expect(await run("check", "--claims")).toEqual(ends(1, "three sides"));
+  });
+
   test("must be recorded, unless the library added them", { tags: "deep" }, async () => {
     edit("claims.ts", /$/, 'claims.push({ ...claims[0], id: "die.again" });');
     expect(await run("check", "--claims")).toEqual(ends(1, "Recordings are missing for claims"));
     edit("claims.ts", "die.again", "wars.visibility");
     expect(await run("check", "--claims")).toEqual(ends(0, "note: "));
+    await run("record", "--claim", "die");
+    expect(await run("check", "--claims")).toEqual(ends(1, "Recordings are missing for claims"));
   });
 
   test("are reported if they do not compile", async () => {

@@ -123,12 +123,13 @@ async function compareRecordings({ course }: OpenContext, lesson: LessonIR, run:
   const { problems, notes } = await driftOf(course, lesson, run.results);
   if (!run.ok) return { problems: [...problems, ...(await brokenRecordings(course, lesson))], notes };
   const knowsMessages = (await course.course()).ok; // a drill speaks the language of its lesson
-  const others = [
-    ...(await choiceDrift(course, lesson, run.choices ?? [])),
-    ...(knowsMessages ? await drillDrift(course, lesson, run.drills) : []),
-    ...(await judgedDrift(course, lesson, run.judged)),
+  const all = [
+    { problems, notes },
+    await choiceDrift(course, lesson, run.choices ?? []),
+    ...(knowsMessages ? [await drillDrift(course, lesson, run.drills)] : []),
+    { problems: await judgedDrift(course, lesson, run.judged), notes: [] },
   ];
-  return { problems: [...problems, ...others], notes };
+  return { problems: all.flatMap((drift) => drift.problems), notes: all.flatMap((drift) => drift.notes) };
 }
 
 /** Runs a lesson and, if nothing is wrong, records the outputs of its cells and the verdicts on its exercises. */

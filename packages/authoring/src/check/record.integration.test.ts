@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { courseIn } from "../../test/course-in.ts";
+import { thisRelease } from "../compare/release.ts";
 
 const original = join(import.meta.dirname, "../../test/fixtures/broken-lessons");
 
@@ -33,12 +34,12 @@ describe("record", () => {
     ]);
     expect(await readFile(join(folder("broken-recordings"), "drifted.json"), "utf8")).toBe(
       `{
-  "version": 1,
-  "hasAllPrints": true,
+  "version": 2,
+  "release": "${thisRelease}",
   "cell": "drifted",
   "outputs": [
     { "kind": "console", "level": "log", "text": "one" },
-    { "kind": "console", "level": "log", "text": "now two" }
+    { "kind": "console", "level": "log", "text": "3" }
   ],
   "error": null,
   "events": 0

@@ -2,6 +2,7 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { isError } from "@lightcone/lessons";
 import { openCourse } from "@lightcone/lessons/load";
 import { afterAll, expect, test } from "vitest";
 import { locateCompiled } from "../course/locate.ts";
@@ -37,6 +38,16 @@ test("damaged and missing scenes are reported, and recorded again without code",
   expect(violations).toEqual([{ event, property: expect.stringContaining("at most 500 ms") }]);
   expect(appearance.wrongAnswer).toBe(event);
   expect(recorded).not.toMatch(/await|AbortSignal|mostAttempts/);
+});
+
+test("a changed scene is an error if this release recorded it, and otherwise a warning", async () => {
+  await recordScenes(...(await open()));
+  const file = join(folder, "shop/recorded/latency.json");
+  const changed = readFileSync(file, "utf8").replace("Bob opens a cart", "Bob opens a door");
+  writeFileSync(file, changed);
+  expect((await sceneProblems(...(await open()))).map(isError)).toEqual([true]);
+  writeFileSync(file, changed.replace(/"release": ".*",/, ""));
+  expect((await sceneProblems(...(await open()))).map(isError)).toEqual([false]);
 });
 
 test("a stage has no scene if the code before it passes its first check", async () => {

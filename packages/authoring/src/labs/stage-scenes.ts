@@ -4,6 +4,7 @@ import { mkdir } from "node:fs/promises";
 import { dirname } from "node:path";
 import type { Execution } from "@lightcone/diagrams/executions";
 import type { Lab, LabStage } from "@lightcone/lessons";
+import { thisRelease } from "../compare/release.ts";
 import { writeIfChanged } from "../course/files.ts";
 import { formatJson } from "../course/format-json.ts";
 import type { Problem } from "../course/problem.ts";
@@ -14,35 +15,39 @@ type Context = Omit<GradingContext, "cache">;
 
 /** Writes the scenes of a lab, if it has any. */
 export async function recordScenes(lab: Lab, context: Context): Promise<Problem[]> {
-  const { changed, problems } = await computeScenes(lab, context);
-  for (const { file, text } of changed) {
+  const { scenes, problems } = await computeScenes(lab, context);
+  for (const { file, computed } of scenes) {
     const path = context.course.pathOf(file);
     await mkdir(dirname(path), { recursive: true });
-    await writeIfChanged(path, text);
+    await writeIfChanged(path, `${formatJson({ release: thisRelease, ...computed }, 1)}\n`);
   }
   return problems;
 }
 
-/** An outdated scene is only a warning: it still shows a real run, and no verdict depends on it. */
+/** A changed scene is an error only if this release recorded it. It still shows a real run, and no verdict depends on it. */
 export async function sceneProblems(lab: Lab, context: Context): Promise<Problem[]> {
-  const { changed, problems } = await computeScenes(lab, context);
-  const warnings = changed.map(({ file }): Problem => ({
-    file,
-    line: 1,
-    column: 1,
-    severity: "warning",
-    isUnrecorded: !existsSync(context.course.pathOf(file)),
-    message: "the recording of this scene is missing, damaged or outdated",
-    hint: "Run `npx --no lightcone record`.",
-  }));
-  return [...problems, ...warnings];
+  const { scenes, problems } = await computeScenes(lab, context);
+  const changes = scenes
+    .filter(({ execution, computed }) => JSON.stringify(execution) !== JSON.stringify(computed))
+    .map(({ file, release }): Problem => {
+      const place = { file, line: 1, column: 1, hint: "Run `npx --no lightcone record`." };
+      if (release === thisRelease)
+        return { ...place, message: "this scene has changed since it was recorded" };
+      return {
+        ...place,
+        severity: "warning",
+        isUnrecorded: !existsSync(context.course.pathOf(file)),
+        message: "the recording of this scene is missing, damaged or outdated",
+      };
+    });
+  return [...problems, ...changes];
 }
 
 async function computeScenes(lab: Lab, context: Context) {
-  const changed: { file: string; text: string }[] = [];
+  const scenes: (NonNullable<LabStage["scene"]> & { readonly computed: Execution })[] = [];
   const problems: Problem[] = [];
   const stages = lab.stages.filter(({ scene }) => scene !== undefined);
-  if (stages.length === 0) return { changed, problems };
+  if (stages.length === 0) return { scenes, problems };
   const { judge, end } = await openStageJudge(lab, context);
   try {
     for (const stage of stages) {
@@ -53,15 +58,13 @@ async function computeScenes(lab: Lab, context: Context) {
         problems.push(noScene(lab, stage));
         continue;
       }
-      const scene = endingInFailure(finding.shows.data as Execution, finding.check, finding.shows.event);
-      const { file, execution } = stage.scene!;
-      if (JSON.stringify(scene) !== JSON.stringify(execution))
-        changed.push({ file, text: `${formatJson(scene, 1)}\n` });
+      const computed = endingInFailure(finding.shows.data as Execution, finding.check, finding.shows.event);
+      scenes.push({ ...stage.scene!, computed });
     }
   } finally {
     await end();
   }
-  return { changed, problems };
+  return { scenes, problems };
 }
 
 /** Only the check knows that a run is bad. This marks its failing event, a number in the whole run, and ends the captions there. */

@@ -161,7 +161,7 @@ test("an exercise whose solution fails loses only its feedback", { tags: "deep" 
 });
 
 test("a recording of a newer release is refused", async () => {
-  await edit("a/recorded/sum.json", '"version": 1', '"version": 99');
+  await edit("a/recorded/sum.json", '"version": 2', '"version": 99');
   await expect(build()).rejects.toThrow("this recording has version 99");
 });
 

@@ -1,30 +1,18 @@
-import type { LessonCell, LessonIR } from "@lightcone/lessons";
+import type { LessonIR } from "@lightcone/lessons";
 import type { CourseReader } from "@lightcone/lessons/load";
 import type { CellResult } from "@lightcone/runtime";
 import { inCell } from "../cells/in-cell.ts";
-import { diffLines, showDiff } from "./line-diff.ts";
+import { differenceFrom } from "../compare/compare-results.ts";
 import type { Problem } from "../course/problem.ts";
-import {
-  differenceFrom,
-  formatRecording,
-  leftOverRecordings,
-  readOutput,
-  recordingFile,
-} from "./recording.ts";
-
-const mostLines = 20;
-
-const noteOn = ({ id, expectThrows }: LessonCell, { error }: CellResult, record: string): string =>
-  error === null || error.message.includes(expectThrows ?? "")
-    ? `cell \`${id}\` has the same result, with other wording, fields or layout. To update its page: ${record}.`
-    : `the error of cell \`${id}\` now says "${error.message}" To update its page, correct \`expect-throws\` and run ${record}.`;
+import { changedLines, type Drift, noteOn } from "./changes.ts";
+import { leftOverRecordings, readOutput, recordingFile } from "./recording.ts";
 
 /** The differences between the recorded outputs of a lesson and the current ones. */
 export async function driftOf(
   course: CourseReader,
   lesson: LessonIR,
   results: readonly CellResult[],
-): Promise<{ readonly problems: readonly Problem[]; readonly notes: readonly string[] }> {
+): Promise<Drift> {
   const record = `\`npx --no lightcone record --lesson ${lesson.slug}\``;
   const problems: Problem[] = [];
   const notes: string[] = [];
@@ -37,13 +25,16 @@ export async function driftOf(
       const message = `the output of cell \`${cell.id}\` is not recorded`;
       problems.push(inCell(lesson, cell, at, { message, hint: `Record it: ${record}.`, isUnrecorded: true }));
     } else {
-      const difference = await differenceFrom(course, lesson, recorded.value, result, recorded.hasAllPrints);
-      if (difference === "presentation") notes.push(noteOn(cell, result, record));
-      if (difference !== "result") continue;
-      const before = formatRecording(recorded.value as object);
-      const now = formatRecording(result);
+      const difference = differenceFrom(recorded, result);
+      if (difference === "none") continue;
+      const details = changedLines(recorded.value, result);
+      if (difference === "presentation") {
+        const isMisquoted = result.error?.message.includes(cell.expectThrows ?? "") === false;
+        const remedy = isMisquoted ? `correct \`expect-throws\`, and run ${record}` : record;
+        notes.push(noteOn(`cell \`${cell.id}\``, details, remedy));
+        continue;
+      }
       const message = `the output of cell \`${cell.id}\` has changed (- recorded, + now)`;
-      const details = showDiff(diffLines(before.split("\n"), now.split("\n")), mostLines);
       const hint = `Find out why. If the new output is right, record it: ${record}.`;
       problems.push(inCell(lesson, cell, at, { message, details, hint }));
     }

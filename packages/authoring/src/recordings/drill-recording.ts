@@ -1,14 +1,15 @@
 /** `recorded/drills/ID.json` has the first variant of a drill, in the format of a cell's output. */
-import { mkdir, rm } from "node:fs/promises";
-import { dirname } from "node:path";
+import { rm } from "node:fs/promises";
+import { posix } from "node:path";
 import { readDrillResult } from "@lightcone/diagrams/drill";
 import type { LessonIR } from "@lightcone/lessons";
 import type { CourseReader } from "@lightcone/lessons/load";
 import type { CellResult } from "@lightcone/runtime";
-import { isOwnCourse } from "../course/own-course.ts";
-import { writeIfChanged } from "../course/files.ts";
+import { differenceFrom } from "../compare/compare-results.ts";
+import { thisRelease } from "../compare/release.ts";
 import type { Problem } from "../course/problem.ts";
-import { formatRecording, readOutput, recordingFile, recordingsIn } from "./recording.ts";
+import { changedLines, type Drift, noteOn } from "./changes.ts";
+import { readOutput, recordingFile, recordingsIn, writeOutput } from "./recording.ts";
 
 type Results = ReadonlyMap<string, CellResult>;
 
@@ -17,11 +18,7 @@ export async function writeDrills(
   lesson: LessonIR,
   results: Results = new Map(),
 ): Promise<void> {
-  for (const [id, result] of results) {
-    const path = course.pathOf(recordingFile(lesson, id));
-    await mkdir(dirname(path), { recursive: true });
-    await writeIfChanged(path, formatRecording(result));
-  }
+  for (const [id, result] of results) await writeOutput(course, lesson, id, result);
   for (const id of await leftOver(course, lesson, results))
     await rm(course.pathOf(recordingFile(lesson, id)));
 }
@@ -30,19 +27,16 @@ export async function drillDrift(
   course: CourseReader,
   lesson: LessonIR,
   results: Results = new Map(),
-): Promise<Problem[]> {
+): Promise<Drift> {
+  const record = `\`npx --no lightcone record --lesson ${lesson.slug}\``;
   const problemOf = (id: string, message: string): Problem => ({
     file: recordingFile(lesson, id),
     line: 1,
     column: 1,
     message,
-    hint: `If that is intended, run \`npx --no lightcone record --lesson ${lesson.slug}\`.`,
+    hint: `If that is intended, run ${record}.`,
   });
-  // Other courses must still pass after an upgrade that draws a picture differently.
-  const contentOf = (result: CellResult) => {
-    const read = readDrillResult(result);
-    return read.ok && (isOwnCourse(course) ? JSON.stringify(read) : read.variant.fingerprint);
-  };
+  const notes: string[] = [];
   const problems = (await leftOver(course, lesson, results)).map((id) =>
     problemOf(id, "the lesson no longer has this drill"),
   );
@@ -54,10 +48,25 @@ export async function drillDrift(
         ...problemOf(id, "the lesson has a new drill, which is not recorded"),
         isUnrecorded: true,
       });
-    else if (contentOf(recorded.value as CellResult) !== contentOf(result))
-      problems.push(problemOf(id, "the first variant of this drill has changed since it was recorded"));
+    else if (differenceFrom(recorded, result) !== "none") {
+      const details = changedLines(recorded.value, result);
+      const isSameVariant = fingerprintOf(recorded.value as CellResult) === fingerprintOf(result);
+      if (isSameVariant && recorded.release !== thisRelease)
+        notes.push(noteOn(`drill \`${posix.basename(id)}\``, details, record));
+      else
+        problems.push({
+          ...problemOf(id, "the first variant of this drill has changed since it was recorded"),
+          details,
+        });
+    }
   }
-  return problems;
+  return { problems, notes };
+}
+
+/** The fingerprint covers the question and its key. Another release may draw its picture differently. */
+function fingerprintOf(result: CellResult): string | null {
+  const read = readDrillResult(result);
+  return read.ok ? read.variant.fingerprint : null;
 }
 
 const leftOver = async (course: CourseReader, lesson: LessonIR, results: Results) =>

@@ -4,9 +4,10 @@ import { isDeepStrictEqual } from "node:util";
 import type { LessonIR } from "@lightcone/lessons";
 import { recordingsFolder, type CourseReader } from "@lightcone/lessons/load";
 import { reasonsIn } from "@lightcone/notebook/exercises";
+import { thisRelease } from "../compare/release.ts";
 import { writeIfChanged } from "../course/files.ts";
 import { formatRecording, readOutput } from "./recording.ts";
-import { diffLines, showDiff } from "./line-diff.ts";
+import { changedLines } from "./changes.ts";
 import type { Problem } from "../course/problem.ts";
 import type { JudgedExercise } from "../exercises/judge-exercises.ts";
 import { type TestWordings, wordingsOf } from "../exercises/test-wordings.ts";
@@ -30,7 +31,7 @@ async function read(course: CourseReader, lesson: LessonIR, id: string) {
         test: value.test,
       }
     : null;
-  return { recorded, problems: reading.ok ? [] : reading.problems };
+  return { recorded, release: reading.release, problems: reading.ok ? [] : reading.problems };
 }
 
 export function recordingOf(
@@ -80,23 +81,21 @@ export async function judgedDrift(
   const record = `\`npx --no lightcone record --lesson ${lesson.slug}\``;
   for (const one of judged) {
     const { position } = lesson.exercises.find(({ id }) => id === one.id)!;
-    const { recorded, problems: unread } = await read(course, lesson, one.id);
+    const { recorded, release, problems: unread } = await read(course, lesson, one.id);
     problems.push(...unread);
     // Earlier releases recorded no untested checks. Their own warning asks for a new recording.
     const { untested: _, ...withoutUntested } = one;
+    const knowsUntested = release === thisRelease || recorded?.untested !== undefined;
     const [before, now] =
       recorded && one.failing
         ? [failingIn(recorded), one.failing]
-        : [recorded, recordingOf(lesson, recorded?.untested ? one : withoutUntested, recorded)];
+        : [recorded, recordingOf(lesson, knowsUntested ? one : withoutUntested, recorded)];
     if (unread.length > 0 || isDeepStrictEqual(before, now)) continue;
     const message =
       recorded === null
         ? `the verdicts on the answers to \`${one.id}\` are not recorded`
         : `the verdicts on the answers to \`${one.id}\` have changed (- recorded, + now)`;
-    const details =
-      before === null
-        ? []
-        : showDiff(diffLines(formatRecording(before).split("\n"), formatRecording(now).split("\n")), 20);
+    const details = before === null ? [] : changedLines(before, now);
     problems.push({
       file: lesson.file,
       ...position,

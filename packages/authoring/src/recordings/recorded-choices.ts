@@ -1,22 +1,19 @@
 /** Runs, records and compares the combinations of inputs of cells with `record=choices`. */
-import { mkdir, rm } from "node:fs/promises";
-import { dirname } from "node:path";
+import { rm } from "node:fs/promises";
 import { combinationsOf, type Combination, type LessonIR } from "@lightcone/lessons";
 import type { CourseReader } from "@lightcone/lessons/load";
 import { inputCell } from "@lightcone/notebook";
 import type { Setting } from "@lightcone/notebook/input-values";
 import type { CellResult, RunRequest } from "@lightcone/runtime";
-import { writeIfChanged } from "../course/files.ts";
+import { differenceFrom, type Recording } from "../compare/compare-results.ts";
 import type { Problem } from "../course/problem.ts";
 import { execute } from "../execute/execute.ts";
-import { differenceFrom, formatRecording, readOutput, recordingFile, recordingsIn } from "./recording.ts";
+import { readOutput, recordingFile, recordingsIn, writeOutput } from "./recording.ts";
 import { inCell } from "../cells/in-cell.ts";
-import { diffLines, showDiff } from "./line-diff.ts";
+import { changedLines, type Drift, noteOn } from "./changes.ts";
 import { errorOrigin } from "../cells/cell-problems.ts";
 
 export type ChoiceResult = Combination & { readonly result: CellResult };
-
-const mostLines = 20;
 
 /** The results of the cells in `requests`, for all values other than the lesson's own. */
 export async function runChoices(
@@ -58,9 +55,10 @@ export async function choiceDrift(
   course: CourseReader,
   lesson: LessonIR,
   choices: readonly ChoiceResult[],
-): Promise<Problem[]> {
+): Promise<Drift> {
   const record = `\`npx --no lightcone record --lesson ${lesson.slug}\``;
   const problems: Problem[] = [];
+  const notes: string[] = [];
   for (const choice of choices) {
     const recorded = await readOutput(course, lesson, choice.recording);
     if (!recorded.ok) problems.push(...recorded.problems);
@@ -69,19 +67,26 @@ export async function choiceDrift(
         ...problemOf(lesson, choice, "is not recorded", `Record it: ${record}.`),
         isUnrecorded: true,
       });
-    else if ((await differenceOf(course, lesson, recorded.value, choice)) === "result") {
-      const before = formatRecording(recorded.value as object).split("\n");
-      const now = formatRecording(contentOf(choice)).split("\n");
+    else {
+      const difference = differenceOf(recorded, choice);
+      if (difference === "none") continue;
+      const details = changedLines(recorded.value, contentOf(choice));
+      if (difference === "presentation") {
+        notes.push(noteOn(subjectOf(choice), details, record));
+        continue;
+      }
       const hint = `Find out why. If the new output is right, record it: ${record}.`;
-      const problem = problemOf(lesson, choice, "has another output (- recorded, + now)", hint);
-      problems.push({ ...problem, details: showDiff(diffLines(before, now), mostLines) });
+      problems.push({
+        ...problemOf(lesson, choice, "has another output (- recorded, + now)", hint),
+        details,
+      });
     }
   }
   for (const file of await leftOver(course, lesson, choices)) {
     const message = "this is the output for a combination of inputs that no cell records";
     problems.push({ file, line: 1, column: 1, message, hint: `Remove this file: ${record}.` });
   }
-  return problems;
+  return { problems, notes };
 }
 
 /** Records the combinations, and removes those that no longer exist. */
@@ -90,24 +95,17 @@ export async function writeChoices(
   lesson: LessonIR,
   choices: readonly ChoiceResult[],
 ): Promise<void> {
-  for (const choice of choices) {
-    const before = await readOutput(course, lesson, choice.recording);
-    const isRecorded = before.ok && before.value !== null;
-    if (isRecorded && (await differenceOf(course, lesson, before.value, choice)) === "none") continue;
-    const path = course.pathOf(recordingFile(lesson, choice.recording));
-    await mkdir(dirname(path), { recursive: true });
-    await writeIfChanged(path, formatRecording(contentOf(choice)));
-  }
+  for (const choice of choices) await writeOutput(course, lesson, choice.recording, contentOf(choice));
   for (const file of await leftOver(course, lesson, choices)) await rm(course.pathOf(file));
 }
 
 /** The file names its values, so that a page never shows it for others after the options have been reordered. */
 export const contentOf = ({ inputs, result }: ChoiceResult) => ({ inputs, ...result });
 
-async function differenceOf(course: CourseReader, lesson: LessonIR, recorded: unknown, choice: ChoiceResult) {
-  const { inputs, ...result } = recorded as { readonly inputs?: unknown };
+function differenceOf(recorded: Recording, choice: ChoiceResult) {
+  const { inputs } = recorded.value as { readonly inputs?: unknown };
   if (JSON.stringify(inputs) !== JSON.stringify(choice.inputs)) return "result";
-  return differenceFrom(course, lesson, result, choice.result, true);
+  return differenceFrom({ ...recorded, hasAllPrints: true }, contentOf(choice));
 }
 
 async function leftOver(course: CourseReader, lesson: LessonIR, choices: readonly ChoiceResult[]) {
@@ -119,8 +117,12 @@ async function leftOver(course: CourseReader, lesson: LessonIR, choices: readonl
 
 const cellOf = (lesson: LessonIR, { cell }: Combination) => lesson.cells.find(({ id }) => id === cell)!;
 
+function subjectOf({ cell, inputs }: Combination): string {
+  const values = Object.entries(inputs).map(([name, value]) => `${name} = ${JSON.stringify(value)}`);
+  return `with ${values.join(" and ")}, cell \`${cell}\``;
+}
+
 function problemOf(lesson: LessonIR, choice: Combination, finding: string, hint: string): Problem {
-  const values = Object.entries(choice.inputs).map(([name, value]) => `${name} = ${JSON.stringify(value)}`);
-  const message = `with ${values.join(" and ")}, cell \`${choice.cell}\` ${finding}`;
+  const message = `${subjectOf(choice)} ${finding}`;
   return inCell(lesson, cellOf(lesson, choice), { line: 1, column: 1 }, { message, hint });
 }

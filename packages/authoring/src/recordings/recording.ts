@@ -1,5 +1,5 @@
 import { mkdir, readdir, rm } from "node:fs/promises";
-import { posix } from "node:path";
+import { dirname, posix } from "node:path";
 import { combinationsOf, type LessonIR, type LessonProblem } from "@lightcone/lessons";
 import {
   readRecording,
@@ -8,13 +8,8 @@ import {
   type CourseReader,
 } from "@lightcone/lessons/load";
 import type { CellResult } from "@lightcone/runtime";
-import { notebook } from "@lightcone/notebook";
-import { compareResults, type Difference, isExactly } from "../compare/compare-results.ts";
-import { isOwnCourse } from "../course/own-course.ts";
-import { vocabularyOf } from "../compare/wording.ts";
-import { piecesOf } from "../exercises/judge-request.ts";
-import { modulesOf } from "../modules/course-modules.ts";
-import { withModules } from "../execute/with-modules.ts";
+import { differenceFrom } from "../compare/compare-results.ts";
+import { thisRelease } from "../compare/release.ts";
 import { formatJson } from "../course/format-json.ts";
 import { readIfPresent, writeIfChanged } from "../course/files.ts";
 
@@ -26,7 +21,7 @@ export const recordingFile = (lesson: LessonIR, id: string): string =>
 
 /** A result as it is recorded: JSON with one output or event on each line, so that a difference shows what has changed. */
 export const formatRecording = (result: object): string =>
-  `${formatJson({ version: recordingVersion, ...result }, 2)}\n`;
+  `${formatJson({ version: recordingVersion, release: thisRelease, ...result }, 2)}\n`;
 
 /** The recording of a cell, or that of an exercise for the id `exercises/ID`; null if there is none. */
 export async function readOutput(
@@ -63,24 +58,6 @@ export async function thrownAsDeclared(course: CourseReader, lesson: LessonIR): 
       ids.push(id);
   }
   return ids;
-}
-
-/** How the result of a cell differs from its recording. */
-export async function differenceFrom(
-  course: CourseReader,
-  lesson: LessonIR,
-  recorded: unknown,
-  result: CellResult,
-  hasAllPrints = false,
-): Promise<Difference> {
-  if (JSON.stringify(recorded) === JSON.stringify(result)) return "none";
-  if (isOwnCourse(course)) return isExactly(recorded, result) ? "none" : "result";
-  const pieces = piecesOf(lesson);
-  const ids = notebook(pieces).chainOf(result.cell);
-  const chain = pieces.filter(({ id }) => ids.includes(id));
-  const { scripts = {} } = withModules({ chain, seed: 0, budget: 0 }, await modulesOf(course));
-  const code = [...chain.map(({ source }) => source), JSON.stringify(scripts)].join("\n");
-  return compareResults(recorded, result, vocabularyOf(code), hasAllPrints);
 }
 
 /** The problems of recorded outputs and verdicts that cannot be read. The site cannot show a lesson with such a file. */
@@ -125,25 +102,27 @@ export async function recordingsIn(
     .sort();
 }
 
+/** Records one result. A file of this release stays as it is if only its memory figures or its layout differ. */
+export async function writeOutput(
+  course: CourseReader,
+  lesson: LessonIR,
+  id: string,
+  result: CellResult,
+): Promise<void> {
+  const before = await readOutput(course, lesson, id);
+  if (before.ok && before.release === thisRelease && differenceFrom(before, result) === "none") return;
+  const path = course.pathOf(recordingFile(lesson, id));
+  await mkdir(dirname(path), { recursive: true });
+  await writeIfChanged(path, formatRecording(result));
+}
+
 /** Records the results of a lesson's cells, and removes the recordings of cells that no longer exist. */
 export async function writeRecordings(
   course: CourseReader,
   lesson: LessonIR,
   results: readonly CellResult[],
 ): Promise<void> {
-  if (results.length > 0) await mkdir(course.pathOf(recordingsFolder(lesson)), { recursive: true });
-  for (const result of results) {
-    const before = await readOutput(course, lesson, result.cell);
-    // Other costs are no reason to change a file.
-    const isSame = before.ok && (await differenceFrom(course, lesson, before.value, result)) === "none";
-    await writeIfChanged(
-      course.pathOf(recordingFile(lesson, result.cell)),
-      formatRecording({
-        ...((!isSame || before.hasAllPrints) && { hasAllPrints: true }),
-        ...(isSame ? (before.value as object) : result),
-      }),
-    );
-  }
+  for (const result of results) await writeOutput(course, lesson, result.cell, result);
   for (const id of await leftOverRecordings(course, lesson))
     await rm(course.pathOf(recordingFile(lesson, id)));
 }

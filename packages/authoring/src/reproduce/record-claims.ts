@@ -9,11 +9,12 @@ import {
 import { isDeepStrictEqual } from "node:util";
 import { readClaims, type RecordedClaim } from "@lightcone/lessons";
 import type { CourseReader } from "@lightcone/lessons/load";
-import { isOwnCourse } from "../course/own-course.ts";
+import { thisRelease } from "../compare/release.ts";
 import { formatJson } from "../course/format-json.ts";
 import { readIfPresent, writeIfChanged } from "../course/files.ts";
 import { openCourseAt } from "../course/load.ts";
 import { locateCompiled, type Locate } from "../course/locate.ts";
+import { noteOn } from "../recordings/changes.ts";
 import { diffLines, showDiff } from "../recordings/line-diff.ts";
 import type { ResultCache } from "../cache/result-cache.ts";
 import type { Problem } from "../course/problem.ts";
@@ -70,28 +71,40 @@ export async function checkClaims(
   const reading = readClaims((await readIfPresent(join(folder, results))) ?? "[]", nameOf(results));
   if (!reading.ok) return [...reading.problems];
   const current = JSON.parse(format(recorded)) as RecordedClaim[];
-  if (isDeepStrictEqual(reading.claims, current)) return [];
-  const isExact = isOwnCourse({ folder });
+  if (isDeepStrictEqual(reading.claims.map(withoutRelease), current.map(withoutRelease))) return [];
+  // `record --claim` renews single claims, so each one names its own release.
+  const renewed = reading.claims.filter(({ release }) => release === thisRelease);
+  const isExact = renewed.length === reading.claims.length;
   // A new release may add claims to those that a course re-exports.
   const isAdded = ({ id }: RecordedClaim) =>
     libraryClaims.some((claim) => claim.id === id) && !reading.claims.some((claim) => claim.id === id);
-  const known = isExact || reading.claims.length === 0 ? current : current.filter((claim) => !isAdded(claim));
-  if (!isExact && isDeepStrictEqual(figuresOf(reading.claims), figuresOf(known))) {
-    context.note?.(
-      `the results are the same, with other wording or new claims of the library. To update the pages: ${record}.`,
-    );
+  const known = isExact ? current : current.filter((claim) => !isAdded(claim));
+  const isUnchanged = (claim: RecordedClaim) => current.some((other) => isDeepStrictEqual(claim, other));
+  if (
+    !isExact &&
+    renewed.every(isUnchanged) &&
+    isDeepStrictEqual(figuresOf(reading.claims), figuresOf(known))
+  ) {
+    context.note?.(noteOn("the list of claims", changedLines(reading.claims, current), record));
     return [];
   }
-  const before = format(reading.claims);
-  const now = format(known);
   const message = "the results of the claims have changed (- recorded, + now)";
-  const details = showDiff(diffLines(before.split("\n"), now.split("\n")), 20);
+  const details = changedLines(reading.claims, known);
   const hint = `Find out why. If the new results are right, record them: ${record}.`;
   const earlier = known.filter(({ id }) => reading.claims.some((claim) => claim.id === id));
   const isUnrecorded =
-    earlier.length < known.length && isDeepStrictEqual(figuresOf(reading.claims), figuresOf(earlier));
+    earlier.length < known.length &&
+    renewed.every(isUnchanged) &&
+    isDeepStrictEqual(figuresOf(reading.claims), figuresOf(earlier));
   return [{ file: nameOf(results), line: 1, column: 1, message, details, hint, isUnrecorded }];
 }
+
+const withoutRelease = ({ release: _, ...claim }: RecordedClaim): RecordedClaim => claim;
+
+const linesOf = (claims: readonly RecordedClaim[]) => format(claims.map(withoutRelease)).split("\n");
+
+const changedLines = (recorded: readonly RecordedClaim[], now: readonly RecordedClaim[]) =>
+  showDiff(diffLines(linesOf(recorded), linesOf(now)), 20);
 
 /** The results of claims without their sentences. */
 const figuresOf = (claims: readonly RecordedClaim[]) =>
@@ -178,6 +191,7 @@ const recordedOf = (
   checks: judgements.map(({ figure, at, published, ours, allowed, holds, checked }) => {
     return { figure, at, published, ours: inDigits(ours), allowed: inDigits(allowed), holds, checked };
   }),
+  release: thisRelease,
 });
 
 function problemsOf(claim: Claim, judgements: readonly Judgement[], file: string): Problem[] {

@@ -3,10 +3,10 @@ import type { LessonIR } from "../model/ir.ts";
 import { syntaxProblem } from "../diagnostics/json.ts";
 import type { Loaded } from "../diagnostics/problem.ts";
 
-/** The format of the files in `recorded/`. Files of the first two releases have no version. */
-export const recordingVersion = 1;
+/** The format of the files in `recorded/`. Files of the first two releases have no version, and version 2 adds `release`. */
+export const recordingVersion: number = 2;
 
-const versioned = z.looseObject({ version: z.int().positive().optional() });
+const versioned = z.looseObject({ version: z.int().positive().optional(), release: z.string().optional() });
 const output = z.discriminatedUnion("kind", [
   z.object({ kind: z.enum(["console", "value"]), text: z.string() }),
   z.object({ kind: z.literal("omitted"), lines: z.number() }),
@@ -26,17 +26,23 @@ const content = z.union([
   }),
 ]);
 
-/** The value in a file that `record` wrote for the lesson `slug`, without its version. After a merge, such a file may be broken. */
+/** The value in a file that `record` wrote for the lesson `slug`, without its version and its release. After a merge, such a file may be broken. */
 export function readRecording(
   text: string,
   { file, slug }: { readonly file: string; readonly slug: string },
-): Loaded<unknown> & { readonly isNewer?: true; readonly hasAllPrints?: true } {
+): Loaded<unknown> & {
+  readonly isNewer?: true;
+  readonly hasAllPrints?: true;
+  /** @internal The release that wrote the file. Version 1 does not name it. */
+  readonly release?: string;
+} {
   const hint = `Record it again: \`npx --no lightcone record --lesson ${slug}\`.`;
   const json = text.replace(/^\uFEFF/, "");
   const problem = syntaxProblem(json, file);
   if (problem !== null) return { ok: false, problems: [{ ...problem, hint }] };
   const {
     version = recordingVersion,
+    release,
     hasAllPrints,
     ...value
   } = versioned.safeParse(JSON.parse(json)).data ?? {};
@@ -52,7 +58,12 @@ export function readRecording(
     };
   }
   return content.safeParse(value).success
-    ? { ok: true, value, ...(hasAllPrints === true && { hasAllPrints }) }
+    ? {
+        ok: true,
+        value,
+        ...(release !== undefined && { release }),
+        ...(hasAllPrints === true && { hasAllPrints }),
+      }
     : {
         ok: false,
         problems: [{ ...place, message: "this is not the recording of a cell or an exercise", hint }],

@@ -11,15 +11,17 @@ export async function withScenes(lab: Lab, course: CourseFolder, path: string): 
   const stages = lab.stages.map(async (stage) => {
     if (stage.scene === undefined) return stage;
     const text = await readText(course, `${path}/${scenePath(stage.id)}`);
-    return { ...stage, scene: { ...stage.scene, execution: text.ok ? objectIn(text.value ?? "") : null } };
+    return { ...stage, scene: { ...stage.scene, ...(text.ok && recordingIn(text.value ?? "")) } };
   });
   return { ...lab, stages: await Promise.all(stages) };
 }
 
-function objectIn(text: string): object | null {
+function recordingIn(text: string): { readonly execution: object; readonly release?: string } | null {
   try {
     const value: unknown = JSON.parse(text);
-    return isObject(value) ? value : null;
+    if (!isObject(value)) return null;
+    const { release, ...execution } = value as { readonly release?: unknown };
+    return { execution, ...(typeof release === "string" && { release }) };
   } catch {
     return null;
   }

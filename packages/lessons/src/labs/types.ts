@@ -48,5 +48,10 @@ export type LabStage = {
   /** The file with the bugs that this stage must catch. Its text is empty if there is none. */
   readonly bugs: ExerciseSource;
   /** The run with which the stage opens, if the lab has scenes. The execution is null until it is recorded. */
-  readonly scene?: { readonly file: string; readonly execution: object | null };
+  readonly scene?: {
+    readonly file: string;
+    readonly execution: object | null;
+    /** @internal The release that recorded the execution, if its file says so. */
+    readonly release?: string;
+  };
 };

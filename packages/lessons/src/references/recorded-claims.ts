@@ -16,6 +16,8 @@ export type RecordedClaim = {
   /** The claim states that its published figures cannot be reproduced. */
   readonly doesNotReproduce: boolean;
   readonly checks: readonly RecordedCheck[];
+  /** @internal The release that computed the claim. Those up to 1.3.0 did not write it. */
+  readonly release?: string | undefined;
 };
 
 export type RecordedCheck = {
@@ -50,6 +52,7 @@ const claim: z.ZodType<RecordedClaim> = z.strictObject({
   grade: z.enum(["G0", "G1", "G2", "G3", "G4"]),
   doesNotReproduce: z.boolean(),
   checks: z.array(check).min(1),
+  release: z.string().optional(),
 });
 
 export type ClaimsReading =
