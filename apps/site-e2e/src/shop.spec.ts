@@ -36,7 +36,13 @@ test("a student watches a ticket, charges twice, and then sees the repaired run"
   await expect(result).toContainText("Nothing waits for");
   await expect(result).not.toContainText(/Remove .?async|Cannot find name/);
 
-  await check(repaired, "Stage 1 passes.");
+  await check(
+    repaired.replace(/^async function call.*/m, "$& try { Buffer.from(url); } catch {}"),
+    "Stage 1 passes.",
+  );
+  await expect(result.getByRole("status", { name: /was caught/ })).toContainText(
+    "Buffer does not exist here.",
+  );
   await expect(result.getByRole("region", { name: "The same scene with your code" })).toContainText(
     "Nothing fails in this run.",
   );

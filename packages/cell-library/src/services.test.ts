@@ -60,6 +60,38 @@ test("a variable of a cell is not a node's own", () => {
   expect(error).toMatchObject({ line: 3, message: expect.stringContaining("it changes `count`") });
 });
 
+test("the console measures virtual time, and each node counts for itself", () => {
+  const work = `async function work() {
+    console.group("paying"); console.time("pay"); console.count();
+    await new Promise((done) => setTimeout(done, 30));
+    console.count(); console.timeEnd("pay"); console.timeEnd("pay");
+    console.assert(true, "fine"); console.assert(false, "late"); console.groupEnd();
+  }`;
+  const { outputs } = run([work, running("A: work, B: work")]);
+  expect(outputs.filter(({ at }) => at?.node === "B").map(({ text }) => text)).toEqual([
+    "paying",
+    "default: 1",
+    "default: 2",
+    "pay: 30ms",
+    'No timer has the label "pay".',
+    "Assertion failed: late",
+  ]);
+});
+
+test("a timeout has the words of Node, but its status 500 keeps the body that courses have recorded", () => {
+  const call = 'fetch("http://a/", { signal: AbortSignal.timeout(0) })';
+  const got = (code) =>
+    run([
+      running(
+        `A({ report }) { ${code}.then((got) => report({ got })); return () => new Response() }, B: () => () => ${call}`,
+      ),
+    ]).outputs[0].text;
+  expect(got(`${call}.catch(String)`)).toBe('"TimeoutError: The operation was aborted due to timeout"');
+  expect(got('fetch("http://b/").then((response) => response.text())')).toBe(
+    '"TimeoutError: No answer came within 0 ms."',
+  );
+});
+
 test("cells without services have no fetch, and those with services cannot change theirs", () => {
   expect(run(['fetch("http://a/")']).error.message).toContain("There is no fetch here");
   expect(run([`${imports} fetch("http://a/")`]).error.message).toContain("only while a service runs");

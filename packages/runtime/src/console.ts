@@ -4,36 +4,66 @@
  */
 import type { Level } from "./result.ts";
 
-export type Console = Readonly<Record<Level | "debug" | "table", (...values: readonly unknown[]) => void>>;
+/** `console-lines.ts` turns the calls of these methods into plain lines. */
+const furtherMethods = [
+  "assert",
+  "count",
+  "countReset",
+  "dir",
+  "group",
+  "groupCollapsed",
+  "groupEnd",
+  "time",
+  "timeEnd",
+  "timeLog",
+  "trace",
+] as const;
+
+export type FurtherMethod = (typeof furtherMethods)[number];
+
+export type Console = Readonly<
+  Record<Level | "debug" | "table" | FurtherMethod, (...values: readonly unknown[]) => void>
+>;
 
 /** `from` is the cell that contains the call, unless that is the running one. */
-export type Printer = (
-  method: Level | "table" | "show",
+export type Printer<Method = Level | "table" | "show"> = (
+  method: Method,
   values: readonly unknown[],
   from: string | null,
 ) => void;
 
-let printer: Printer | null = null;
+type Destination = { readonly print: Printer; readonly printFurther: Printer<FurtherMethod> };
+
+let destination: Destination | null = null;
 let calls = 0;
 
 /** Sets the destination of all prints. Null discards them. */
-export const printTo = (next: Printer | null): void => void (printer = next);
+export const printTo = (next: Destination | null): void => void (destination = next);
 
 /** The number of console calls so far. Work that prints stays in one worker, so that no line is lost or out of order. */
 export const consoleCalls = (): number => calls;
 
+/** Keeps the running work in one worker, because it has something to tell the reader. */
+export const countAsPrint = (): void => void (calls += 1);
+
 /** The function `show` of an earlier cell. */
 export const showOf = (from: string) => (value: unknown, caption?: unknown) => {
-  calls += 1;
-  printer?.("show", [value, caption], from);
+  countAsPrint();
+  destination?.print("show", [value, caption], from);
 };
 
 export function consoleOf(from: string | null): Console {
   const method =
     (name: Level | "table") =>
     (...values: readonly unknown[]) => {
-      calls += 1;
-      printer?.(name, values, from);
+      countAsPrint();
+      destination?.print(name, values, from);
+    };
+  const further =
+    (name: FurtherMethod) =>
+    (...values: readonly unknown[]) => {
+      countAsPrint();
+      destination?.printFurther(name, values, from);
     };
   return {
     log: method("log"),
@@ -42,5 +72,9 @@ export function consoleOf(from: string | null): Console {
     warn: method("warn"),
     error: method("error"),
     table: method("table"),
+    ...(Object.fromEntries(furtherMethods.map((name) => [name, further(name)])) as Pick<
+      Console,
+      FurtherMethod
+    >),
   };
 }

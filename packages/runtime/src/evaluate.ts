@@ -2,6 +2,7 @@ import { messageAbout } from "@lightcone/notebook/code-failure";
 import { helperName } from "@lightcone/services/compile";
 import { callersOf, positionOf } from "./callers.ts";
 import { functionIn, linesBefore } from "./compile.ts";
+import { furtherPrinter } from "./console-lines.ts";
 import { consoleOf, printTo, showOf } from "./console.ts";
 import { type Failure, failureOf, isOverflow, overBudget } from "./failure.ts";
 import { freezeDeeply, isObject } from "./freeze.ts";
@@ -18,7 +19,7 @@ import { prelude, type Prelude } from "./realm/prelude.ts";
 import type { Realm } from "./realm/realm.ts";
 import type { CellError } from "./result.ts";
 import { openScripts } from "./scripts.ts";
-import { type Bindings, siteOf } from "./services.ts";
+import { type Bindings, helperIn, siteOf } from "./services.ts";
 import { frameOf, framesIn, framesOf, type Frame } from "./stack.ts";
 import type { WarmRealm } from "./warm-realm.ts";
 import type { Transpiled } from "./transpile.ts";
@@ -48,6 +49,10 @@ type Context = {
   isSuspended(): boolean;
   /** Not null if the chain runs again to find the position of its error. */
   readonly marks: Marks | null;
+  /** The virtual time of the running event; 0 outside of runs. */
+  timeMs(): number;
+  /** Gets the errors that services catch, also those in the parts that a helper computes after its chain. */
+  onCaught(error: unknown): void;
   /** Called if the run ends because code of a cell has thrown. */
   onThrow(): void;
 };
@@ -57,7 +62,11 @@ export function evaluate(cells: readonly Prepared[], context: Context): CellErro
   const { warmRealm } = context;
   const prepared = warmRealm?.prepared ?? prelude(context.realm, context.seed);
   let isRestored = false; // without an error, `evaluateIn` leaves a restored realm
-  printTo(context.outputs.print);
+  const { print } = context.outputs;
+  const helper = helperIn(context.bindings);
+  const surroundings = { process: () => helper?.owner() ?? null, timeMs: context.timeMs };
+  printTo({ print, printFurther: furtherPrinter(print, surroundings) });
+  helper?.listenToCaught(context.onCaught);
   try {
     if (warmRealm === null) freezeDeeply([context.entryPoints], prepared.intrinsics);
     if (context.bindings !== null) freezeDeeply([...context.bindings.values()], prepared.intrinsics);

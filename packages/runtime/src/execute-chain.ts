@@ -1,5 +1,5 @@
 import { exerciseOfTest } from "@lightcone/notebook";
-import { hasPositions } from "./compile.ts";
+import { hasPositions, linesBefore } from "./compile.ts";
 import { readCompiledChain } from "./compiled-chain.ts";
 import { openDivider } from "./division/divider.ts";
 import type { Answer, Divide, Work } from "./division/work.ts";
@@ -11,6 +11,7 @@ import type { Describer, Library, Meter } from "./library.ts";
 import { type Marks, openMarks } from "./locate/marks.ts";
 import { type LoopListener, type LoopWatch, openLoopWatch } from "./loops/watch.ts";
 import { openBudget, type Budget } from "./meter.ts";
+import { type CaughtNames, openCaughtNames } from "./caught/caught-names.ts";
 import { type Asking, openOutputs } from "./outputs.ts";
 import { prepare } from "./prepare.ts";
 import type { Realm } from "./realm/realm.ts";
@@ -92,7 +93,8 @@ function runOnce(
 ): { readonly result: CellResult; readonly hasThrown: boolean } {
   const budget = openBudget(request.budget, (events, status) => host.onProgress?.(events, status));
   const emit = (output: Output) => host.emit?.(output);
-  const outputs = openOutputs(host.library, emit, askingOf(request, host), budget, request);
+  const caught = openCaughtNames(request, () => linesBefore(host.realm));
+  const outputs = openOutputs(host.library, emit, askingOf(request, host, caught), budget, request);
   const cell = request.chain.at(-1)?.id ?? "";
   const loops = openLoopWatch({
     lastCell: cell,
@@ -137,16 +139,23 @@ function runOnce(
     budget,
     loops,
     marks,
+    timeMs: () => host.library.runEvents?.runningEvent?.({ inspect: () => "" })?.timeMs ?? 0,
+    onCaught: caught.add,
     onThrow: () => void (hasThrown = true),
     works: () => works,
     isSuspended: () => suspension !== null,
   });
   budget.close();
-  return { result: { cell, outputs: outputs.close(), error, events: budget.spent() }, hasThrown };
+  const result = { cell, outputs: outputs.close(), error, events: budget.spent(), ...caught.field() };
+  return { result, hasThrown };
 }
 
 /** Answers the question of a request. The answer has its own budget, because it is not part of the chain. */
-function askingOf({ ask, budget: limit }: RunRequest, { library, onProgress }: Host): Asking | null {
+function askingOf(
+  { ask, budget: limit }: RunRequest,
+  { library, onProgress }: Host,
+  caught: CaughtNames,
+): Asking | null {
   if (!ask) return null;
   const { shown, question } = ask;
   const answer = (value: unknown, describer?: Describer): Shown | null => {
@@ -160,7 +169,7 @@ function askingOf({ ask, budget: limit }: RunRequest, { library, onProgress }: H
       budget.close();
     }
   };
-  return { shown, answer };
+  return { shown, answer, caughtNames: caught.field };
 }
 
 /** The error that `suspend` returns. */
@@ -172,7 +181,7 @@ function run(
   openEntryPoints: () => ReturnType<Library["doors"]>,
   context: Pick<
     Parameters<typeof evaluate>[1],
-    "outputs" | "budget" | "loops" | "works" | "isSuspended" | "marks" | "onThrow"
+    "outputs" | "budget" | "loops" | "works" | "isSuspended" | "marks" | "timeMs" | "onCaught" | "onThrow"
   >,
 ): CellError | null {
   try {

@@ -30,10 +30,7 @@ function failureOfValue(thrown: unknown): Failure {
       hint: throwError,
     };
   const text = cut(errorText(thrown), longest).kept;
-  const unknown = unknownName
-    .exec(text)
-    ?.slice(1)
-    .find((name) => name !== undefined);
+  const unknown = undefinedNameIn(text);
   if (unknown !== undefined)
     return {
       kind: "name",
@@ -61,8 +58,16 @@ function badHandlerIn(thrown: object): Pick<Failure, "detail"> {
 
 const isName = (value: unknown): value is string => typeof value === "string" && value.length <= longest;
 
-/** V8 and Firefox `ReferenceError: x is not defined`, WebKit `ReferenceError: Can't find variable: x`. */
-const unknownName = /^ReferenceError: (?:(\S+) is not defined|Can't find variable: (\S+))$/;
+/** V8 and Firefox say `x is not defined`, and WebKit `Can't find variable: x`. Firefox has other words for an assignment. */
+const unknownName =
+  /^ReferenceError: (?:(\S+) is not defined|(?:Can't find variable:|assignment to undeclared variable) (\S+))$/;
+
+export const undefinedNameIn = (errorText: string): string | undefined =>
+  unknownName
+    .exec(errorText)
+    ?.slice(1)
+    .find((name) => name !== undefined);
+
 const undefinedHint = "Check how it is spelled, define it in a cell, or import it.";
 
 /** Names that other environments have, with what a cell has instead. */

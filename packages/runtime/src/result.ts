@@ -35,6 +35,14 @@ export type HandlerError = {
   readonly places: readonly { readonly cell: string; readonly line: number }[];
 };
 
+/** A global or a method that async code lacks, and whose error was caught. `name` is written as in the code, such as `response.jsn`. */
+export type CaughtName = {
+  readonly kind: "undefined" | "notFunction";
+  readonly name: string;
+  readonly cell: string;
+  readonly line: number;
+};
+
 export type Output =
   | {
       readonly kind: "console";
@@ -72,6 +80,8 @@ export type Output =
       readonly isOfError?: boolean | undefined;
       /** Only if the request has `listsHandlerErrors`, and the run has some. */
       readonly handlerErrors?: readonly HandlerError[] | undefined;
+      /** The answer to a question has the `caughtNames` of its result, because a host may not wait for that. @internal */
+      readonly caughtNames?: readonly CaughtName[] | undefined;
     };
 
 /** A line that was running when an error was thrown, with its code. */
@@ -129,6 +139,8 @@ export type CellResult = {
   readonly error: CellError | null;
   /** The simulated events that the whole chain spent. */
   readonly events: number;
+  /** Only if the request has `listsCaughtNames`, and there are some. @internal */
+  readonly caughtNames?: readonly CaughtName[] | undefined;
 };
 
 /**
@@ -151,6 +163,8 @@ export type RunRequest = {
   readonly sharesData?: boolean | undefined;
   /** Whether pictures list the errors of their services. A page asks for them if the reader has edited code; a recording never does. */
   readonly listsHandlerErrors?: boolean | undefined;
+  /** Whether the result lists the missing names whose errors were caught. A recording never asks for them. @internal */
+  readonly listsCaughtNames?: boolean | undefined;
   /** Asks the sandbox to keep the compiled cells, because further runs have most of them too. @internal */
   readonly sharesCode?: boolean | undefined;
   /** The result of `compileChain` for this very chain, which then needs no parsing. Only a host adds it. @internal */

@@ -33,6 +33,11 @@ export function bindingsFor(
   return new Map([...Object.entries(globals), [helperName, compiled]]);
 }
 
+/** The functions of the services that the runtime itself calls. */
+type Helper = { listenToCaught(listener: (error: unknown) => void): void; owner(): object | null };
+
+export const helperIn = (bindings: Bindings | null) => bindings?.get(helperName) as Helper | undefined;
+
 const remembered = new WeakMap<Transpiled, Transpiled>();
 
 /** The same cell, with code that needs the bindings. */

@@ -34,6 +34,7 @@ type Run = {
   effort: number; // the number of events in all its workers; negative until the first of them begins
   status?: string | undefined; // the latest description of its progress
   loop?: LongLoop | undefined; // the loop that a worker has reported since the latest progress
+  caughtNames?: CellResult["caughtNames"];
   restarts: number; // how often it has moved to a new document
   repeated: number; // the number of coming outputs that an earlier document has already reported
   isEndangered: boolean; // whether the worker of an earlier run may have been running when it began
@@ -176,11 +177,12 @@ export function createHost({ open, after, stallSeconds }: HostParts): Sandbox {
 
   const settle = (error: Failure | CellResult["error"]) => {
     if (run === null) return;
-    const { request, resolve, outputs, events } = run;
+    const { request, resolve, outputs, events, caughtNames } = run;
     const cell = lastCell(request);
     run = null;
     watchdog.stop();
-    resolve({ cell, outputs, events, error: error && { cell, line: null, column: null, ...error } });
+    const located = error && { cell, line: null, column: null, ...error };
+    resolve({ cell, outputs, events, error: located, ...(caughtNames && { caughtNames }) });
   };
 
   const hear = (received: unknown) => {
@@ -239,6 +241,7 @@ export function createHost({ open, after, stallSeconds }: HostParts): Sandbox {
         return run.options.onOutput?.(message.output);
       case "done":
         run.events = message.events;
+        run.caughtNames = message.caughtNames;
         return run.stays ? keepWorker(message.error) : end(message.error);
     }
   };

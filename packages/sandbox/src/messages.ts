@@ -2,6 +2,7 @@ import type {
   Answer,
   Ask,
   CellError,
+  CellResult,
   CellSource,
   LongLoop,
   Output,
@@ -92,7 +93,7 @@ export type FromWorker =
   | { readonly type: "progress"; readonly events: number; readonly status?: string | undefined }
   | { readonly type: "loop"; readonly loop: LongLoop }
   | { readonly type: "output"; readonly output: Output }
-  | { readonly type: "done"; readonly error: CellError | null; readonly events: number }
+  | Done
   | { readonly type: "pending"; readonly pending: Pending; readonly events: number }
   | { readonly type: "part"; readonly part: Part };
 
@@ -117,7 +118,9 @@ export type FromFrame =
   | { readonly type: "loop"; readonly loop: LongLoop }
   | { readonly type: "work"; readonly progress: WorkProgress }
   | { readonly type: "output"; readonly output: Output }
-  | { readonly type: "done"; readonly error: CellError | null; readonly events: number };
+  | Done;
+
+type Done = { readonly type: "done" } & Pick<CellResult, "error" | "events" | "caughtNames">;
 
 /** A short description of the progress. */
 const status = z.optional(z.string().check(z.maxLength(200)));
@@ -137,6 +140,14 @@ const handlerError = z.object({
   message: z.string(),
   places: z.readonly(z.array(z.object({ cell: z.string(), line: count }))),
 });
+
+const caughtName = z.object({
+  kind: z.enum(["undefined", "notFunction"]),
+  name: z.string(),
+  cell: z.string(),
+  line: count,
+});
+const caughtNames = z.optional(z.readonly(z.array(caughtName)));
 
 const output = z.discriminatedUnion("kind", [
   z.object({
@@ -161,6 +172,7 @@ const output = z.discriminatedUnion("kind", [
     prints: z.optional(prints),
     isOfError: z.optional(z.boolean()),
     handlerErrors: z.optional(z.readonly(z.array(handlerError))),
+    caughtNames,
   }),
 ]) satisfies z.ZodMiniType<Output>;
 
@@ -244,7 +256,7 @@ const loop = z.pick(error, {
   during: true,
 }) satisfies z.ZodMiniType<LongLoop>;
 const loopMessage = z.object({ type: z.literal("loop"), loop });
-const done = z.object({ type: z.literal("done"), error: z.nullable(error), events: count });
+const done = z.object({ type: z.literal("done"), error: z.nullable(error), events: count, caughtNames });
 
 export const fromWorker = z.discriminatedUnion("type", [
   z.object({ type: z.literal("spoiled") }),

@@ -1,3 +1,5 @@
+import { absentError } from "@lightcone/runtime";
+
 const noMessages = "a cell speaks to the page through its outputs: its last value, `console` and `show`.";
 
 const reasons = {
@@ -20,7 +22,7 @@ export function removeGlobals(realm: object): void {
       Reflect.deleteProperty(object, name);
     Object.defineProperty(realm, name, {
       get() {
-        throw new ReferenceError(`There is no ${name} here: ${reason}`);
+        throw absentError(ReferenceError, name, reason);
       },
     });
   }

@@ -110,7 +110,8 @@ export function startRun({ request, helpers, spawn, send, sentOutputs = 0 }: Run
           worker.leave();
           if (message.type === "pending") before = message.events - message.pending.events;
           const { error, pending } = { error: null, pending: null, ...message };
-          resolve({ result: { cell, outputs: [], error, events: message.events }, pending });
+          const caughtNames = message.type === "done" ? message.caughtNames : undefined;
+          resolve({ result: { cell, outputs: [], error, events: message.events, caughtNames }, pending });
         }
       });
     });
@@ -147,7 +148,8 @@ export function startRun({ request, helpers, spawn, send, sentOutputs = 0 }: Run
   };
 
   executeDivided({ size: helpers, attempt, acquire }, { budget: request.budget, onWork }).then(
-    ({ error, events }) => isOver || send({ type: "done", error, events }),
+    ({ error, events, caughtNames }) =>
+      isOver || send({ type: "done", error, events, ...(caughtNames && { caughtNames }) }),
     (reason: unknown) => fail(String(reason)),
   );
   return { end };

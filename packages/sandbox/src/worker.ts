@@ -112,6 +112,9 @@ function throttled(post: Post, now: () => number) {
 
 type Host = Omit<Parameters<typeof attemptChain>[1], "emit"> & { readonly warmRealm: WarmRealm };
 
+/** A page records nothing, so all its runs can list them. */
+const withCaughtNames = (request: RunRequest): RunRequest => ({ ...request, listsCaughtNames: true });
+
 function attempt(
   { request, answers, sentOutputs }: Omit<Task<"attempt">, "type">,
   host: Host,
@@ -127,9 +130,9 @@ function attempt(
   };
   addEntryPoints(request.ask?.entryPoints);
   post({ type: "progress", events: 0 }); // the cells begin now, so the time limit starts here
-  const { result, pending } = attemptChain(request, { ...host, emit }, answers);
-  const { error, events } = result;
-  post(pending === null ? { type: "done", error, events } : { type: "pending", pending, events });
+  const { result, pending } = attemptChain(withCaughtNames(request), { ...host, emit }, answers);
+  const { cell: _, outputs: __, ...ending } = result;
+  post(pending === null ? { type: "done", ...ending } : { type: "pending", pending, events: result.events });
 }
 
 /**
@@ -162,7 +165,7 @@ function help({ request, answers }: Task<"help">, host: Host, post: Post, port: 
   const { hasOwn } = Object;
   const isRound = (asked: ToHelper): asked is Round => hasOwn(asked, "messages");
   addEntryPoints(request.ask?.entryPoints);
-  const reached = reachWork(request, host, answers);
+  const reached = reachWork(withCaughtNames(request), host, answers);
   port.onmessage = (event) => {
     const asked = apply(dataOf, event, []) as ToHelper;
     const reply = isRound(asked) ? reached?.play(asked) : reached?.compute(asked.from, asked.count);

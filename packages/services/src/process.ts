@@ -2,6 +2,7 @@
 import { type Context, type Effect, Mistake } from "@lightcone/simulation";
 import type { LiveRun, NodeReports } from "@lightcone/simulation/parts";
 import { Calls } from "./calls.ts";
+import { reportCaught } from "./caught.ts";
 import { Disk, type Snapshot } from "./disk.ts";
 import { randomFrom } from "./random.ts";
 import { setRunning, type Site } from "./running.ts";
@@ -46,8 +47,8 @@ export class Process {
   startupMs = 0;
   /** Null unless the service is a loaded module. */
   platform: Platform | null = null;
-  /** Lets the loader see the errors that reach no `catch` block. */
-  onRejection: ((reason: unknown) => void) | null = null;
+  /** Lets the loader see each error of `noticeError` before the service does. */
+  onError: ((error: unknown) => void) | null = null;
 
   /** The following fields belong to the current event. */
   context: Context;
@@ -65,6 +66,7 @@ export class Process {
   rounds = 0;
   /** The promises that were made, less those that were settled. */
   newPromises = 0;
+  private readonly noticedErrors = new Set<unknown>();
   private ticks: (() => void)[] = [];
   private jobs: (() => void)[] = [];
   private failure: { readonly error: unknown } | null = null;
@@ -101,9 +103,22 @@ export class Process {
       for (const rejection of this.rejections.values()) this.failUnhandled(rejection);
       this.disk.endStep();
       return this.effects;
+    } catch (error) {
+      this.noticedErrors.delete(error);
+      throw error;
     } finally {
       setRunning(outer);
+      if (this.noticedErrors.size > 0) {
+        this.noticedErrors.forEach(reportCaught);
+        this.noticedErrors.clear();
+      }
     }
+  }
+
+  /** Gets each error that reaches a `catch` or rejects a promise. Only the end of the event shows whether the service survives it. */
+  noticeError(error: unknown): void {
+    this.onError?.(error);
+    this.noticedErrors.add(error);
   }
 
   enqueue(job: () => void): void {

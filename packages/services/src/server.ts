@@ -7,7 +7,7 @@ import { report } from "./facts.ts";
 import { type Incoming, locationOf, outcomeOf, redirected, requestOf } from "./operations.ts";
 import { isBug, type Process, wordsOf } from "./process.ts";
 import type { Handler, ServiceContext } from "./types.ts";
-import { AbortController, AbortSignal } from "./web/abort.ts";
+import { AbortController, AbortSignal, releasedWordsOf } from "./web/abort.ts";
 import { deferSignal, Request, Response } from "./web/messages.ts";
 import { SimulatedPromise } from "./web/promise.ts";
 import { MOST_REDIRECTS } from "./web/redirects.ts";
@@ -132,7 +132,8 @@ export class Server {
         const message = wordsOf(error);
         const place = process.throwSites.get(error) ?? { site: process.site, isAwaited: false };
         process.run.keepError({ node: process.name, message, ...place, error });
-        respond(new Response(message, { status: 500 }));
+        const released = process.platform === null ? releasedWordsOf(error) : undefined;
+        respond(new Response(released ?? message, { status: 500 }));
       });
   }
 

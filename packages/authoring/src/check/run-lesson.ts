@@ -27,6 +27,7 @@ import { foldByCause, type Problem } from "../course/problem.ts";
 import { type BlockedCode, sourcesOf, trackBlockedCode } from "./blocked-code.ts";
 import { type OpenContext, executeOptions } from "../cells/context.ts";
 import { cellRequests } from "../cells/cell-requests.ts";
+import { caughtNameWarnings, withoutCaughtNames } from "../cells/caught-names.ts";
 
 /** For a preview, which shows the outputs of cells before the exercises are judged. */
 type Preview = {
@@ -99,7 +100,12 @@ export async function runLesson(
 
   try {
     const options = await executeOptions(context);
-    const { results, choices, problems: inCells } = await runCells(lesson, cells, blocked, options, recorded);
+    const {
+      results,
+      choices,
+      problems: inCells,
+      warnings,
+    } = await runCells(lesson, cells, blocked, options, recorded);
     problems.push(...inCells);
     if (preview && problems.length > 0) return failure();
     const sound = blocked.soundPart(lesson);
@@ -118,7 +124,7 @@ export async function runLesson(
       recorded: recorded?.judged ?? [],
       quick,
     });
-    problems.push(...inAnswers);
+    problems.push(...inAnswers, ...warnings);
     if (problems.some(isError) || countParts(sound) < countParts(lesson)) return failure(results);
     const mutated = context.mutants && (await judgeMutants(course, lesson, judged, options));
     return {
@@ -175,7 +181,9 @@ async function runCells(
 ) {
   const requests = cellRequests(lesson, cells);
   const soundRequests = () => requests.filter(({ chain }) => !blocked.has(chain.at(-1)!.id));
-  const results = await execute(soundRequests(), options);
+  const listing = soundRequests().map((request) => ({ ...request, listsCaughtNames: true }));
+  const listed = await execute(listing, options);
+  const results = listed.map(withoutCaughtNames);
   const inCells = problemsByCell(lesson, results, recorded?.thrown);
   const failed = results.filter(({ cell }) => inCells.get(cell)?.length);
   blocked.add(failed.flatMap(({ cell, error }) => [cell, error?.cell ?? cell]));
@@ -183,6 +191,7 @@ async function runCells(
   return {
     results: results.filter(({ cell }) => !blocked.has(cell)),
     choices,
+    warnings: caughtNameWarnings(lesson, listed),
     problems: [...[...inCells.values()].flat(), ...choiceFailures(lesson, choices)],
   };
 }

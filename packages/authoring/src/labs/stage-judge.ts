@@ -4,7 +4,7 @@ import type { Judgment } from "@lightcone/checkers/judge";
 import type { Lab, LabStage } from "@lightcone/lessons";
 import { judgeWithExcuses, type SeedChoice } from "@lightcone/notebook/exercises";
 import { stageRequest, type OwnFiles } from "@lightcone/notebook/labs";
-import { compileChain, type CellError } from "@lightcone/runtime";
+import { compileChain, type CellError, type CaughtName } from "@lightcone/runtime";
 import { openRealmScripts } from "../contained/bundle.ts";
 import { libraryFile } from "../course/course-files.ts";
 import { Runner } from "../execute/execute.ts";
@@ -19,6 +19,8 @@ export type StageResult = {
   readonly passes: boolean;
   readonly judgment: Judgment | null;
   readonly error: CellError | null;
+  /** The globals and methods whose errors the code has caught. */
+  readonly caughtNames?: readonly CaughtName[] | undefined;
   readonly seconds: number;
 };
 
@@ -76,7 +78,7 @@ export async function openStageJudge(
     const compiled = isIsolated ? compileChain(request.chain) : undefined;
     const begun = performance.now();
     const result = await runner.run(
-      withModules({ ...request, compiled, excusedChecks }, modules),
+      withModules({ ...request, compiled, excusedChecks, listsCaughtNames: true }, modules),
       false,
       onStatus,
     );
@@ -85,7 +87,8 @@ export async function openStageJudge(
     else idle.push(runner);
     const judgment = judgmentIn(result);
     const seconds = (performance.now() - begun) / 1000;
-    return { stage, passes: judgment?.passes === true, judgment, error: result.error, seconds };
+    const { error, caughtNames } = result;
+    return { stage, passes: judgment?.passes === true, judgment, error, caughtNames, seconds };
   }
   return {
     judge(answer, stage, seeds, onStatus) {

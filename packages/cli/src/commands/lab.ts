@@ -45,7 +45,7 @@ const options = {
   seed: text("NUMBER", "tries only the runs with this seed (check)"),
   watch: flag("checks again whenever the file, or one that it imports, changes (check)"),
   json: flag(
-    "prints only one line of JSON: passes and stages, each with number, id, passes, skipped, error, checks and any hints; or error for bad input (check)",
+    "prints only one line of JSON: passes and stages, each with number, id, passes, skipped, error, checks, and any notes and hints; or error for bad input (check)",
   ),
   html: text("OUT", "writes a self-contained page with the verdicts and the failing run (check)"),
   only: text("NAMES", "solutions, stages, bugs, or the names of some of them, with commas (verify)"),

@@ -1,6 +1,11 @@
 /** The result of `lab check` as text, as JSON and as a page. */
 import { messageAbout } from "@lightcone/notebook/code-failure";
-import type { answerTypeProblems, LabAnswer, StageResult } from "@lightcone/authoring/labs";
+import {
+  type answerTypeProblems,
+  type LabAnswer,
+  caughtNameText,
+  type StageResult,
+} from "@lightcone/authoring/labs";
 import { printable } from "@lightcone/histories/examine";
 import { judgmentText, type Finding } from "@lightcone/checkers/judge";
 import type { Lab, LabStage } from "@lightcone/lessons";
@@ -48,6 +53,19 @@ function errorOf({ error }: StageResult, report: Report) {
       : { file: report.file, line: null, column: null };
   return { ...place, message, hint, ...(during && { during }) };
 }
+
+/** The globals and methods whose errors the student's files have caught. */
+const notesOf = ({ caughtNames = [] }: StageResult, report: Report) =>
+  caughtNames
+    .filter(({ cell }) => isVisible(cell))
+    .map((missing) => ({
+      file: fileOf(missing.cell, report),
+      line: missing.line,
+      message: caughtNameText(missing),
+    }));
+
+const notesText = (result: StageResult, report: Report): string[] =>
+  notesOf(result, report).map(({ file, line, message }) => `${file}:${line}  ${message}`);
 
 /** The lines that may be mistakes in the language, and the error of the run. */
 function errorText(result: StageResult, report: Report): string[] {
@@ -99,6 +117,7 @@ const findingText = (finding: Finding, report: Report): string =>
 
 export function stageText(result: StageResult, report: Report): string {
   const texts = [
+    ...notesText(result, report),
     ...errorText(result, report),
     ...(result.judgment?.findings ?? []).map((finding) => findingText(finding, report)),
   ];
@@ -141,7 +160,9 @@ export function reportJson(report: Report): string {
     const checks = (result?.judgment?.findings ?? []).map(withoutEvidence);
     const error = result ? errorOf(result, report) : null;
     const asked = report.hints > 0 && result?.passes === false && { hints: hints.slice(0, report.hints) };
-    return { number, id, title, passes: result?.passes ?? false, skipped: !result, error, checks, ...asked };
+    const notes = result ? notesOf(result, report) : [];
+    const outcome = { passes: result?.passes ?? false, skipped: !result, error, checks };
+    return { number, id, title, ...outcome, ...(notes.length > 0 && { notes }), ...asked };
   });
   const passes = stages.every((stage) => stage.passes);
   return labJson({ passes, lab: lab.name, file, seed, stages: stages.sort((a, b) => a.number - b.number) });
@@ -156,7 +177,7 @@ export async function reportHtml(report: Report): Promise<string> {
   const sections = failuresFirst(results).map((result) => ({
     title: titleOf(result),
     parts: [
-      ...errorText(result, report).map((text) => ({ text, shows: null })),
+      ...[...notesText(result, report), ...errorText(result, report)].map((text) => ({ text, shows: null })),
       ...failuresFirst(result.judgment?.findings ?? []).map((finding) => ({
         text: findingText(finding, report),
         shows: isDrawn(result, finding) ? finding.shows : null,

@@ -182,6 +182,17 @@ test.each([
   expect(text).toContain(words);
 });
 
+test("a stage names the line of a method that a catch hides", async () => {
+  const { lab, read, write } = folderWith();
+  await lab("new shop a.ts");
+  const lines = read("a.ts").split("\n");
+  const place = lines.findIndex((line) => line.includes("return await fetch"));
+  write("a.ts", lines.toSpliced(place, 0, "try { AbortSignal.timeOut(5); } catch {}").join("\n"));
+  expect((await lab("check shop a.ts --stage 1 --seed 1")).text).toContain(
+    `a.ts:${place + 1}  \`AbortSignal.timeOut\` is not a function here.`,
+  );
+});
+
 test(
   "an async lab gives types and advice for async code, although the answer imports nothing",
   { tags: "deep" },

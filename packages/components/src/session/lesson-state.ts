@@ -1,6 +1,6 @@
 /** The state of a lesson, a lab or a notebook in one tab: edits, runs, outputs, answers. `reduce.ts` changes it. */
 import type { LessonInput } from "@lightcone/lessons";
-import type { CellResult, CellSource, Output } from "./result.ts";
+import type { CellResult, CellSource, CaughtName, Output } from "./result.ts";
 import { untouched, type CellWork } from "./saved-work/cell-work.ts";
 import type { StorageTrouble } from "./saved-work.ts";
 import type { Done, Json } from "./saved-work/work.ts";
@@ -69,6 +69,10 @@ export type LessonState = {
   readonly cells: Readonly<Record<string, CellState>>;
   /** The runs that belong to no cell, by their ids: the checks of a lab's stages. */
   readonly checks: Readonly<Record<string, Run>>;
+  /** For a cell or a check, the missing names of a result, if moves or attacks have added some. */
+  readonly caughtNames?: Readonly<
+    Record<string, { readonly result: CellResult; readonly names: readonly CaughtName[] }>
+  >;
   /** By cell id; `answers` has the reader's values under the same ids. */
   readonly inputs: Readonly<Record<string, LessonInput>>;
   readonly references: References;

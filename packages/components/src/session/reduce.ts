@@ -1,11 +1,12 @@
 /** How the state of a lesson changes when the reader acts or a cell runs. Pure: `reduce(state, action) -> state`. */
 import type { LessonCell, LessonInput } from "@lightcone/lessons";
-import type { CellResult } from "./result.ts";
+import type { CellResult, CaughtName } from "./result.ts";
 import { edit } from "./saved-work/cell-steps.ts";
 import { untouched, type CellWork } from "./saved-work/cell-work.ts";
 import type { Need } from "./chain.ts";
 import { inputsById } from "./inputs.ts";
 import { drawnRun, settledRun, type CellState, type LessonState, type Run } from "./lesson-state.ts";
+import { withCaughtNames } from "./caught-names.ts";
 import type { Progress } from "./progress.ts";
 import type { Ending } from "./runner.ts";
 import { shownOutput } from "./shown-output.ts";
@@ -25,6 +26,13 @@ export type Action =
   | { readonly type: "withdrawn"; readonly cell: string }
   | ({ readonly type: "progressed"; readonly cell: string } & Progress)
   | ({ readonly type: "ended"; readonly cell: string; readonly isRecorded?: true } & Ending)
+  /** A question about the result of a cell or a check has run into these names. */
+  | {
+      readonly type: "missed";
+      readonly id: string;
+      readonly result: CellResult;
+      readonly names: readonly CaughtName[];
+    }
   /** The reader chooses between the lesson's version of an output and their own. */
   | { readonly type: "switched"; readonly cell: string; readonly showsLesson: boolean }
   | { readonly type: "related"; readonly needs: Readonly<Record<string, Need>> }
@@ -45,6 +53,7 @@ export function reduce(state: LessonState, action: Action): LessonState {
     const cells = action.cells.map(({ id, source }) => [id, withSource(state, id, source)] as const);
     return { ...state, cells: Object.fromEntries(cells), inputs: inputsById(action.inputs) };
   }
+  if (action.type === "missed") return withCaughtNames(state, action.id, action.result, action.names);
   if (action.type === "linked") return { ...state, ancestors: action.ancestors };
   if (action.type === "storage")
     return state.storageTrouble === action.trouble ? state : { ...state, storageTrouble: action.trouble };

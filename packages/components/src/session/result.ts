@@ -17,4 +17,5 @@ export type Output = CellResult["outputs"][number];
 export type WorkProgress = Parameters<NonNullable<NonNullable<Parameters<Sandbox["run"]>[1]>["onWork"]>>[0];
 export type Shown = Extract<Output, { kind: "shown" }>["shown"];
 export type Prints = NonNullable<Extract<Output, { kind: "shown" }>["prints"]>;
+export type CaughtName = NonNullable<CellResult["caughtNames"]>[number];
 export type HandlerError = NonNullable<Extract<Output, { kind: "shown" }>["handlerErrors"]>[number];

@@ -8,6 +8,7 @@ import type { explained } from "./explain-error.ts";
 import { rememberFailingSeeds } from "./failing-seeds.ts";
 import { createJobQueue, whenAborted, type QueuedJob } from "./job-queue.ts";
 import { runIn } from "./lesson-state.ts";
+import { drawnResult } from "./caught-names.ts";
 import { gatherProgress } from "./progress.ts";
 import type { Store } from "./store.ts";
 import { createTimeLimits } from "./time-limits.ts";
@@ -260,6 +261,7 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
   ): Promise<Shown> {
     if (unwanted?.aborted) return Promise.resolve(interrupted);
     const job = jobs.repeat(id, ask, inputs);
+    const result = drawnResult(store.get(), id);
     const usedSeeds = seeds.forQuestion(id);
     const own: QueuedJob = { id, kind: "question" };
     unwanted?.addEventListener("abort", () => queue.interrupt((other) => other === own, "stopped"));
@@ -281,7 +283,10 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
             entryPoints,
           ),
         );
-      return answerIn(await job.perform(execute, tools));
+      const outcome = await job.perform(execute, tools);
+      const names = caughtNamesIn(outcome);
+      if (result && names) store.dispatch({ type: "missed", id, result, names });
+      return answerIn(outcome);
     });
   }
 
@@ -308,6 +313,11 @@ function answerIn(result: CellResult | string): Shown {
   if (result.error?.kind === "stopped") return interrupted;
   if (result.error?.kind === "timeout") return unanswered(result.error.message, "stalled");
   return unanswered(result.error?.message ?? "The cell no longer shows this picture. Run the cell again.");
+}
+
+function caughtNamesIn(result: CellResult | string) {
+  const output = typeof result === "string" ? undefined : result.outputs[0];
+  return output?.kind === "shown" ? output.caughtNames : undefined;
 }
 
 const stoppedResult = (id: string) => failure(id, error(id, "stopped", "You stopped the run.", null));

@@ -88,7 +88,7 @@ export {};
 `;
 
 export const consoleFile = `/** The part of the console that cells may use. */
-declare const console: Readonly<Record<"log" | "info" | "warn" | "error" | "table", (...values: readonly unknown[]) => void>>;
+declare const console: Readonly<Record<"log" | "debug" | "info" | "warn" | "error" | "table" | "assert" | "count" | "countReset" | "dir" | "group" | "groupCollapsed" | "groupEnd" | "time" | "timeEnd" | "timeLog" | "trace", (...values: readonly unknown[]) => void>>;
 `;
 
 /** The page draws values; here, a run is printed event by event, and everything else as Node prints it. */

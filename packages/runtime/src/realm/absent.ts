@@ -37,3 +37,15 @@ export const absentMethods: ReadonlyMap<string, readonly string[]> = new Map([
   ["Object", ["toLocaleString"]],
 ]);
 export const localeReason = noLanguage;
+
+const absentNames = new WeakMap<object, string>();
+
+/** The error that a cell gets if it uses an absent global or method. `Failure` is the `ReferenceError` of its realm. */
+export function absentError(Failure: ErrorConstructor, name: string, reason: string): Error {
+  const error = new Failure(`There is no ${name} here: ${reason}`);
+  absentNames.set(error, name);
+  return error;
+}
+
+/** The name that such an error is about; undefined for other errors. */
+export const absentNameOf = (error: object): string | undefined => absentNames.get(error);

@@ -1,6 +1,6 @@
 import * as arithmetic from "@lightcone/simulation/arithmetic";
 import { apply, defineProperty, plainProperty } from "../pristine.ts";
-import { absentGlobals, absentMethods, localeReason } from "./absent.ts";
+import { absentError, absentGlobals, absentMethods, localeReason } from "./absent.ts";
 import { harden } from "./harden.ts";
 import { intrinsicsOf } from "./intrinsics.ts";
 import { randomFrom } from "./random.ts";
@@ -80,7 +80,7 @@ function onNumbers(name: string, compute: (...numbers: number[]) => number) {
 function hideAbsent(realm: Realm, object: object, name: string, reason: string): void {
   const { ReferenceError } = realm;
   const get = () => {
-    throw new ReferenceError(`There is no ${name} here: ${reason}`);
+    throw absentError(ReferenceError, name, reason);
   };
   defineProperty(object, name, { get, enumerable: false, configurable: true });
 }

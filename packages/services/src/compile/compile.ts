@@ -1,6 +1,6 @@
 /**
  * Compiles JavaScript for the simulator, and keeps its lines. Async functions become generators, which `web/compiled.ts` drives.
- * Loops count their rounds, and code that changes a variable checks whose it is.
+ * Loops count their rounds, each `catch` reports its error, and code that changes a variable checks whose it is.
  */
 import { parse } from "acorn";
 import { entranceOf, generatorAround, tagOf, tagsOfClass } from "./async-texts.ts";
@@ -105,6 +105,7 @@ export function compile(code: string, { siteOf, isShared, rewrite }: CompileOpti
     const loop = unlabeled(node);
     if (loop["await"] === true) return visitForAwait(node, loop, scope);
     if (loops.test(type)) return visitLoop(node, scope);
+    if (type === "TryStatement" && node["handler"] !== null) return visitTry(node, scope);
     if (type === "CallExpression") return visitCall(node, scope);
     if (isShared && scope !== null && isWrite(node)) return visitWrite(node, scope);
     return visitChildren(node, scope);
@@ -188,6 +189,13 @@ export function compile(code: string, { siteOf, isShared, rewrite }: CompileOpti
         wrap(one, `{${helperName}.round(${site(node)});`, "}", () => visit(one, scope));
       else visit(one, scope);
     }
+  }
+
+  /** An inner `catch` sees the error even if the statement's own one has a pattern or no variable. */
+  function visitTry(node: Node, scope: Scope | null): void {
+    const [block, ...rest] = childrenOf(node) as [Node, ...Node[]];
+    wrap(block, "{try", `catch(error){throw ${helperName}.notice(error)}}`, () => visit(block, scope));
+    for (const one of rest) visit(one, scope);
   }
 
   /** `node` includes the labels of the loop, which must stay next to it. */

@@ -15,16 +15,10 @@ export type Rewriting = {
   readonly declared: readonly string[];
   /** A member expression that replaces the name. */
   readonly replace: (name: FreeName) => string;
-  /** A statement that begins a `catch` block, whose error is in this variable. */
-  readonly onCatch: (variable: string) => string;
 };
 
 /** For the option `rewrite` of `compile`. The result has the same lines. */
-export function rewriteFreeNames(
-  code: string,
-  program: Node,
-  { declared, replace, onCatch }: Rewriting,
-): Slices {
+export function rewriteFreeNames(code: string, program: Node, { declared, replace }: Rewriting): Slices {
   /** The new text for each character, so that all offsets stay valid. */
   const pieces = code.split("");
   const scopes = [new Set([...declared, "arguments", "undefined", "NaN", "Infinity"])];
@@ -35,7 +29,6 @@ export function rewriteFreeNames(
     if (node.type === "Identifier") return visitName(node);
     if (node.type === "ParenthesizedExpression") return visit(child(node, "expression"));
     const parent = ancestors.at(-1);
-    if (parent?.type === "CatchClause" && node === parent["body"]) watchCatch(parent);
     const names = declaredBy(node, parent);
     if (names.length > 0) scopes.push(new Set(names));
     ancestors.push(node);
@@ -60,14 +53,6 @@ export function rewriteFreeNames(
     const value = isCalled ? `${helperName}.same(${text})` : text;
     pieces.fill("", node.start, node.end);
     pieces[node.start] = isShorthand ? `${name}:${value}` : value;
-  }
-
-  function watchCatch(clause: Node): void {
-    const { start } = child(clause, "body");
-    const parameter = clause["param"] as Node | null;
-    const variable = parameter === null ? `${helperName}error` : nameOf(parameter);
-    if (parameter === null) pieces[start] = `(${variable}){`;
-    if (variable !== null) pieces[start] += onCatch(variable);
   }
 
   visit(program);

@@ -1,15 +1,26 @@
-import { running, runningIfAny } from "../running.ts";
+import { running } from "../running.ts";
 import { Event, EventTarget } from "./events.ts";
 import { defineHidden, tagClass } from "./tags.ts";
 
 const codes: Readonly<Record<string, number>> = { AbortError: 20, TimeoutError: 23 };
 
+/** The constants of `DOMException`, in the order of their values from 1. */
+const constants =
+  `INDEX_SIZE DOMSTRING_SIZE HIERARCHY_REQUEST WRONG_DOCUMENT INVALID_CHARACTER NO_DATA_ALLOWED
+  NO_MODIFICATION_ALLOWED NOT_FOUND NOT_SUPPORTED INUSE_ATTRIBUTE INVALID_STATE SYNTAX INVALID_MODIFICATION NAMESPACE
+  INVALID_ACCESS VALIDATION TYPE_MISMATCH SECURITY NETWORK ABORT URL_MISMATCH QUOTA_EXCEEDED TIMEOUT INVALID_NODE_TYPE
+  DATA_CLONE`.split(/\s+/);
+
 /** The reason of a signal. Its name is "TimeoutError" or "AbortError". */
 export class DOMException extends Error {
   declare readonly code: number;
+  declare static readonly ABORT_ERR: 20;
+  declare static readonly TIMEOUT_ERR: 23;
 
   static {
     tagClass(this, "DOMException");
+    for (const owner of [this, this.prototype])
+      for (const [place, name] of constants.entries()) defineHidden(owner, `${name}_ERR`, place + 1);
   }
 
   constructor(message = "", name = "Error") {
@@ -21,15 +32,23 @@ export class DOMException extends Error {
 
 export const abortError = (): DOMException => new DOMException("The operation was aborted.", "AbortError");
 
-/** A loaded module gets the words of Node, because packages compare them. */
-const usualReason = (): DOMException =>
-  runningIfAny()?.platform ? new DOMException("This operation was aborted", "AbortError") : abortError();
+/** The words that a reason had in the cells of earlier releases. */
+const releasedWords = new WeakMap<object, string>();
 
-const timeoutError = (ms: number, isLoaded: boolean): DOMException =>
-  new DOMException(
-    isLoaded ? "The operation was aborted due to timeout" : `No answer came within ${ms} ms.`,
-    "TimeoutError",
-  );
+/** A reason has the words of Node, because code compares them. */
+function reasonWith(name: string, message: string, released: string): DOMException {
+  const reason = new DOMException(message, name);
+  releasedWords.set(reason, `${name}: ${released}`);
+  return reason;
+}
+
+const usualReason = () => reasonWith("AbortError", "This operation was aborted", abortError().message);
+
+const timeoutError = (ms: number) =>
+  reasonWith("TimeoutError", "The operation was aborted due to timeout", `No answer came within ${ms} ms.`);
+
+/** For the body of the status 500 in a cell, which is part of the fingerprints that courses have recorded. */
+export const releasedWordsOf = (error: unknown): string | undefined => releasedWords.get(error as object);
 
 type AbortEvent = { readonly type: "abort"; readonly target: AbortSignal };
 type Listener = (event: AbortEvent) => void;
@@ -84,14 +103,16 @@ export class AbortSignal extends EventTarget<AbortEvent> {
 
   /** Aborts with a "TimeoutError" after this time on the node's clock. */
   static timeout(ms: number): AbortSignal {
-    if (!(ms >= 0))
-      throw new TypeError(`AbortSignal.timeout needs a number of milliseconds, not ${String(ms)}.`);
+    if (!(ms >= 0)) {
+      const Failure = typeof ms === "number" ? RangeError : TypeError;
+      throw new Failure(`AbortSignal.timeout needs a number of milliseconds, not ${String(ms)}.`);
+    }
     const { platform, timers } = running("AbortSignal.timeout");
     // Browsers accept a fraction, and so do cells.
     if (platform !== null && ms !== ms >>> 0)
       throw new RangeError(`In Node, AbortSignal.timeout needs a whole number below 2 ** 32, not ${ms}.`);
     const signal = new AbortSignal();
-    timers.start("timeout", ms, () => abort(signal, () => timeoutError(ms, platform !== null)));
+    timers.start("timeout", ms, () => abort(signal, () => timeoutError(ms)));
     return signal;
   }
 

@@ -86,9 +86,17 @@ const formats = [
   String.raw`(?:\w{3} )?${monthFormat} (?<day>\d\d?),? ${ending}`,
 ].map((format) => new RegExp(`^${format}$`));
 
-/** Reads the formats that dates write. Each engine guesses other formats in its own way, so they are refused. */
+/** Reads a bare number as Node does: as a month of 2001 or as a year. Code passes the seconds of `Retry-After` to `Date.parse`. */
+function timeOfNumber(value: number): number {
+  if (value >= 1 && value <= 12) return timeOf([2001, value - 1]);
+  if (value >= 13 && value <= 31) return NaN;
+  return timeOf([value + (value < 50 ? 2000 : value < 100 ? 1900 : 0)]);
+}
+
+/** Reads the formats that dates write, and bare numbers. Each engine guesses other formats in its own way, so they are refused. */
 export function timeIn(text: string): number {
   if (!/\d/.test(text)) return NaN;
+  if (/^\d+$/.test(text) && text.length !== 4) return timeOfNumber(Number(text));
   const found =
     formats.map((format) => format.exec(text)?.groups).find(Boolean) ??
     unsupported(`the format of the date "${text.slice(0, 60)}"`, "Write it like 2030-01-31T12:00:00Z.");

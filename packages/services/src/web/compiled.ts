@@ -1,4 +1,5 @@
 /** The functions that compiled code calls. `compile/compile.ts` says where. */
+import { listenToCaught } from "../caught.ts";
 import { countError } from "../errors.ts";
 import { isBug, type Process } from "../process.ts";
 import { running, runningIfAny, type Site } from "../running.ts";
@@ -83,6 +84,13 @@ export const compiled: object = {
         site ?? process.site,
       );
   },
+
+  notice(error: unknown): unknown {
+    runningIfAny()?.noticeError(error);
+    return error;
+  },
+  /** For the runtime, which gets this package only as a module of its library. */
+  listenToCaught,
 
   /** For the console of `loadService`. A logged bug ends the run if the status 500 follows in the same event. */
   stopAtBug(value: unknown): void {

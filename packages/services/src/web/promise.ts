@@ -187,7 +187,7 @@ export class SimulatedPromise<Value> implements Promise<Value> {
     this.#value = value;
     const current = runningIfAny();
     if (current !== null) current.newPromises--;
-    if (outcome === "rejected") current?.onRejection?.(value);
+    if (outcome === "rejected") current?.noticeError(value);
     if (this.#reactions === null) {
       if (outcome === "rejected") current?.rejections.set(this, { reason: value, site: current.site });
       return;

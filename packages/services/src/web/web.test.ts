@@ -94,3 +94,23 @@ test("a format of dates that engines only guess is refused", () =>
   expect(() => new web.Date("1/2/2030")).toThrow('cannot use the format of the date "1/2/2030"'));
 
 test("a text that is no date gives an invalid one", () => expect(new web.Date("soon").toJSON()).toBeNull());
+
+test("a bare number is the date that Node makes of it", () => {
+  const numbers = [...Array(130).keys(), "05", "007", 999, 3600, 86_400, 275_760, 275_761, 31_536_000].map(
+    String,
+  );
+  const inNode = (text) => {
+    const date = new Date(text); // four digits are in UTC, and all others in the local zone
+    return text.length === 4 ? date.getTime() : Date.UTC(date.getFullYear(), date.getMonth());
+  };
+  expect(numbers.map(web.Date.parse)).toEqual(numbers.map(inNode));
+});
+
+test("DOMException has the constants of Node, and a negative timeout is a RangeError", () => {
+  const names = Object.keys(DOMException);
+  expect(names).toContain("ABORT_ERR");
+  expect(names.map((name) => web.DOMException[name])).toEqual(names.map((name) => DOMException[name]));
+  expect(new web.DOMException().TIMEOUT_ERR).toBe(23);
+  expect(() => web.AbortSignal.timeout(-20)).toThrow(RangeError);
+  expect(() => web.AbortSignal.timeout()).toThrow(TypeError);
+});

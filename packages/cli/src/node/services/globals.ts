@@ -29,15 +29,7 @@ const { compiled, ...simulated } = web;
 const { stopAtBug } = compiled as { stopAtBug: (value: unknown) => void };
 
 /** The names that a module gets besides the globals. */
-const own = [
-  "module",
-  "exports",
-  helperName,
-  modulesName,
-  globalName,
-  "lightcone$checked",
-  "lightcone$caught",
-];
+const own = ["module", "exports", helperName, modulesName, globalName, "lightcone$checked"];
 
 /** Node has these only in CommonJS, or only in newer versions. */
 const sometimesInNode = ["__dirname", "__filename", "navigator", "require"];
@@ -148,21 +140,20 @@ export function evaluatorOf(
       doubtful.push({ name, line, accesses, isProbe: all[0]!.kind === "typeof", place: placeOf(line) });
       return `lightcone$checked[${doubtful.length - 1}]`;
     },
-    onCatch: (variable) => `lightcone$caught(${variable});`,
   };
   const { code } = compile(source, {
     siteOf,
     isShared: false,
     rewrite: (program) => rewriteFreeNames(source, program, rewriting),
   });
-  const caught = errorWatcher(doubtful, places);
+  const watchError = errorWatcher(doubtful, places);
   // The inner function lets the module declare `module` or `exports`. In strict mode, `this` is never the real global object.
   const evaluate = compileFunction(`(function () {"use strict";${code}\n}).call(exports)`, own, { filename });
   return (global, module) => {
     const node = running("A loaded module");
     node.platform ??= nodePlatform();
-    node.onRejection ??= caught;
+    node.onError ??= watchError;
     if (node.epochMs !== 0) node.startupMs = startupMs;
-    evaluate(module, module.exports, compiled, modules, global, checkedNames(global, doubtful), caught);
+    evaluate(module, module.exports, compiled, modules, global, checkedNames(global, doubtful));
   };
 }

@@ -29,6 +29,7 @@ import { useInputHost } from "./input-host.ts";
 import { Failure } from "./failure.tsx";
 import { HandlerFailures } from "./handler-failures.tsx";
 import { LargerBudget } from "./larger-budget.tsx";
+import { CaughtNames } from "./caught-names.tsx";
 import { OriginNote } from "./origin-note.tsx";
 import { Outputs } from "./outputs.tsx";
 import { PredictFirst } from "./predict-first.tsx";
@@ -137,6 +138,7 @@ function OutputContent({ id, recorded, title, inputs, code }: CellOutputProps) {
         {/* The pictures of an exception explain it, so they come after it. */}
         {error?.during !== undefined && !isInterrupted && failure}
         {!isOld && <HandlerFailures errors={handlerErrorsIn({ outputs })} cell={id} />}
+        {!isOld && shownOutput(state, id).from === "run" && <CaughtNames id={id} here={id} />}
         {hasPictures && hints}
         <ShownByContext value={shownBy}>
           <AskPictureContext value={ask}>

@@ -3,6 +3,7 @@ import { exerciseOfTest, testId } from "@lightcone/notebook/exercises";
 import { useMemo } from "react";
 import { EventLinks } from "../../figures/prints/event-links.tsx";
 import { Exception } from "../cell/exception.tsx";
+import { CaughtNames } from "../cell/caught-names.tsx";
 import { useNamedCells } from "../../ui/page/named-cells.ts";
 import { cellName } from "../../session/cell-name.ts";
 import { LineLink } from "../../ui/page/line-link.tsx";
@@ -84,6 +85,9 @@ export function VerdictView({ exercise, test = testId(exercise.id), run, answer 
       )}
       {error !== null && <ErrorLinks error={error} />}
       {isOld && <p className="lc-remark">{t.node("old")}</p>}
+      {run.phase === "ended" && !isOld && error?.kind !== "stopped" && (
+        <CaughtNames id={test} here={exercise.id} />
+      )}
       {run.phase === "ended" && error?.kind !== "stopped" && (
         <TestResult cell={test}>
           <EventLinks result={run}>

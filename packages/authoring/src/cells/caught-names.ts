@@ -1,0 +1,26 @@
+/** Words and warnings for the globals and methods whose errors async code has caught. */
+import type { LessonIR } from "@lightcone/lessons";
+import type { CellResult, CaughtName } from "@lightcone/runtime";
+import { foldByCause, type Problem } from "../course/problem.ts";
+import { inPiece } from "./in-cell.ts";
+
+const lacks = { undefined: "does not exist here", notFunction: "is not a function here" } as const;
+
+export const caughtNameText = ({ kind, name }: Pick<CaughtName, "kind" | "name">): string =>
+  `\`${name}\` ${lacks[kind]}. This error was caught, so it is easy to miss.`;
+
+/** They are only warnings, because a lesson may catch such an error on purpose. */
+export function caughtNameWarnings(lesson: LessonIR, results: readonly CellResult[]): Problem[] {
+  const hint = "Correct the name, or replace it with something that cells have.";
+  const warningOf = (missing: CaughtName) =>
+    inPiece(
+      lesson,
+      missing.cell,
+      { line: missing.line, column: 1 },
+      { severity: "warning", message: caughtNameText(missing), hint },
+    ) ?? [];
+  return foldByCause(results.flatMap(({ caughtNames = [] }) => caughtNames.flatMap(warningOf)));
+}
+
+/** The result as a recording has it. */
+export const withoutCaughtNames = ({ caughtNames: _, ...result }: CellResult): CellResult => result;
