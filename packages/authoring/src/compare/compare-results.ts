@@ -6,7 +6,7 @@ import { haveFactsChanged } from "./facts.ts";
 import { thisRelease } from "./release.ts";
 
 /** A `result` fails the check. A `presentation` gives a note, and only the recordings of other releases can differ in that way. */
-export type Difference = "none" | "presentation" | "result";
+type Difference = "none" | "presentation" | "result";
 
 /** The content of a recording, with what its file says about its origin. */
 export type Recording = {
