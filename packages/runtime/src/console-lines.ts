@@ -2,7 +2,7 @@
 import type { FurtherMethod, Printer } from "./console.ts";
 import type { Level } from "./result.ts";
 
-export type ConsoleSurroundings = {
+type ConsoleSurroundings = {
   /** The running service, which has its own counters and timers; null outside of services. */
   process(): object | null;
   /** The virtual time; 0 outside of runs. */

@@ -1,5 +1,5 @@
 /** Tells the host about the errors that services catch, because a `catch` can hide that a global or a method is missing. */
-export type CaughtListener = (error: unknown) => void;
+type CaughtListener = (error: unknown) => void;
 
 let listener: CaughtListener | null = null;
 
