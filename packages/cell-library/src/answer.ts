@@ -7,12 +7,11 @@ import {
   type Meter,
   Mistake,
   Run,
-  runOf,
   type SystemModel,
 } from "@lightcone/simulation";
 import { continued, type Prefix, violates } from "@lightcone/simulation/continuation";
 import type { OpenQuestion, RunAddress } from "@lightcone/simulation/parts";
-import { findRun, type FoundRun, type Shrink } from "./find-run.ts";
+import { findRun, type FoundRun, type Shrink, untilException } from "./find-run.ts";
 import { failureIn, openRun } from "./open-run.ts";
 import { present, presentRun } from "./present.ts";
 import { type Describer, outputOf } from "./run-events.ts";
@@ -61,17 +60,6 @@ export function answer(
 const isOpenQuestion = (question: unknown): question is OpenQuestion =>
   (question as OpenQuestion | null)?.kind === "open";
 
-/** A change that makes a handler throw gives the run up to the exception. */
-function untilException(simulation: () => Run): Run {
-  try {
-    return simulation();
-  } catch (error) {
-    const run = runOf(error);
-    if (run === null) throw error;
-    return run;
-  }
-}
-
 function afterChanges(found: FoundRun, question: Question, meter: Meter, describer?: Describer): Answer {
   const { run } = found;
   const problem = problemIn(question);
@@ -112,9 +100,9 @@ function differences(
   const execution = presentRun(end, meter, failure?.event ?? edits.at(-1)?.at);
   const inOriginal = (event: number) => event - skipped;
   const inFork = (event: number) => event - (execution.skipped ?? 0);
+  const isBehindResult = of !== undefined && of.run === undefined && of.choiceSeed === undefined;
   // Otherwise the violations in the two pictures tell the whole verdict.
-  const needsVerdict =
-    (of !== undefined && of.run === undefined) || execution.violations.length < end.violations.length;
+  const needsVerdict = isBehindResult || execution.violations.length < end.violations.length;
   return {
     execution,
     ...(needsVerdict && {

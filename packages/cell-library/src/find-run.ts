@@ -1,7 +1,7 @@
 /** Finds the run that a question of the page is about. */
 import { isRecord } from "@lightcone/base";
 import type { shrink } from "@lightcone/checkers";
-import { type Meter, Mistake, Run } from "@lightcone/simulation";
+import { type Meter, Mistake, replay, Run, runOf } from "@lightcone/simulation";
 import { groupDigits, type Origin, originOf, type RunAddress } from "@lightcone/simulation/parts";
 
 /** `shrink` of the checkers; undefined if the worker has not loaded them. */
@@ -16,7 +16,7 @@ export type FoundRun = {
 
 /** The run behind a shown value. Throws a `Mistake` if there is none. */
 export function findRun(value: unknown, address: RunAddress, meter: Meter, shrink: Shrink): FoundRun {
-  const { seed, size } = address;
+  const { seed, choiceSeed, size } = address;
   const origin = originIn(value, address);
   const rerun = seed === undefined ? undefined : origin.rerun?.(seed, meter);
   const run =
@@ -28,6 +28,8 @@ export function findRun(value: unknown, address: RunAddress, meter: Meter, shrin
     throw new Mistake(
       "This result has no run that can be repeated. Show the result of simulate or sweep itself.",
     );
+  if (choiceSeed !== undefined)
+    return { run: untilException(() => replay(run, { choiceSeed }, meter)), origin, note: null };
   if (size !== "shrunk") return { run, origin, note: null };
   // A check has already shrunk the seed at which it stopped, and only the check knows which failure to preserve.
   if (origin.run !== undefined && origin.original?.fingerprint === run.fingerprint)
@@ -36,6 +38,17 @@ export function findRun(value: unknown, address: RunAddress, meter: Meter, shrin
   if (isSame === null && run.violations.length === 0)
     throw new Mistake("A check shrinks only the first failure that it finds. Fix that one first.");
   return { origin, ...shrunk(run, isSame, meter, shrink) };
+}
+
+/** A change that makes a handler throw gives the run up to the exception. */
+export function untilException(simulation: () => Run): Run {
+  try {
+    return simulation();
+  } catch (error) {
+    const run = runOf(error);
+    if (run === null) throw error;
+    return run;
+  }
 }
 
 /** The named runs of `{ runs: { name: run } }`; null for any other value. */

@@ -29,10 +29,12 @@ const findings = [
   ...[0, 1, 2, 3, 4, 5, 6].map((moves) => found("won", moves)),
   found("threw", 1, { ms: 2, on: true }),
   found("won", 1, { ms: 2, on: true }),
+  { ...found("won", 1), choiceSeed: 2 },
   found("unjudged", 1),
   { ...found("idle", 0), duty: "SERVE" },
   { ...found("failed", 0), message: "OOPS" },
   survived(),
+  { ...survived(), otherSeeds: 7 },
   survived({}, 0),
   survived({ isFinished: false }, 4, false),
   survived({ hasDuty: false }),
@@ -63,7 +65,7 @@ function verdicts(translation) {
         ["attack", "hint", "solution"].map((purpose) => verdictOn(finding, purpose, game)),
       ),
     )
-    .flatMap(({ headline, text = "", details = "" }) => [headline, text, details]);
+    .flatMap(({ headline, text = "", seedNote = "", details = "" }) => [headline, text, seedNote, details]);
 }
 
 function notices(translation) {

@@ -78,7 +78,10 @@ test("a folder `repairs` may have another use", async () =>
 
 test.each([
   [{ "game/solution.ts": sending(1) }, /does not earn the mark.*loses to \["Tell", "Lose/s],
-  [{ "game/right-none.ts": sending(0) }, /right-none.ts.*fails the duty: B must hear/s],
+  [
+    { "game/right-none.ts": sending(0) },
+    /right-none.ts.*In the play \["Tell"\], it fails the duty: B must hear/s,
+  ],
   [{ "game/wrong-two.ts": sending(2) }, /wrong-two.ts.*survives the opponent/s],
   [{ "game/wrong-typo.ts": sending("") }, /cannot be judged.*Line 2 of `plan`/s],
   [{ "game/wrong-throws.ts": sending(-1) }, /cannot be judged.*The code throws/s],

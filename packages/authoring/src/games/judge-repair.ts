@@ -1,5 +1,11 @@
 /** Attacks a stored repair as the page attacks a reader's edit. */
-import { doubtAbout, type Finding, searchGame, type StoredGoal } from "@lightcone/diagrams/game";
+import {
+  doubtAbout,
+  type Finding,
+  type FoundPlay,
+  searchGame,
+  type StoredGoal,
+} from "@lightcone/diagrams/game";
 import { settingAfter, settingsOf } from "@lightcone/notebook/input-values";
 import type { ExecuteOptions } from "../execute/execute.ts";
 import { playText } from "../cells/finding.ts";
@@ -44,9 +50,24 @@ function verdictOn(finding: Finding, goal: StoredGoal): RepairVerdict {
       ? { kind: "held", details: [] }
       : { kind: "doubted", details: [`The opponent found no attack. ${doubt}`] };
   }
-  if (finding.kind === "idle") return { kind: "refuted", details: [`It fails the duty: ${finding.duty}`] };
-  const play = playText(finding.setting, finding.script);
-  if (finding.kind === "won") return { kind: "refuted", details: [`It loses to ${play}.`] };
-  const failure = finding.kind === "threw" ? "The code throws in" : "The goal cannot judge";
-  return { kind: "broken", details: [`${failure} the play ${play}.`] };
+  const { kind, choiceSeed } = finding;
+  const seedNote = `The code draws random numbers, and this play has the seed ${choiceSeed} for them (\`choiceSeed: ${choiceSeed}\`).`;
+  return {
+    kind: kind === "won" || kind === "idle" ? "refuted" : "broken",
+    details: [failureIn(finding), ...(choiceSeed === undefined ? [] : [seedNote])],
+  };
+}
+
+function failureIn(found: FoundPlay): string {
+  const play = playText(found.setting, found.script);
+  switch (found.kind) {
+    case "idle":
+      return `${play === "[]" ? "Without a move" : `In the play ${play}`}, it fails the duty: ${found.duty}`;
+    case "won":
+      return `It loses to ${play}.`;
+    case "threw":
+      return `The code throws in the play ${play}.`;
+    case "unjudged":
+      return `The goal cannot judge the play ${play}.`;
+  }
 }

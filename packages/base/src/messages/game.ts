@@ -51,6 +51,7 @@ export const gameMessages = {
     codeIsIdle: "Your code does not do its job.",
     codeThrew: "The opponent made the code throw {how}.",
     codeLost: "Your code lost {how}.",
+    otherSeed: "The code draws random numbers, and the opponent chose seed {seed} for this play.",
     solutionWins: "This solution wins {how}.",
     cannotJudge: "This play cannot be judged.",
     whyUnjudged: "The run is too long, or the goal cannot read its states.",
@@ -102,6 +103,10 @@ export const gameMessages = {
     horizon: "Each run could go on for at least {time} after its first move.",
     searchFinished: "The search finished.",
     searchAtLimit: "The search stopped at its limit, so other plays remain.",
+    triedSeeds: {
+      one: "The code draws random numbers, so the opponent also tried some plays with {count} other seed.",
+      other: "The code draws random numbers, so the opponent also tried some plays with {count} other seeds.",
+    },
     plays: { one: "{count} play", other: "{count} plays" },
     events: { one: "{count} event", other: "{count} events" },
     allPlaysUpTo: "{plays} (all of up to {moves})",

@@ -17,8 +17,13 @@ type Call = readonly [name: string, ...values: string[]];
 /**
  * The code that gives a changed run. Edits may come from a stranger's link, so their values become literals and their
  * words become comments of one line. Null if an edit is not one that a picture offers.
+ * @param choiceSeed the option of `simulate`, if the changed run has another one than the original
  */
-export function faultCode(edits: readonly ForkEdit[], weakening: Weakening): FaultCode | null {
+export function faultCode(
+  edits: readonly ForkEdit[],
+  weakening: Weakening,
+  choiceSeed?: number,
+): FaultCode | null {
   const faults: { readonly call: Call; readonly words: string }[] = [];
   const requests = edits.flatMap(({ edit }) =>
     edit.kind === "request" ? [`    ${literal(edit.line)},`] : [],
@@ -42,6 +47,7 @@ export function faultCode(edits: readonly ForkEdit[], weakening: Weakening): Fau
       const code = ([name, ...values]: Call) => `${local(name)}(${values.join(", ")})`;
       return [
         `${local("replay")}(${run}, {`,
+        ...(choiceSeed === undefined ? [] : [`  choiceSeed: ${literal(choiceSeed)},`]),
         ...modelLines(`${run}.options.model`, failures && code(failures), weakening),
         ...longerList(
           "faults",

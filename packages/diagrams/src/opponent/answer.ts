@@ -2,26 +2,44 @@
 import type { Meter, Run } from "@lightcone/simulation";
 import { goalOf, outcomeOf } from "../game/position.ts";
 import { type Attack, attack, USUAL_EFFORT } from "./attack.ts";
-import { isAttackQuestion } from "./question.ts";
+import { attackWithOtherSeeds, type SeedsResult, SEEDS_EFFORT } from "./other-seeds.ts";
+import { type AttackQuestion, isAttackQuestion } from "./question.ts";
 import { roundRulesOf } from "./round-rules.ts";
 import { attackRepair } from "./round.ts";
 import { follow } from "./script.ts";
-import { tableFor } from "./table.ts";
-
-/** If an exercise decides the round, a long search would only keep the reader from it. */
-const EFFORT_BEFORE_EXERCISE = USUAL_EFFORT / 10;
+import { type Observer, tableFor } from "./table.ts";
 
 /** Null if the question is about no game among these runs. */
-export function answerAttack(runs: readonly Run[], question: unknown, meter: Meter): Attack | null {
+export function answerAttack(
+  runs: readonly Run[],
+  question: unknown,
+  meter: Meter,
+): Attack | SeedsResult | null {
   if (!isAttackQuestion(question)) return null;
-  const { searches, checksDuty, prefersSolution } = question;
   const run = runs[question.run];
   if (run === undefined) return null;
+  const { checksDuty, triesOtherSeeds } = question;
+  if (triesOtherSeeds)
+    return attackWithOtherSeeds(run, { meter, checksDuty, effort: shareOf(SEEDS_EFFORT, run, question) });
+  let { hasDrawn } = run.trace;
+  const attacked = attackWithOwnSeed(run, question, {
+    spend: (events, status) => meter.spend(events, status),
+    onRun: ({ trace }) => (hasDrawn ||= trace.hasDrawn),
+  });
+  return attacked?.kind === "survived" && hasDrawn ? { ...attacked, hasDrawn } : attacked;
+}
+
+function attackWithOwnSeed(run: Run, question: AttackQuestion, meter: Observer): Attack | null {
+  const { checksDuty, prefersSolution } = question;
   const rules = checksDuty ? roundRulesOf(run) : null;
   if (rules !== null) return attackRepair(run, rules, { meter });
   const solved = prefersSolution ? authorsWin(run, meter) : null;
-  const effort = checksDuty && leadsToExercise(run) ? EFFORT_BEFORE_EXERCISE : USUAL_EFFORT;
-  return solved ?? attack(run, { meter, checksDuty, effort: effort / searches });
+  return solved ?? attack(run, { meter, checksDuty, effort: shareOf(USUAL_EFFORT, run, question) });
+}
+
+/** If an exercise decides the round, a long search would only keep the reader from it. */
+function shareOf(effort: number, run: Run, { checksDuty, searches }: AttackQuestion): number {
+  return (checksDuty && leadsToExercise(run) ? effort / 10 : effort) / searches;
 }
 
 function leadsToExercise({ protocol }: Run): boolean {

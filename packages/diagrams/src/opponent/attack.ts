@@ -1,5 +1,5 @@
 /** Searches for the shortest play that wins a game, or that makes its code throw. */
-import type { Meter, Run } from "@lightcone/simulation";
+import type { Run } from "@lightcone/simulation";
 import { goalOf, type Outcome, outcomeOf, type Position } from "../game/position.ts";
 import { horizonOf } from "../game/timing.ts";
 import { movesIn, type Turn } from "../scene/story/change.ts";
@@ -7,7 +7,7 @@ import { dutyOf, neglectOf } from "./duty.ts";
 import { costOf, playsOf, type Reach } from "./plays.ts";
 import { parseScript } from "./script-moves.ts";
 import { follow, type Play } from "./script.ts";
-import { type Table, tableFor } from "./table.ts";
+import { type Observer, type Table, tableFor } from "./table.ts";
 
 /** How far a search has come with one reach. */
 export type Covered = {
@@ -48,10 +48,14 @@ export type Attack =
       readonly events?: { readonly spent: number; readonly limit: number };
       /** A move that those attacks need, and that the model or the code rules out. */
       readonly impossibleMove?: string;
+      /** Whether the code has drawn a random number in any play. */
+      readonly hasDrawn?: boolean;
     };
 
+export type Defeat = Exclude<Attack, { kind: "survived" }>;
+
 export type AttackOptions = {
-  readonly meter?: Meter | undefined;
+  readonly meter?: Observer | undefined;
   /** The limit of the work, in events. It is no time, so that every machine gives the same verdict. */
   readonly effort?: number | undefined;
   /** False for a run whose inputs are already an attack. */
@@ -72,8 +76,7 @@ export function attack(
   { meter, effort = USUAL_EFFORT, checksDuty = true }: AttackOptions = {},
 ): Attack | null {
   let plays = 0;
-  // The search has its own limit, so it only tells the host that it is alive.
-  const progress: Meter = { spend: () => meter?.spend(0, String(plays)) }; // `searchGame` reads this count
+  const progress = progressOf(meter, () => plays);
   const table = tableFor(run, progress);
   const goal = goalOf(table.start);
   if (goal === undefined) return null;
@@ -112,6 +115,12 @@ export function attack(
     horizonMs: horizonOf(table.start) / 1_000,
   };
 }
+
+/** A search has its own limit, so it only tells the host that it is alive. `searchGame` reads the number of plays. */
+export const progressOf = (meter: Observer | undefined, plays: () => number): Observer => ({
+  spend: () => meter?.spend(0, String(plays())),
+  onRun: meter?.onRun,
+});
 
 /** The number of moves up to which a game is searched. */
 export function depthOf(start: Position): number {

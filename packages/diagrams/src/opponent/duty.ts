@@ -1,9 +1,9 @@
 /** Code that does nothing breaks no rule. A goal's duty says what it must do all the same. */
-import type { Goal, Meter, Run } from "@lightcone/simulation";
+import type { Goal, Run } from "@lightcone/simulation";
 import { outcomeOf } from "../game/position.ts";
 import type { Turn } from "../scene/story/change.ts";
 import { follow } from "./script.ts";
-import { tableFor } from "./table.ts";
+import { type Observer, tableFor } from "./table.ts";
 
 export type Neglect = {
   readonly duty: string;
@@ -17,7 +17,7 @@ export function dutyOf({ protocol }: Run): Goal<unknown>["duty"] {
 }
 
 /** The play after which the code has not done its duty; null if it has, or if the goal names none. */
-export function neglectOf(run: Run, meter?: Meter): Neglect | null {
+export function neglectOf(run: Run, meter?: Observer): Neglect | null {
   const duty = dutyOf(run);
   if (duty === undefined) return null;
   const { text, play = [], atEnd } = duty;

@@ -69,6 +69,8 @@ function* choicesIn(position: Position, reach: Reach): Generator<Choice> {
     if (step !== resting) for (const offer of offersAt(position, step)) yield { step, offer };
 }
 
-/** The work of a play, in events. Its picture and its verdict cost about as much as this many more. */
+/** The work of a run, in events. Its picture and its verdict cost about as much as this many more. */
+export const costOfRun = (events: number): number => 30 + events;
+
 export const costOf = (play: Play | RefusedPlay): number =>
-  30 + ("position" in play ? play.position.execution.total : 0);
+  costOfRun("position" in play ? play.position.execution.total : 0);

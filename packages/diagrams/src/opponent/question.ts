@@ -10,6 +10,7 @@ import {
   record,
 } from "@lightcone/base";
 import type { Attack } from "./attack.ts";
+import type { SeedsResult } from "./other-seeds.ts";
 
 export type AttackQuestion = {
   readonly kind: "attack";
@@ -21,6 +22,8 @@ export type AttackQuestion = {
   readonly checksDuty: boolean;
   /** Whether the author's solution, if it wins, is the answer even though a shorter play may exist. */
   readonly prefersSolution: boolean;
+  /** Asks for the search with other seeds, whose answer is a `SeedsResult`. */
+  readonly triesOtherSeeds?: true;
 };
 
 const isCount: Predicate = (value) => isInteger(value) && (value as number) >= 0;
@@ -31,6 +34,7 @@ export const isAttackQuestion = (question: unknown): question is AttackQuestion 
     searches: (value) => isCount(value) && value !== 0,
     checksDuty: isBoolean,
     prefersSolution: isBoolean,
+    triesOtherSeeds: orAbsent(isBoolean),
   })(question);
 
 /** The sandbox checks the details of the edits when the page replays them. */
@@ -40,13 +44,16 @@ export const isTurn = record({
   edits: listOf(record({ at: isCount, words: isText, edit: record({ kind: isText }) })),
   until: Number.isFinite,
 });
-const play = { turns: listOf(isTurn), script: listOf(isText) };
-const isCovered = record({ plays: isCount, moves: isCount });
-const isAttack = oneOf({
+const play = { turns: listOf(isTurn), script: listOf(isText), choiceSeed: orAbsent(isCount) };
+const defeats = {
   won: record(play),
   threw: record({ ...play, thrown: orAbsent(isText) }),
   unjudged: record(play),
   idle: record({ ...play, duty: isText }),
+};
+const isCovered = record({ plays: isCount, moves: isCount });
+const isAttack = oneOf({
+  ...defeats,
   survived: record({
     tried: record({ buttons: isCovered, everything: isCovered }),
     moves: isCount,
@@ -56,18 +63,20 @@ const isAttack = oneOf({
     horizonMs: Number.isFinite,
     events: orAbsent(record({ spent: isCount, limit: isCount })),
     impossibleMove: orAbsent(isText),
+    hasDrawn: orAbsent(isBoolean),
   }),
 });
+const isSeedsResult = oneOf({ ...defeats, unrefuted: record({ seeds: isCount }) });
+
+export type Answer = { readonly type: string; readonly data: unknown };
 
 /** The result of a search, or a sentence about why there is none. */
-export function readAttack({
-  type,
-  data,
-}: {
-  readonly type: string;
-  readonly data: unknown;
-}): Attack | string {
-  if (type === "attack" && isAttack(data)) return data as Attack;
+export const readAttack = (answer: Answer) => read<Attack>(answer, isAttack);
+
+export const readSeedsResult = (answer: Answer) => read<SeedsResult>(answer, isSeedsResult);
+
+function read<Result>({ type, data }: Answer, isResult: Predicate): Result | string {
+  if (type === "attack" && isResult(data)) return data as Result;
   if (type === "refused" && record({ message: isText })(data)) return (data as { message: string }).message;
   return "The search gave no answer that this page understands.";
 }

@@ -1,5 +1,5 @@
 /** Plays the attacks of a second round, and counts their events. */
-import { type Meter, Mistake, type Run } from "@lightcone/simulation";
+import { Mistake, type Run } from "@lightcone/simulation";
 import type { StoredMove } from "@lightcone/simulation/parts";
 import { outcomeOf, type Position } from "../game/position.ts";
 import { endOfFault, horizonOf, objectionTo } from "../game/timing.ts";
@@ -8,7 +8,7 @@ import { costOf } from "./plays.ts";
 import type { Duty, Plan, RoundRules } from "./round-rules.ts";
 import { type Patience, settle } from "./settle.ts";
 import { shorterStrikes, type Strike, strikesOf } from "./strikes.ts";
-import { type Table, tableFor } from "./table.ts";
+import { type Observer, type Table, tableFor } from "./table.ts";
 
 /** The events for which a run may go on. A play is "plain" if each move waits for the one before it. Those are few, so they get more. */
 const PATIENCE = {
@@ -27,7 +27,7 @@ export class RoundPlays {
   spent = 0;
   private readonly run: Run;
   private readonly rules: RoundRules;
-  private readonly meter: Meter;
+  private readonly meter: Observer;
   private readonly hasClocks: boolean;
   /** A move may choose its node by a role, which needs the views. Verdicts do not. */
   private readonly viewed: Table;
@@ -35,7 +35,7 @@ export class RoundPlays {
   /** For each turn of a plan that the search has reached, the moves that it could make there. */
   private readonly made = new Map<Plan[number], Set<StoredMove>>();
 
-  constructor(run: Run, rules: RoundRules, meter: Meter) {
+  constructor(run: Run, rules: RoundRules, meter: Observer) {
     this.run = run.drawn({ narrate: () => undefined, moves: {} });
     this.rules = rules;
     this.meter = meter;

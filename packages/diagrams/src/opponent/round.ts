@@ -1,9 +1,9 @@
 /** Judges a repair by the attacks and the duties of its second round. */
-import type { Meter, Run } from "@lightcone/simulation";
+import type { Run } from "@lightcone/simulation";
 import { outcomeOf, type Position } from "../game/position.ts";
 import { horizonOf } from "../game/timing.ts";
 import { movesIn } from "../scene/story/change.ts";
-import type { Attack, AttackOptions } from "./attack.ts";
+import { type Attack, type AttackOptions, type Defeat, progressOf } from "./attack.ts";
 import { neglectOf } from "./duty.ts";
 import { failedDuty, RoundPlays } from "./round-plays.ts";
 import type { RoundRules } from "./round-rules.ts";
@@ -16,15 +16,18 @@ const ROUND_EFFORT = 2_000_000;
 /** A win teaches more than a failed duty, so the search goes on for this many events after one. */
 const EFFORT_FOR_A_WIN = 40_000;
 
-type Defeat = Exclude<Attack, { kind: "survived" }>;
+type RoundOptions = Pick<AttackOptions, "meter" | "effort"> & {
+  /** For a search that is too short to get through the attacks, which otherwise come first. */
+  readonly beginsWithDuties?: boolean;
+};
 
 export function attackRepair(
   run: Run,
   rules: RoundRules,
-  { meter, effort = ROUND_EFFORT }: Pick<AttackOptions, "meter" | "effort"> = {},
+  { meter, effort = ROUND_EFFORT, beginsWithDuties = false }: RoundOptions = {},
 ): Attack {
   let plays = 0;
-  const progress: Meter = { spend: () => meter?.spend(0, String(plays)) }; // `searchGame` reads this count
+  const progress = progressOf(meter, () => plays);
   const round = new RoundPlays(run, rules, progress);
   const table = tableFor(run, progress);
   const unprovoked = defeatIn(round.after([]));
@@ -35,10 +38,15 @@ export function attackRepair(
     yield defeatIn(round.after(solved.position.turns));
     const neglect = neglectOf(run, progress);
     yield neglect && { kind: "idle", ...neglect };
+    if (beginsWithDuties) yield* duties();
     for (const position of round.attacks()) {
       plays++;
       yield defeatIn(position);
     }
+    if (!beginsWithDuties) yield* duties();
+  }
+
+  function* duties(): Generator<Defeat | null> {
     for (const scripted of rules.scripted) {
       const { position, isComplete } = round.scripted(scripted);
       yield defeatIn(position, isComplete ? failedDuty(position) : scripted.duty.text);

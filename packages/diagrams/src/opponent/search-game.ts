@@ -1,14 +1,19 @@
 /** Searches a whole game: each of its runs, with each setting of its inputs. The page and `check` supply `ask`, which does the work. */
 import { movesIn } from "../scene/story/change.ts";
-import type { Attack } from "./attack.ts";
-import { type AttackQuestion, readAttack } from "./question.ts";
+import type { Attack, Defeat } from "./attack.ts";
+import { type Answer, type AttackQuestion, readAttack, readSeedsResult } from "./question.ts";
 
 /** Values by the names of their inputs. */
 type Setting = Readonly<Record<string, string | number | boolean>>;
 
 type Survival = Extract<Attack, { kind: "survived" }>;
 
-export type FoundPlay = Exclude<Attack, Survival> & { readonly run: number; readonly setting: Setting };
+export type FoundPlay = Defeat & {
+  readonly run: number;
+  readonly setting: Setting;
+  /** The option of `simulate` that the play needs, if the code survives with the scene's own seed. */
+  readonly choiceSeed?: number;
+};
 
 export type Survived = {
   readonly kind: "survived";
@@ -16,6 +21,8 @@ export type Survived = {
   readonly searches: readonly Survival[];
   readonly settings: number;
   readonly hasAllSettings: boolean;
+  /** The number of other seeds that were tried, if the code draws random numbers. */
+  readonly otherSeeds?: number;
 };
 
 export type Finding =
@@ -27,7 +34,7 @@ type Search = {
   readonly ask: (
     question: AttackQuestion,
     options: { readonly inputs: Setting; readonly onStatus: (status: string) => void },
-  ) => Promise<Parameters<typeof readAttack>[0]>;
+  ) => Promise<Answer>;
   /** The places of the runs that have a goal. */
   readonly runs: readonly number[];
   /** The values of the inputs to try, and whether a reader can choose no others. */
@@ -48,47 +55,85 @@ type Ordinal = { readonly number: number; readonly total: number };
 /** The setting and the run that the opponent is searching, and the plays that it has tried there. */
 export type SearchProgress = { readonly setting: Ordinal; readonly run: Ordinal; readonly plays?: number };
 
-export async function searchGame({
-  ask,
-  runs,
-  sample: { settings: sample, isComplete },
-  usual,
-  current,
-  isAttack,
-  prefersSolution,
-  onStatus,
-}: Search): Promise<Finding> {
-  const settings = sample.some((one) => isSameSetting(current, one)) ? sample : [...sample, current];
-  const total = settings.length * runs.length;
+/** One run with one setting, and a function that asks the opponent about it. */
+type Part = {
+  readonly run: number;
+  readonly setting: Setting;
+  ask(changes?: Partial<AttackQuestion>): Promise<Answer>;
+};
+
+export async function searchGame(search: Search): Promise<Finding> {
+  const { isAttack, sample } = search;
+  const settings = partsBySetting(search);
   const searches: Survival[] = [];
+  const random: Part[] = [];
   let neglect: FoundPlay | undefined;
-  for (const [place, setting] of settings.entries()) {
+  for (const parts of settings) {
     const plays: FoundPlay[] = [];
-    const checksDuty = isAttack && isSameSetting(setting, usual);
-    for (const run of runs) {
-      const part = {
-        setting: { number: place + 1, total: settings.length },
-        run: { number: runs.indexOf(run) + 1, total: runs.length },
-      };
-      // The opponent's status is its number of plays. The cells that run before it may report other things.
-      const report = (status: string) =>
-        onStatus(/^\d+$/.test(status) ? { ...part, plays: Number(status) } : part);
-      onStatus(part);
-      const answer = await ask(
-        { kind: "attack", run, searches: total, checksDuty, prefersSolution },
-        { inputs: setting, onStatus: report },
-      );
-      const result = readAttack(answer);
+    for (const part of parts) {
+      const { run, setting } = part;
+      const result = readAttack(await part.ask());
       if (typeof result === "string") return { kind: "failed", message: result, setting };
       if (result.kind === "survived") searches.push(result);
       else if (result.kind === "idle") neglect ??= { ...result, run, setting };
       else plays.push({ ...result, run, setting });
       if (!isAttack && result.kind === "won") return plays.at(-1)!;
+      // A hint or a solution must work in the reader's own scene, which has only one seed.
+      if (isAttack && result.kind === "survived" && result.hasDrawn) random.push(part);
     }
     const [shortest] = plays.sort((a, b) => movesIn(a.turns).length - movesIn(b.turns).length);
     if (shortest !== undefined) return shortest;
   }
-  return neglect ?? { kind: "survived", searches, settings: settings.length, hasAllSettings: isComplete };
+  const survived = { searches, settings: settings.length, hasAllSettings: sample.isComplete };
+  return neglect ?? searchOtherSeeds(random, { kind: "survived", ...survived });
+}
+
+/** Other seeds can refute code that has survived, but they leave its searches as they are. */
+async function searchOtherSeeds(parts: readonly Part[], survived: Survived): Promise<Finding> {
+  let otherSeeds = 0;
+  for (const { run, setting, ask } of parts) {
+    const result = readSeedsResult(await ask({ triesOtherSeeds: true, searches: parts.length }));
+    if (typeof result === "string") return { kind: "failed", message: result, setting };
+    if (result.kind !== "unrefuted") return { ...result, run, setting };
+    otherSeeds = Math.max(otherSeeds, result.seeds);
+  }
+  return otherSeeds === 0 ? survived : { ...survived, otherSeeds };
+}
+
+function partsBySetting({
+  ask,
+  runs,
+  sample,
+  usual,
+  current,
+  isAttack,
+  prefersSolution,
+  onStatus,
+}: Search): Part[][] {
+  const hasCurrent = sample.settings.some((one) => isSameSetting(current, one));
+  const settings = hasCurrent ? sample.settings : [...sample.settings, current];
+  const searches = settings.length * runs.length;
+  return settings.map((setting, place) =>
+    runs.map((run) => ({
+      run,
+      setting,
+      ask(changes) {
+        const progress = {
+          setting: { number: place + 1, total: settings.length },
+          run: { number: runs.indexOf(run) + 1, total: runs.length },
+        };
+        // The opponent's status is its number of plays. The cells that run before it may report other things.
+        const report = (status: string) =>
+          onStatus(/^\d+$/.test(status) ? { ...progress, plays: Number(status) } : progress);
+        onStatus(progress);
+        const checksDuty = isAttack && isSameSetting(setting, usual);
+        return ask(
+          { kind: "attack", run, searches, checksDuty, prefersSolution, ...changes },
+          { inputs: setting, onStatus: report },
+        );
+      },
+    })),
+  );
 }
 
 export const isSameSetting = (a: Setting, b: Setting): boolean =>

@@ -14,18 +14,22 @@ export type Table = {
   move(position: Position, offer: Offer): Position | string;
 };
 
+/** A meter that may also want to see each run of a table. */
+export type Observer = Meter & { readonly onRun?: ((run: Run) => void) | undefined };
+
 /** As much of a run as a page gets. */
 const limits = { limit: 100_000, size: 2_000_000 };
 
-export function tableFor(run: Run, meter?: Meter): Table {
+export function tableFor(run: Run, meter?: Observer): Table {
   const start = startOf(stagingOf(executionOf(run, limits)));
   const after = (turns: readonly Turn[]) => {
     if (turns.length === 0) return start;
-    const changed = forked(run, turns, meter);
-    const { error, text } = changed.exception ?? {};
+    const edits = editsOf(turns).map(({ edit }) => edit);
+    const changed = untilException(() => fork(run, { at: 0, edits }, meter));
+    meter?.onRun?.(changed);
     return positionOf(start.original, turns, {
       execution: executionOf(changed, limits),
-      thrown: error instanceof Mistake ? error.message : text,
+      thrown: thrownIn(changed),
     });
   };
   return {
@@ -44,10 +48,15 @@ export function tableFor(run: Run, meter?: Meter): Table {
   };
 }
 
-/** A move that makes a handler throw gives the run up to the exception. */
-function forked(run: Run, turns: readonly Turn[], meter: Meter | undefined): Run {
+/** The message of the exception that has ended a run. */
+export function thrownIn({ exception }: Run): string | undefined {
+  return exception?.error instanceof Mistake ? exception.error.message : exception?.text;
+}
+
+/** If a handler throws, the result is the run up to the exception. */
+export function untilException(simulation: () => Run): Run {
   try {
-    return fork(run, { at: 0, edits: editsOf(turns).map(({ edit }) => edit) }, meter);
+    return simulation();
   } catch (error) {
     const stopped = runOf(error);
     if (stopped === null) throw error;

@@ -1,10 +1,22 @@
 /** Randomness that depends only on the run's seed and the node. */
+import type { Process } from "../process.ts";
 import { running, runningIfAny, unsupported } from "../running.ts";
+
+/** The generator of a node that is about to draw. Its run notes that the seed matters. */
+function generatorOf({ run, name, random }: Process): () => number {
+  run.noteDraw(name);
+  return random;
+}
 
 /** Outside a service, `random` is that of the cell. */
 export const SimulatedMath = Object.create(Math, {
-  // eslint-disable-next-line no-restricted-properties -- a cell's Math.random draws from its seed
-  random: { value: () => runningIfAny()?.random() ?? Math.random() },
+  random: {
+    value: () => {
+      const process = runningIfAny();
+      // eslint-disable-next-line no-restricted-properties -- a cell's Math.random draws from its seed
+      return process === null ? Math.random() : generatorOf(process)();
+    },
+  },
 }) as Math;
 
 type Integers = Uint8Array | Uint16Array | Uint32Array | Int8Array | Int16Array | Int32Array;
@@ -20,13 +32,13 @@ const subtle = Object.freeze(
 
 export const crypto = {
   randomUUID(): string {
-    const { random } = running("crypto.randomUUID");
+    const random = generatorOf(running("crypto.randomUUID"));
     const digit = (pattern: string) =>
       pattern === "x" ? Math.floor(random() * 16) : 8 + Math.floor(random() * 4);
     return "xxxxxxxx-xxxx-4xxx-yxxx-xxxxxxxxxxxx".replace(/[xy]/g, (pattern) => digit(pattern).toString(16));
   },
   getRandomValues<List extends Integers>(list: List): List {
-    const { random } = running("crypto.getRandomValues");
+    const random = generatorOf(running("crypto.getRandomValues"));
     for (let place = 0; place < list.length; place++) list[place] = Math.floor(random() * 2 ** 32);
     return list;
   },

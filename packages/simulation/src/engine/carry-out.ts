@@ -100,6 +100,7 @@ function setTimer(
     entity.timers.set(mapKey, (timer = newTimer(world, entity, name, key)));
   }
   timer.inForce = timer.set++;
+  if (!("afterMs" in delay)) world.noteDraw(entity);
   const onNodeClock = sampleDelay(delay, draw(timer.delays, timer.inForce));
   const dueAt = at + entity.clock.trueDuration(onNodeClock);
   timer.record =
@@ -114,7 +115,7 @@ const newTimer = (world: World, entity: Entity, name: string, key: string): Time
   set: 0,
   inForce: none,
   record: none,
-  delays: stream(world.options.seed, "timer", entity.name, name, key),
+  delays: stream(world.choiceSeedOf(entity), "timer", entity.name, name, key),
   context: new FiringContext(entity.facts, key),
 });
 

@@ -2,6 +2,7 @@ import { happeningNumbers } from "../trace/trace.ts";
 import { carryOut } from "./carry-out.ts";
 import { draw, stream } from "../chance/random.ts";
 import type { Effect } from "../protocol/effects.ts";
+import { isLive } from "../protocol/live.ts";
 import type { Entity } from "./entity.ts";
 import { checkStep, handlerMissing, requireChoice } from "./handler-mistakes.ts";
 import { halt } from "./strike.ts";
@@ -60,7 +61,7 @@ function choose(
     const effect = result[i];
     if (isChoice(effect)) {
       const part = (world.step.part = `onChoice.${effect.choice}`);
-      const next = answerChoice(entity, effect, handler, world.options.seed);
+      const next = answerChoice(world, entity, effect, handler);
       if (needsCheck(world, next)) check(entity, part, next);
       world.step.part = null;
       entity.state = next[0];
@@ -73,11 +74,13 @@ function choose(
 type Choice = Extract<Effect, { type: "choose" }>;
 
 /** Draws the value of a choice that `handler` asked for, and returns the step that the protocol takes with it. */
-function answerChoice(entity: Entity, effect: Choice, handler: string, seed: number): readonly unknown[] {
+function answerChoice(world: World, entity: Entity, effect: Choice, handler: string): readonly unknown[] {
   const { record, name, state, context } = entity;
   requireChoice(effect, { protocol: record, handler, node: name });
   const { choice, values, weights } = effect;
-  const u = draw(stream(seed, "choice", name, choice), entity.choices++);
+  // A live program only chooses the seed of its own generator, and reports when it uses that.
+  if (!isLive(record)) world.noteDraw(entity);
+  const u = draw(stream(world.choiceSeedOf(entity), "choice", name, choice), entity.choices++);
   const answer = record.onChoice?.[choice] ?? handlerMissing(record, "onChoice", choice);
   return answer(state as never, values[picked(u, values.length, weights)] as never, context);
 }

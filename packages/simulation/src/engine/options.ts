@@ -35,6 +35,11 @@ export type SimulateOptions = {
   readonly patienceMs?: number;
   /** An integer. The same protocol, options and seed give the same run in every engine. Default 1. */
   readonly seed?: number;
+  /**
+   * Another seed for the random numbers that the code of the nodes draws: with `choose`, with random timers, and in
+   * services. The network, the clients and the rest of the model keep `seed`, which is also the default.
+   */
+  readonly choiceSeed?: number;
   /** A run ends when no events are left, or at one of these limits. Default 10 s and 100,000 events. */
   readonly until?: { readonly timeMs?: number; readonly events?: number };
   /**
@@ -60,6 +65,7 @@ export type ReadOptions = {
   readonly workload: Workload | null;
   readonly requests?: readonly ScriptLine[];
   readonly seed: number;
+  readonly choiceSeed?: number;
   readonly untilMs: number;
   readonly maxEvents: number;
   readonly trace: boolean;
@@ -76,6 +82,7 @@ const rules = {
   requests: "list",
   patienceMs: "number",
   seed: "any",
+  choiceSeed: "any",
   until: "any",
   trace: "flag",
   onException: "any",
@@ -91,8 +98,9 @@ export function readOptions(options: SimulateOptions): ReadOptions {
   const { timeMs = 10_000, events = 100_000 } = until;
   requireNumber(timeMs, "simulate({ until: { timeMs } })", 0);
   requireNumber(events, "simulate({ until: { events } })", 1);
-  if (!Number.isSafeInteger(seed))
-    throw new Mistake(`simulate({ seed }) is ${String(seed)}: a seed is an integer.`);
+  const { choiceSeed } = options;
+  requireSeed(seed, "seed");
+  if (choiceSeed !== undefined) requireSeed(choiceSeed, "choiceSeed");
   if (!model?.timing?.kind)
     throw new Mistake(
       "simulate needs a model: give model: systemModel({ timing: synchronous({ deltaMs: 50 }) }), for example.",
@@ -120,11 +128,17 @@ export function readOptions(options: SimulateOptions): ReadOptions {
     workload: options.patienceMs === undefined ? workload : withPatience(workload, options.patienceMs),
     ...(requests && { requests }),
     seed,
+    ...(choiceSeed !== undefined && { choiceSeed }),
     untilMs: timeMs,
     maxEvents: events,
     trace,
     ...(onException === "stop" && { onException }),
   };
+}
+
+function requireSeed(seed: number, option: string): void {
+  if (!Number.isSafeInteger(seed))
+    throw new Mistake(`simulate({ ${option} }) is ${String(seed)}: a seed is an integer.`);
 }
 
 function checkByzantine(

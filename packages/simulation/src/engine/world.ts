@@ -193,12 +193,26 @@ export class World {
     return views;
   }
 
+  /** The seed of an entity's choices and timers. */
+  choiceSeedOf(entity: Entity): number {
+    const { seed, choiceSeed = seed } = this.options;
+    return isEnvironment(entity) ? seed : choiceSeed;
+  }
+
+  /** Notes that an entity's code has drawn a random number. */
+  noteDraw(entity: Entity): void {
+    if (this.trace !== null && !isEnvironment(entity)) this.trace.hasDrawn = true;
+  }
+
   /** How long a step keeps its node busy: up to phi. */
   stepDuration(entity: Entity): number {
     entity.speed ??= stream(this.options.seed, "step", entity.name);
     return between(1, this.phi, draw(entity.speed, entity.steps));
   }
 }
+
+/** Clients and Byzantine nodes belong to the test, and not to the code that it tests. */
+const isEnvironment = ({ isClient, isByzantine }: Entity): boolean => isClient || isByzantine;
 
 /** Whether this message goes to `onRequest`, because `onMessage` has no handler for it. */
 const isClientRequest = (record: AnyProtocol, { type }: Tagged): boolean =>

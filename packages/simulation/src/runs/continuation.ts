@@ -55,7 +55,7 @@ export const violates = (
 
 /** Replaces the streams that exist, and the seed for those that are created later. */
 function reseed({ options, network, entities }: World, seed: number): void {
-  Object.assign(options, { seed });
+  Object.assign(options, { seed, choiceSeed: seed });
   Object.assign(network, { seed });
   for (const link of network["links"]) {
     if (link === undefined) continue;

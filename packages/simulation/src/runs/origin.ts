@@ -39,6 +39,8 @@ export type RunAddress = {
   /** The index of a run among those that a cell compares. */
   readonly run?: number;
   readonly seed?: number;
+  /** The same run with this option of `simulate`. */
+  readonly choiceSeed?: number;
   /** The property whose violation matters, if the run has several. */
   readonly property?: string;
   /** The run as it was found, or made as small as possible. */

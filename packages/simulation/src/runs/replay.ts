@@ -24,6 +24,7 @@ export function optionsOf(run: Run): SimulateOptions {
     ...(workload ? { workload } : {}),
     ...(options.requests && { requests: options.requests }),
     seed,
+    ...(options.choiceSeed !== undefined && { choiceSeed: options.choiceSeed }),
     until: { timeMs: untilMs, events: maxEvents },
     ...(options.onException && { onException: options.onException }),
   };

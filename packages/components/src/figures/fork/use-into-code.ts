@@ -2,7 +2,7 @@ import { cellMessages } from "@lightcone/base";
 import { type FaultCode, faultCode } from "@lightcone/diagrams/executions";
 import { useContext, useRef, useSyncExternalStore } from "react";
 import { NotebookContext } from "../../ui/page/context.ts";
-import { originalScene } from "../../session/play/scene.ts";
+import { choiceSeedOf, originalScene } from "../../session/play/scene.ts";
 import { runsCells } from "../../session/session.ts";
 import { PictureIndexContext, ShownByContext } from "../context.ts";
 import { perPicture } from "./per-picture.ts";
@@ -45,11 +45,12 @@ export function useIntoCode({ play, player }: PlayProps): IntoCode {
     if (play.changes === null) return;
     const { fork, edits, panel } = play.changes;
     const { name, staging } = originalScene(play).panels[panel]!;
-    const code = faultCode(edits, fork.weakening);
+    const choiceSeed = choiceSeedOf(play);
+    const code = faultCode(edits, fork.weakening, choiceSeed);
     if (code === null) return tell({ text: "The page cannot write these faults as code. Add them again." });
     const offer = (why: string) =>
       tell({ text: `${why} ${byHand}`, code: standalone(code), fingerprint: fork.execution.fingerprint });
-    if (play.picture.origin === "inner" || play.part?.of || name !== "")
+    if (play.picture.origin === "inner" || (play.part?.of && choiceSeed === undefined) || name !== "")
       return offer("The cell has no line for this run, so first write one with simulate or shrink.");
     if (session === undefined || cell === undefined) return offer("This picture belongs to no cell.");
     if (!runsCells(session)) return offer("The page cannot find the line that shows this run.");

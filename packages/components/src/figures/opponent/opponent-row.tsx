@@ -134,7 +134,7 @@ function actionOf({ play: { result }, player, game, purpose }: RowProps) {
   return { key: "attack" as const, attacks: true, run: () => startSearch(player, game, "attack") };
 }
 
-function Sentences({ headline, tone, text = "", isReport, t }: Verdict & Pick<Game, "t">) {
+function Sentences({ headline, tone, text = "", isReport, seedNote, t }: Verdict & Pick<Game, "t">) {
   return (
     <p>
       <b data-tone={tone} {...languageMarkOf(t, headline)}>
@@ -145,6 +145,7 @@ function Sentences({ headline, tone, text = "", isReport, t }: Verdict & Pick<Ga
       ) : (
         <span {...(isReport ? { lang: "en" } : languageMarkOf(t, text))}>{text.slice(0, 600)}</span>
       )}
+      {seedNote !== undefined && <span {...languageMarkOf(t, seedNote)}> {seedNote}</span>}
     </p>
   );
 }

@@ -17,7 +17,7 @@ import type { Verdict } from "./verdict.ts";
 
 export type Play = {
   readonly picture: Picture;
-  /** Another part or a shrunk version of a run, which the reader has opened in its place. */
+  /** Another part or a shrunk version of a run, which the reader has opened in its place, or the run with the opponent's seed. */
   readonly part: Part | null;
   /** The moves on the screen, and the run that they give. Only one run of a picture is changed at a time. */
   readonly changes: Changes | null;
@@ -148,7 +148,7 @@ export type GameVersion = { readonly edits: string; readonly setting: FoundPlay[
 export type Search = GameVersion & { readonly purpose: Purpose; readonly status: string };
 
 /** An attack that won against the lesson's code, and fails against the reader's. */
-export type FailedAttack = Pick<FoundPlay, "run" | "setting" | "turns" | "script"> & {
+export type FailedAttack = Pick<FoundPlay, "run" | "setting" | "turns" | "script" | "choiceSeed"> & {
   readonly kind: "repelled";
   readonly owner: "reader" | "author";
   /** Its moves that are no longer possible. */

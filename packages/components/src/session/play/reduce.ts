@@ -7,18 +7,16 @@ import { afterArrival, atEvent, atStep, type Cursor } from "./cursor.ts";
 import type { CellStatus, Faults, Picture, Play, Press, View } from "./play.ts";
 import { applyPress, isMove } from "./presses.ts";
 import {
-  beginning,
   cursorAtNumber,
   cursorNear,
   firstCursor,
-  movesOf,
   panelOfKept,
   receiveFork,
   receivePart,
   requestKept,
+  showFound,
   startAgain,
   withRequest,
-  withTurns,
 } from "./requests.ts";
 import { originalScene, type Scene, sceneOf, sceneOfPicture } from "./scene.ts";
 
@@ -85,7 +83,8 @@ function applyAction(play: Play, action: Action): Play {
     }
     case "searched":
       return {
-        ...play,
+        // Only the verdict says that a run has another seed, so that run must not outlast it.
+        ...(play.result?.found?.choiceSeed === undefined ? play : { ...startAgain(play), kept: play.kept }),
         search: action.search,
         result: action.result,
         hasAttacked: play.hasAttacked || action.search?.purpose === "attack",
@@ -93,9 +92,7 @@ function applyAction(play: Play, action: Action): Play {
       };
     case "staged": {
       const result = { ...play.result!, isStaged: true };
-      const moves = movesOf(result.found!.run, result.found!.turns);
-      const cleared = { ...startAgain(play), kept: play.kept, notice: null, result };
-      return withTurns(cleared, { kind: "show", playedBy: "opponent", now: beginning, ...moves });
+      return showFound({ ...startAgain(play), kept: play.kept, notice: null, result });
     }
   }
 }

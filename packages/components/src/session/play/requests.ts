@@ -10,10 +10,10 @@ import { editsOf, keepsModel, objectionTo, resumed } from "@lightcone/diagrams/g
 import type { Instant, Staging } from "@lightcone/diagrams/scene";
 import { atEvent, atStep, type Cursor, playingFrom } from "./cursor.ts";
 import type { Changes, MoveRequest, OpenRequest, Play, PlayedTurn, PlayRefusal } from "./play.ts";
-import { originalScene, type Scene, sceneOf } from "./scene.ts";
+import { choiceSeedOf, originalScene, type Scene, sceneOf } from "./scene.ts";
 import { isNotLoaded } from "../loading/not-loaded.ts";
 
-export const beginning: Instant = { micros: 0, event: 0 };
+const beginning: Instant = { micros: 0, event: 0 };
 
 /** With `until` at 0, the run ends as it would without the turns. */
 export const movesOf = (panel: number, turns: readonly PlayedTurn[]) => ({
@@ -56,16 +56,28 @@ export function requestKept(play: Play, kind: "repeat" | "transfer"): Play {
 export const firstCursor = ({ story, isGame, runsOn }: Scene): Cursor =>
   isGame && runsOn ? playingFrom(story, 0) : atStep(story, 0);
 
-export const startAgain = (play: Play): Play => ({
-  ...play,
-  changes: null,
-  kept: play.part?.of ? play.kept : null,
-  request: null,
-  pending: [],
-  refusal: null,
-  result: play.result?.found ? null : play.result,
-  cursor: firstCursor(originalScene(play)),
-});
+/** The reader always plays with the scene's own seed. */
+export function startAgain(before: Play): Play {
+  const play = choiceSeedOf(before) === undefined ? before : { ...before, part: null };
+  return {
+    ...play,
+    changes: null,
+    kept: play.part?.of ? play.kept : null,
+    request: null,
+    pending: [],
+    refusal: null,
+    result: play.result?.found ? null : play.result,
+    cursor: firstCursor(originalScene(play)),
+  };
+}
+
+/** Shows the play that a search has found. If it needs another seed, that run is opened first. */
+export function showFound(play: Play): Play {
+  const { run: panel, turns, choiceSeed } = play.result!.found!;
+  if (choiceSeed !== undefined && choiceSeed !== choiceSeedOf(play))
+    return withRequest(play, { kind: "open", panel, of: { choiceSeed } });
+  return withTurns(play, { kind: "show", playedBy: "opponent", now: beginning, ...movesOf(panel, turns) });
+}
 
 export function receiveFork(play: Play, request: MoveRequest, answer: Fork | Refusal): Play {
   const { kind, panel, now, playedBy, without } = request;
@@ -182,6 +194,7 @@ export function receivePart(play: Play, { panel, of, at }: OpenRequest, answer: 
   const failure = of === null && event !== undefined ? { event, says } : answer.failure;
   const part = of === null && at === undefined ? null : { panel, of, execution: answer.execution, failure };
   const next = { ...play, part, request: null, notice: answer.note ? { english: answer.note } : null };
+  if (of?.choiceSeed !== undefined && at === undefined) return showFound(next);
   const scene = sceneOf(next);
   const selected = part && cursorAtNumber(scene, panel, answer.event);
   return { ...next, cursor: selected ?? atStep(scene.story, scene.story.decisive) };

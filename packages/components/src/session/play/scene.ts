@@ -126,14 +126,19 @@ export function captionOfSelection(play: Play): string | null {
   return isStep ? null : eventWords(sceneOf(play).panels[selected.panel]!.staging, [selected.event]);
 }
 
+/** The seed that the opponent has given the code on the screen; undefined for the scene's own. */
+export const choiceSeedOf = ({ part }: Pick<Play, "part">): number | undefined => part?.of?.choiceSeed;
+
 /** The play that the last search has found, if it is the one on the screen. */
-export function stagedPlay({ result, changes }: Play): ShownPlay | undefined {
+export function stagedPlay({ result, changes, part }: Play): ShownPlay | undefined {
   if (!result?.isStaged || changes?.playedBy === "reader") return undefined;
+  if (result.found!.choiceSeed !== choiceSeedOf({ part })) return undefined;
   return (changes?.turns.length ?? 0) === result.found!.turns.length ? result.found : undefined;
 }
 
 /** Whether the reader only watches. */
 export function isPlayedByOpponent(play: Play): boolean {
+  if (choiceSeedOf(play) !== undefined) return true;
   if (play.changes !== null) return play.changes.playedBy === "opponent";
   return stagedPlay(play) !== undefined || (play.cell.isClaimed && sceneOf(play).story.isWon);
 }

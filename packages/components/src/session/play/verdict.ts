@@ -23,6 +23,8 @@ export type Verdict = {
   readonly text?: string | undefined;
   /** Whether the text comes from the sandbox, which writes English. */
   readonly isReport?: true;
+  /** Says that the play has another seed than the scene. */
+  readonly seedNote?: string;
   /** What the search has tried. */
   readonly details?: string;
 };
@@ -32,8 +34,10 @@ type Rules = Pick<Game, "goal" | "inputs" | "stagings" | "t">;
 export function verdictOn(finding: Finding, purpose: Purpose, rules: Rules): Verdict {
   const write = () => writeVerdict(finding, purpose, rules);
   const verdict = write();
+  const seed = "choiceSeed" in finding ? finding.choiceSeed : undefined;
   return {
     ...verdict,
+    ...(seed !== undefined && { seedNote: rules.t("otherSeed", { seed }) }),
     headline: inOneLanguage(() => write().headline),
     ...(verdict.text !== undefined && { text: inOneLanguage(() => write().text!) }),
     ...(verdict.details !== undefined && { details: inOneLanguage(() => write().details!) }),
@@ -96,7 +100,7 @@ function survivalOf(survived: Survived, { goal, t }: Rules): Verdict {
 }
 
 function triedWords(survived: Survived, { inputs, t }: Rules): string {
-  const { searches, settings, hasAllSettings } = survived;
+  const { searches, settings, hasAllSettings, otherSeeds } = survived;
   const names = inputs.map(({ label }) => t("quoted", { text: label }));
   const plays = playsIn(survived, "everything");
   const horizonMs = Math.min(...searches.map((search) => search.horizonMs));
@@ -107,6 +111,7 @@ function triedWords(survived: Survived, { inputs, t }: Rules): string {
     searches.some(({ hasTriedSolution }) => hasTriedSolution) && t("solutionFails"),
     plays > 0 && t("horizon", { time: duration(horizonMs * 1_000) }),
     isFinished(survived) ? t("searchFinished") : t("searchAtLimit"),
+    otherSeeds !== undefined && t("triedSeeds", { count: otherSeeds }),
   ]
     .filter(Boolean)
     .join(" ");

@@ -125,6 +125,12 @@ export class LiveRun {
     trace?.deeds.set(step.event, (trace.deeds.get(step.event) ?? new Set<string>()).add(deed));
   }
 
+  /** Notes that a program has drawn a random number. @internal */
+  noteDraw(node: NodeId): void {
+    const world = this.#world;
+    world.noteDraw(world.entities[world.places.get(node)!]!);
+  }
+
   /** Notes a call that leaves no message, because its signal was already aborted. @internal */
   noteAbortedCall(to: NodeId, site: string | null): void {
     const { trace, step } = this.#world;
