@@ -163,7 +163,7 @@ test("a changed protocol or lesson compiles no page", () => {
 
 const isIn = ({ projects, targets }: Part, { id }: Task) =>
   targets.some((target) => id.endsWith(`:${target}`)) &&
-  projects.some((project) => project === "*" || id.replace("@lightcone/", "").startsWith(`${project}:`));
+  (projects?.some((project) => id.replace("@lightcone/", "").startsWith(`${project}:`)) ?? true);
 
 const gates = quick.parts.find(({ name }) => name === "gates")!;
 const compiledSite = ["@lightcone/site:compile", "@lightcone/site:cell-modules"].map(taskNamed);
@@ -238,5 +238,5 @@ test.each([
 test.each([...quick.parts, ...full.parts])("the part $name names only existing tasks", (part) => {
   const isEmpty = (narrowed: Partial<Part>) => !cached.some((task) => isIn({ ...part, ...narrowed }, task));
   expect(part.targets.filter((target) => isEmpty({ targets: [target] }))).toEqual([]);
-  expect(part.projects.filter((project) => isEmpty({ projects: [project] }))).toEqual([]);
+  expect((part.projects ?? []).filter((project) => isEmpty({ projects: [project] }))).toEqual([]);
 });

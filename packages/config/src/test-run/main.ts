@@ -44,7 +44,7 @@ function runParts(parts: readonly Part[]): void {
 function runTargets({ projects, targets, isSerial }: Part): boolean {
   const nx = createRequire(import.meta.url).resolve("nx/bin/nx.js");
   const options = ["--output-style=stream-without-prefixes", ...(isSerial ? ["--parallel=1"] : [])];
-  return runNode([nx, "run-many", "-p", ...projects, "-t", ...targets, ...options]);
+  return runNode([nx, "run-many", ...(projects ? ["-p", ...projects] : []), "-t", ...targets, ...options]);
 }
 
 function runNode(nodeArgs: readonly string[]): boolean {

@@ -4,8 +4,8 @@ import { corePackages } from "../../layers.mjs";
 export type Part = {
   readonly name: string;
   readonly covers: string;
-  /** Nx runs each target in each of these projects that has it. "*" stands for all. */
-  readonly projects: readonly string[];
+  /** Nx runs each target in each of these projects that has it. The default is all projects. */
+  readonly projects?: readonly string[];
   readonly targets: readonly string[];
   /** Each task uses all cores, so only one runs at a time. */
   readonly isSerial?: boolean;
@@ -73,7 +73,6 @@ export const quick: Suite = {
     {
       name: "integration",
       covers: "the tests that start a process, compile a course, or read the course or the manual",
-      projects: ["*"],
       targets: ["test-integration", "test-content", "test-manual"],
     },
     {
@@ -91,7 +90,6 @@ export const quick: Suite = {
     {
       name: "browser",
       covers: "the sandbox, the editors and other components, in Chromium",
-      projects: ["*"],
       targets: ["test-browser", "sites"],
       needsBrowser: true,
     },
