@@ -14,7 +14,8 @@ export type { CellText } from "./private-names.ts";
 export type { NotebookProblem } from "./problems.ts";
 export type { NotebookRemark } from "./remarks.ts";
 export { type Wrapper, wrapOutput } from "./wrap-output.ts";
-export { declareWebNames, servicesModule, usesServices, webNames } from "./web-names.ts";
+export { servicesModule } from "./module-names.ts";
+export { declareWebNames, usesServices, webNames } from "./web-names.ts";
 export { declareGlobals, moduleText } from "./modules.ts";
 export { inputCell, inputId, inputNameOf, type Input, type InputValue } from "./inputs.ts";
 export {

@@ -21,6 +21,8 @@ export const withOldNames = (source: string): string => source.replace(/(["'])li
 /** The name that new code uses for a module. */
 export const publicName = (module: string): string => module.replace(/^@lightcone\//, "lightcone/");
 
+export const servicesModule = "@lightcone/services";
+
 /** The names of a course's own modules begin with this: `modules/ring.ts` is `course/ring`. */
 export const coursePrefix = "course/";
 

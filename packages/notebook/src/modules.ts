@@ -18,12 +18,14 @@ export function moduleText(source: string): string {
 /**
  * A TypeScript file that makes the names of all other cells visible in the cell `id`, including types, generics and
  * classes. With null, one file works for all cells, because a cell's own names take precedence over globals.
- * If a cell imports the services, it also declares their globals. `modulePath` returns the path of a cell's module.
+ * `modulePath` returns the path of a cell's module. With `hasServices`, the file also declares the globals of services. That is the
+ * default if a cell imports them.
  */
 export function declareGlobals(
   { cells }: Notebook,
   id: string | null,
   modulePath: (id: string) => string,
+  hasServices: boolean = usesServices(cells),
 ): string {
   const seen = new Set<string>();
   const isFirst = ({ name }: Declaration) => !seen.has(name) && seen.add(name);
@@ -36,6 +38,6 @@ export function declareGlobals(
     imports.push(`import * as cell${place} from ${JSON.stringify(modulePath(cell.id))};`);
     names.push(...declares.map(({ name }) => `  export import ${name} = cell${place}.${name};`));
   });
-  const web = usesServices(cells) ? declareWebNames(seen) : "";
+  const web = hasServices ? declareWebNames(seen) : "";
   return [...imports, "declare global {", ...names, "}", "export {};", web].join("\n");
 }

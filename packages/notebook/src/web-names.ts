@@ -1,7 +1,5 @@
 /** The names that cells get from `lightcone/services`, if one of them imports it. */
-import { mayImport, publicName } from "./module-names.ts";
-
-export const servicesModule = "@lightcone/services";
+import { mayImport, publicName, servicesModule } from "./module-names.ts";
 
 export const usesServices = (cells: readonly { readonly source: string }[]): boolean =>
   cells.some(({ source }) => mayImport(source, servicesModule));

@@ -2,7 +2,8 @@
 export { asidesOf } from "../exercises/judge-exercises.ts";
 export { piecesOf } from "../exercises/judge-request.ts";
 export { checkModules, modulesForSite } from "../modules/check-modules.ts";
-export { concernsModules } from "../course/module-files.ts";
+export { concernsModules, moduleFilesOf } from "../course/module-files.ts";
+export { mentionsServices } from "../modules/mentions-services.ts";
 export type { SiteModules } from "../modules/site-modules.ts";
 export { libraryHashOf } from "../publish/checksum.ts";
 export { recordingsForSite } from "../publish/site-recordings.ts";

@@ -2,6 +2,9 @@
 import { posix, sep } from "node:path";
 import type ts from "typescript";
 import type { Loaded } from "@lightcone/lessons/load";
+import { webGlobalTypes } from "@lightcone/lessons/web-globals";
+import { declareWebNames, servicesModule } from "@lightcone/notebook";
+import { courseSources } from "@lightcone/notebook/module-names";
 import { adviceFor, causeOf } from "../types/type-advice.ts";
 import { loadCompiler } from "../types/load-compiler.ts";
 import type { ResultCache } from "../cache/result-cache.ts";
@@ -10,6 +13,7 @@ import type { Problem } from "../course/problem.ts";
 import { openProgram } from "../types/type-program.ts";
 import { isPath, notImportable, packageOf, type Words } from "../types/import-advice.ts";
 import type { ModuleFiles } from "../course/module-files.ts";
+import { mentionsServices } from "./mentions-services.ts";
 import { sourcesOf, type ModuleSources } from "./module-sources.ts";
 import { outside } from "./own-files.ts";
 import { findPackage } from "./packages.ts";
@@ -20,13 +24,22 @@ type Typed = Loaded<ReadonlyMap<string, ModuleSources>>;
 export function typesOfModules(files: ModuleFiles, cache: ResultCache | undefined): Typed {
   const cached = cachedTypes<Typed>(cache);
   const roots = [...files.entries.values()];
-  const key = { modules: roots, shownAs: roots.map(files.nameOf) };
+  const globals = globalsOf(files);
+  const key = { modules: roots, shownAs: roots.map(files.nameOf), globals: [...globals] };
   const known = cached.get(key);
   if (known !== undefined) return known;
 
-  const compiled = openProgram({ roots, modules: files.entries });
+  const compiled = openProgram({
+    roots: [...roots, ...globals.keys()],
+    files: globals,
+    modules: files.entries,
+  });
   const { program, importsOf } = compiled;
   const own = program.getSourceFiles().filter(({ fileName }) => files.inside(fileName) !== null);
+  const sources = new Map([...files.entries.keys()].map((name) => [name, sourcesOf(name, files, compiled)]));
+  const ofServices = [...sources.values()].filter(({ needs }) => needs.includes(servicesModule));
+  const hasClock = ({ fileName }: ts.SourceFile) =>
+    ofServices.some((module) => courseSources + files.inside(fileName) in module.files);
   const problems = own.flatMap((file): Problem[] => {
     const at = (start: number, words: Words) => {
       const { line, character } = file.getLineAndCharacterOfPosition(start);
@@ -44,18 +57,22 @@ export function typesOfModules(files: ModuleFiles, cache: ResultCache | undefine
     return [
       ...errors,
       ...strays.map(({ start }) => at(start, outside)),
-      ...clockReadings(file, file).map((start) => at(start, noClock)),
+      ...(hasClock(file) ? [] : clockReadings(file, file)).map((start) => at(start, noClock)),
     ];
   });
-  const typed: Typed =
-    problems.length > 0
-      ? { ok: false, problems }
-      : {
-          ok: true,
-          value: new Map([...files.entries.keys()].map((name) => [name, sourcesOf(name, files, compiled)])),
-        };
+  const typed: Typed = problems.length > 0 ? { ok: false, problems } : { ok: true, value: sources };
   cached.set(key, typed, compiled);
   return typed;
+}
+
+/** The declarations of the globals of services, by paths beside the folder of the modules. No such files exist. */
+function globalsOf(files: ModuleFiles): ReadonlyMap<string, string> {
+  if (!mentionsServices(files)) return new Map();
+  const folder = files.folder.replaceAll(sep, "/");
+  return new Map([
+    [`${folder}.services.ts`, declareWebNames()],
+    [`${folder}.provided.d.ts`, webGlobalTypes],
+  ]);
 }
 
 const noClock: Words = {

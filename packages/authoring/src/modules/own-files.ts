@@ -7,6 +7,8 @@ import { isCourseModule, moduleName } from "@lightcone/notebook/module-names";
 import { rootModule, rootSource } from "@lightcone/notebook/root-module";
 import { isOurs, isPath, notImportable, type Words } from "../types/import-advice.ts";
 import type { ModuleFiles } from "../course/module-files.ts";
+import { mentionsServices } from "./mentions-services.ts";
+import { hiddenGlobalsModule, hiddenGlobalsSource, withHiddenGlobals } from "./hidden-globals.ts";
 
 export const entryPrefix = "entry:";
 
@@ -16,7 +18,7 @@ export type Seen = {
   readonly imports: { readonly importer: string; readonly specifier: string }[];
 };
 
-const forCells = /^@lightcone\/(?:simulation$|checkers|matrix|protocols\/)/;
+const forCells = /^@lightcone\/(?:(?:simulation|simulation\/draft|services)$|checkers|matrix|protocols\/)/;
 
 export const outside: Words = {
   message: "this file is outside the folder `modules`",
@@ -33,9 +35,11 @@ const refuse = (detail: Words) => ({ errors: [{ text: detail.message, detail }] 
 
 export function ownFiles(files: ModuleFiles): { readonly plugin: Plugin; readonly seen: Seen } {
   const seen: Seen = { texts: new Map(), imports: [] };
+  const hasServices = mentionsServices(files);
 
   function find({ path, importer, namespace, resolveDir, kind }: OnResolveArgs): OnResolveResult | null {
     if (kind === "entry-point") return { path: path.slice(entryPrefix.length), namespace: "entry" };
+    if (path === hiddenGlobalsModule) return { path, namespace: hiddenGlobalsModule };
     // Each file has its own copy of the root, from which the bundler removes the modules that the file does not use.
     if (path === rootModule) return { path: relative(files.folder, importer), namespace: rootModule };
     if (namespace === rootModule) return { path, external: true, sideEffects: false };
@@ -58,6 +62,7 @@ export function ownFiles(files: ModuleFiles): { readonly plugin: Plugin; readonl
       contents: `import * as all from ${JSON.stringify(path)}; export default all;`,
     }));
     bundle.onLoad({ filter: /./, namespace: rootModule }, () => ({ contents: rootSource(), loader: "ts" }));
+    bundle.onLoad({ filter: /./, namespace: hiddenGlobalsModule }, () => ({ contents: hiddenGlobalsSource }));
     bundle.onLoad({ filter: /./, namespace: "file" }, async ({ path }) => {
       if (files.inside(path) === null) return null;
       const loader = extname(path).slice(1);
@@ -65,7 +70,8 @@ export function ownFiles(files: ModuleFiles): { readonly plugin: Plugin; readonl
       const text = decodeText(await readFile(path), files.nameOf(path));
       if (!text.ok) return refuse(text.problems[0]!);
       seen.texts.set(path, text.value);
-      return { contents: text.value, loader };
+      const needsGlobals = hasServices && loader === "ts";
+      return { contents: needsGlobals ? await withHiddenGlobals(text.value) : text.value, loader };
     });
   };
   return { plugin: { name: "own files", setup }, seen };

@@ -18,7 +18,7 @@ export const packageOf = (specifier: string): string =>
 
 export const inBrowser = "Cells run in the reader's browser, without Node.";
 const ours =
-  "Cells and their modules can use `lightcone/simulation`, `lightcone/checkers`, `lightcone/matrix` and `lightcone/protocols/NAME`.";
+  "Cells and their modules can use `lightcone/simulation`, `lightcone/services`, `lightcone/checkers`, `lightcone/matrix` and `lightcone/protocols/NAME`.";
 
 const fileFor = (specifier: string) =>
   `Correct the name, or write the file \`modules/${posix.parse(specifier).name}.ts\` and import it as \`course/${posix.parse(specifier).name}\`.`;

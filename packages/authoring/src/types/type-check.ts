@@ -2,7 +2,7 @@ import { posix, resolve, sep } from "node:path";
 import type ts from "typescript";
 import { missingAnnotations } from "@lightcone/lessons/lenient-types";
 import { webGlobalTypes } from "@lightcone/lessons/web-globals";
-import { declareGlobals, moduleText, type Notebook } from "@lightcone/notebook";
+import { declareGlobals, moduleText, type Notebook, usesServices } from "@lightcone/notebook";
 import { publicName } from "@lightcone/notebook/module-names";
 import { findCourse } from "../course/course-files.ts";
 import { adviceFor } from "./type-advice.ts";
@@ -11,7 +11,7 @@ import { loadCompiler } from "./load-compiler.ts";
 import type { ResultCache } from "../cache/result-cache.ts";
 import { cachedTypes } from "./cached-types.ts";
 import { entriesOf } from "../course/module-files.ts";
-import { openProgram, rootPath } from "./type-program.ts";
+import { type Compiled, openProgram, rootPath } from "./type-program.ts";
 
 /** An error of TypeScript in a cell; line and column count from 1 in the cell's source. */
 export type TypeProblem = {
@@ -44,7 +44,7 @@ export type TypeCheck = (
 /** The names that the runtime provides to every cell. */
 export const provided = `
 declare function show(value: unknown, caption?: string): void;
-declare const console: Readonly<Record<"log" | "debug" | "info" | "warn" | "error" | "table", (...values: readonly unknown[]) => void>>;
+declare const console: Readonly<Record<"log" | "debug" | "info" | "warn" | "error" | "table" | "assert" | "count" | "countReset" | "dir" | "group" | "groupCollapsed" | "groupEnd" | "time" | "timeEnd" | "timeLog" | "trace", (...values: readonly unknown[]) => void>>;
 ${webGlobalTypes}`;
 
 /** A compiler that parses each file once, even if it checks many lessons. With a cache, it starts only if cells or their imports have changed. */
@@ -68,9 +68,11 @@ function typeCheckWith(cache: ResultCache | undefined, errorsIn: typeof allError
     // With relative paths, the compiler would find no modules and therefore no errors. It writes all paths with slashes.
     const folder = resolve(relative).replaceAll(sep, "/");
     const modules = modulesOf(notebook, asides, folder);
+    const globals = (hasServices?: boolean) =>
+      declareGlobals(notebook, null, (id) => `./cell-${id}.ts`, hasServices);
     const files = new Map([
       [posix.join(folder, "provided.d.ts"), provided],
-      [globalsPath(folder), declareGlobals(notebook, null, (id) => `./cell-${id}.ts`)],
+      [globalsPath(folder), globals()],
       ...modules.map(({ path, source }) => [path, moduleText(source)] as const),
     ]);
     const own = entriesOf(findCourse(folder) ?? folder);
@@ -78,7 +80,12 @@ function typeCheckWith(cache: ResultCache | undefined, errorsIn: typeof allError
     const known = cached.get(key);
     if (known !== undefined) return known;
 
-    const compiled = openProgram({ roots: [...files.keys()], files, modules: own });
+    const open = () => openProgram({ roots: [...files.keys()], files, modules: own });
+    let compiled = open();
+    if (!usesServices(notebook.cells) && hasModuleWithServices(compiled, own)) {
+      files.set(globalsPath(folder), globals(true));
+      compiled = open();
+    }
     const { program } = compiled;
     const errorsOf = errorsIn(program);
     const found = [
@@ -88,6 +95,16 @@ function typeCheckWith(cache: ResultCache | undefined, errorsIn: typeof allError
     cached.set(key, found, compiled);
     return found;
   };
+}
+
+/** Whether the cells import the services through a module of the course, which gives them the same globals. */
+function hasModuleWithServices({ program }: Compiled, own: ReadonlyMap<string, string>): boolean {
+  const [first] = own.values();
+  if (first === undefined) return false;
+  const files = program
+    .getSourceFiles()
+    .filter(({ fileName }) => fileName.startsWith(`${posix.dirname(first)}/`));
+  return usesServices(files.map(({ text }) => ({ source: text })));
 }
 
 /** The codes for an import of a module or a name that does not exist. */

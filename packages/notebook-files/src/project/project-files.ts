@@ -50,7 +50,10 @@ export function projectFiles(
   const own = courseModules(modules);
   const library = sources.map(([path, text]) => [`lightcone/${path.slice(packages.length)}`, text] as const);
   const isSeeded = lesson.cells.some(({ seed }) => seed !== undefined);
-  const hasServices = usesServices(lesson.cells);
+  const hasServices = usesServices([
+    ...lesson.cells,
+    ...Object.values(own.files).map((source) => ({ source })),
+  ]);
   const { kind = "lesson" } = lesson;
   return {
     "README.md":

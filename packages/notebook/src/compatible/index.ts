@@ -25,5 +25,6 @@ export type { NotebookRemark } from "../remarks.ts";
 export type { CellProblem } from "../rules.ts";
 export type { Position } from "../syntax.ts";
 export { usedEdits } from "../used-edits.ts";
-export { declareWebNames, servicesModule, usesServices, webNames } from "../web-names.ts";
+export { servicesModule } from "../module-names.ts";
+export { declareWebNames, usesServices, webNames } from "../web-names.ts";
 export { wrapOutput, type Wrapper } from "../wrap-output.ts";

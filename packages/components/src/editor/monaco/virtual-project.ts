@@ -69,16 +69,24 @@ function create(of: Project): VirtualProject {
     const { dispose } = typescript.typescriptDefaults.addExtraLib(text, `${folder}/${path}`);
     libraries.set(path, { text, dispose });
   };
+  const putCells = () => {
+    const all = [...cells(), ...implied, ...of.entryPoints.impliedBy(cells())];
+    for (const [path, text] of Object.entries(virtualFiles(all))) put(path, text);
+  };
+  const addImports = async () => {
+    await addEntryPoints(of);
+    if (!closed.signal.aborted) putCells(); // a module may have brought the globals of services
+  };
   const update = () => {
     clearTimeout(timer);
-    Object.entries(virtualFiles([...cells(), ...implied])).forEach(([path, text]) => put(path, text));
+    putCells();
     for (const { id, source } of of.files ?? []) for (const path of [id, `modules/${id}`]) put(path, source);
     for (const { id, source } of cells()) {
       const model = models.get(id);
       if (model !== undefined) follow(model, source);
     }
     // Updates wait for each other, so that only one of them repeats a failed download.
-    return (updated = updated.then(() => loadPart(() => addEntryPoints(of), closed.signal)));
+    return (updated = updated.then(() => loadPart(addImports, closed.signal)));
   };
   const unsubscribe = subscribe(() => {
     clearTimeout(timer);

@@ -69,11 +69,12 @@ type ChainHintsProps = {
 
 /** Hints on the code that a cell has run. After a successful run, only certain mistakes appear. */
 export function ChainHints({ cell, chain, edits = chain, result, cellAbove }: ChainHintsProps) {
-  const lesson = lessonIn(useNotebook(null).session);
-  const problems = useMemo(
-    () => hintsOnRun(edits, lesson === null ? chain : withCallers(lesson, chain), result),
-    [edits, chain, result, lesson],
-  );
+  const { session, project } = useNotebook(null);
+  const lesson = lessonIn(session);
+  const problems = useMemo(() => {
+    const related = lesson === null ? chain : withCallers(lesson, chain);
+    return hintsOnRun(edits, [...related, ...project.entryPoints.impliedBy(related)], result);
+  }, [edits, chain, result, lesson, project]);
   const untold = problems.filter((problem) => problem.cell !== cellAbove || !problem.isCertain);
   return <ProblemList title="This code may not do what you expect" problems={untold} cell={cell} />;
 }

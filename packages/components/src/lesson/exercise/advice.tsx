@@ -28,7 +28,8 @@ export function useLanguageHints(id: string, chain: readonly CellSource[]) {
     const answer = chain.find((cell) => cell.id === id);
     // The initial code has no type errors, so it need not load the compiler.
     if (answer === undefined || answer.source === start) return { hints: [], typed: null };
-    const hints = hintsFor(answer, [...chain, ...(project.implied ?? [])], start);
+    const implied = [...(project.implied ?? []), ...project.entryPoints.impliedBy(chain)];
+    const hints = hintsFor(answer, [...chain, ...implied], start);
     return { hints, typed: withExpectedTypes(answer.source, start) };
   }, [chain, id, project, start]);
 }

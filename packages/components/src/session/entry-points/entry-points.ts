@@ -1,4 +1,5 @@
-import { isCourseModule, mayImport } from "@lightcone/notebook/module-names";
+import { servicesImport } from "@lightcone/notebook/implied-imports";
+import { isCourseModule, mayImport, servicesModule } from "@lightcone/notebook/module-names";
 import type { EntryPointCode } from "@lightcone/sandbox";
 import { loadJson, loadText } from "../loading/files.ts";
 import type { Reference, ReferenceNames } from "./reference-names.ts";
@@ -41,6 +42,8 @@ export type EntryPoints = {
   codeOf(cells: readonly CellSource[]): Promise<readonly EntryPointCode[]>;
   /** The sources of the entry points that these cells mention, with their dependencies. */
   sourcesOf(cells: readonly CellSource[]): Promise<Sources>;
+  /** An import of the services, if these cells get them through a course's module. It is known once code or sources have arrived. */
+  impliedBy(cells: readonly CellSource[]): readonly CellSource[];
   /** The sources of all entry points, without the course's own modules. */
   allSources(): Promise<Sources>;
   /** Declarations of the globals that cells can use. */
@@ -99,6 +102,13 @@ export function openEntryPoints(url: string): EntryPoints {
     },
     sourcesOf: async (cells) =>
       sources((await mentioned(cells)).flatMap(([name, { isInner }]) => (isInner ? [] : [name]))),
+    impliedBy(cells) {
+      const { entryPoints = {} } = (loaded.get(base().href) ?? {}) as Partial<Index>;
+      const hasServices = Object.entries(entryPoints)
+        .filter(([name, { needs }]) => isCourseModule(name) && needs.includes(servicesModule))
+        .some(([name]) => cells.some(({ source }) => mayImport(source, name)));
+      return hasServices ? [{ id: "implied-by-module", source: servicesImport }] : [];
+    },
     allSources: async () =>
       sources(Object.keys((await index()).entryPoints).filter((name) => !isCourseModule(name))),
     provided: async () => (await index()).provided,

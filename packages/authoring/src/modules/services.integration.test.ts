@@ -1,0 +1,51 @@
+import { join } from "node:path";
+import { executeChain } from "@lightcone/runtime";
+import { expect, test } from "vitest";
+import { built } from "../../test/built.ts";
+import { courseWith } from "../../test/course-with.ts";
+import { likesCourse, naive, randomWait } from "../../test/likes-course.ts";
+import { moduleFilesOf } from "../course/module-files.ts";
+import { loadEntryPoints } from "../execute/load-entry-points.ts";
+import { withModules } from "../execute/with-modules.ts";
+import { modulesOf } from "./course-modules.ts";
+import { typesOfModules } from "./module-types.ts";
+
+const { library } = await import(
+  /* @vite-ignore */ join(import.meta.dirname, "../../../cell-library/src/library.ts")
+);
+
+test("a module can import everything that cells can", async () => {
+  const source = library.names.map((name) => `import "${name}";`).join("\n");
+  const { scripts } = await modulesOf(courseWith({ "modules/all.ts": source }).open());
+  expect(scripts.get("course/all").needs.toSorted()).toEqual(library.names.toSorted());
+});
+
+test("a module with services has their clocks and their random numbers", async () => {
+  const course = courseWith({
+    "modules/stamp.ts": `import { defineServices } from "lightcone/services";
+      export const stamp = defineServices({
+        a: ({ report }) => report({ stamp: [Date.now(), performance.now(), crypto.randomUUID().length].join() }),
+      });`,
+  }).open();
+  expect(typesOfModules(moduleFilesOf(course), undefined)).toMatchObject({ ok: true });
+  const source = `import { stamp } from "course/stamp";
+    import { perfectClocks, simulate, steady } from "lightcone/simulation";
+    simulate(stamp, { nodes: ["a"], model: steady({ latencyMs: 1, clocks: perfectClocks }) }).end.nodes[0].state.stamp`;
+  const request = withModules(
+    { chain: [{ id: "a", source }], seed: 1, budget: 100 },
+    await modulesOf(course),
+  );
+  const host = { library: await loadEntryPoints(library, request), realm: globalThis };
+  expect(executeChain(request, host)).toMatchObject({ error: null, outputs: [{ text: '"0,0,36"' }] });
+});
+
+test("with a backend in modules, check accepts jitter, and names the seed that refutes a random wait", async () => {
+  const lucky = { "likes/repairs/game/right-waits.ts": naive("like", randomWait) };
+  const { folder } = courseWith({ ...likesCourse, ...lucky });
+  let printed = "";
+  const context = { cwd: folder, print: (text) => void (printed += text), stallSeconds: 60 };
+  expect(await built.main(["record"], context), printed).toBe(0);
+  await built.main(["check"], context);
+  expect(printed).toContain("✗ likes  1 problem");
+  expect(printed).toMatch(/right-waits.ts.*It loses to \["\w+ likes".*`choiceSeed: \d+`/s);
+});
