@@ -193,13 +193,13 @@ export class World {
     return views;
   }
 
-  /** The seed of an entity's choices and timers. */
+  /** The seed of an entity's choices and timers. @internal */
   choiceSeedOf(entity: Entity): number {
     const { seed, choiceSeed = seed } = this.options;
     return isEnvironment(entity) ? seed : choiceSeed;
   }
 
-  /** Notes that an entity's code has drawn a random number. */
+  /** Notes that an entity's code has drawn a random number. @internal */
   noteDraw(entity: Entity): void {
     if (this.trace !== null && !isEnvironment(entity)) this.trace.hasDrawn = true;
   }
