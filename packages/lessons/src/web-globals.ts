@@ -14,3 +14,6 @@ declare class TextDecoder {
   decode(bytes?: Uint8Array | ArrayBuffer): string;
 }
 `;
+
+/** The console of cells. */
+export const consoleDeclaration: string = `declare const console: Readonly<Record<"log" | "debug" | "info" | "warn" | "error" | "table" | "assert" | "count" | "countReset" | "dir" | "group" | "groupCollapsed" | "groupEnd" | "time" | "timeEnd" | "timeLog" | "trace", (...values: readonly unknown[]) => void>>;`;

@@ -1,7 +1,7 @@
 import { posix, resolve, sep } from "node:path";
 import type ts from "typescript";
 import { missingAnnotations } from "@lightcone/lessons/lenient-types";
-import { webGlobalTypes } from "@lightcone/lessons/web-globals";
+import { consoleDeclaration, webGlobalTypes } from "@lightcone/lessons/web-globals";
 import { declareGlobals, moduleText, type Notebook, usesServices } from "@lightcone/notebook";
 import { publicName } from "@lightcone/notebook/module-names";
 import { findCourse } from "../course/course-files.ts";
@@ -44,7 +44,7 @@ export type TypeCheck = (
 /** The names that the runtime provides to every cell. */
 export const provided = `
 declare function show(value: unknown, caption?: string): void;
-declare const console: Readonly<Record<"log" | "debug" | "info" | "warn" | "error" | "table" | "assert" | "count" | "countReset" | "dir" | "group" | "groupCollapsed" | "groupEnd" | "time" | "timeEnd" | "timeLog" | "trace", (...values: readonly unknown[]) => void>>;
+${consoleDeclaration}
 ${webGlobalTypes}`;
 
 /** A compiler that parses each file once, even if it checks many lessons. With a cache, it starts only if cells or their imports have changed. */

@@ -1,4 +1,5 @@
 /** The files of a project that contain no code of the lesson or the packages. */
+import { consoleDeclaration } from "@lightcone/lessons/web-globals";
 
 const json = (value: unknown) => `${JSON.stringify(value, null, 2)}\n`;
 
@@ -88,7 +89,7 @@ export {};
 `;
 
 export const consoleFile = `/** The part of the console that cells may use. */
-declare const console: Readonly<Record<"log" | "debug" | "info" | "warn" | "error" | "table" | "assert" | "count" | "countReset" | "dir" | "group" | "groupCollapsed" | "groupEnd" | "time" | "timeEnd" | "timeLog" | "trace", (...values: readonly unknown[]) => void>>;
+${consoleDeclaration}
 `;
 
 /** The page draws values; here, a run is printed event by event, and everything else as Node prints it. */

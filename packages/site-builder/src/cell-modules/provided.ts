@@ -1,5 +1,5 @@
 import { join, sep } from "node:path";
-import { webGlobalTypes } from "@lightcone/lessons/web-globals";
+import { consoleDeclaration, webGlobalTypes } from "@lightcone/lessons/web-globals";
 import { site } from "../folders.ts";
 
 /** The name under which TypeScript reads `provided`. No such file exists. */
@@ -51,7 +51,7 @@ declare function show(value: unknown, caption?: string): void;
  * @example
  * for (const nodes of [3, 4, 5]) console.log(nodes, "nodes have a majority of", Math.floor(nodes / 2) + 1);
  */
-declare const console: Readonly<Record<"log" | "debug" | "info" | "warn" | "error" | "table" | "assert" | "count" | "countReset" | "dir" | "group" | "groupCollapsed" | "groupEnd" | "time" | "timeEnd" | "timeLog" | "trace", (...values: readonly unknown[]) => void>>;
+${consoleDeclaration}
 ${webGlobalTypes}
 /** The parts of an address. A graded answer cannot use it. */
 declare class URL {
