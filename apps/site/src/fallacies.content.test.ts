@@ -339,6 +339,13 @@ const tickets: Record<string, Ticket> = {
     answer: "in the van",
     hinted: [["details.parcel", "details.parcelText"]],
     right: {
+      "reads only answers that are declared as JSON": [
+        [
+          "await first.json()",
+          'first.headers.get("Content-Type") === "application/json" && (await first.json())',
+        ],
+        ["details.parcel", "details.parcelText"],
+      ],
       "reads the digits itself": [
         ["await first.json()", "{ parcel: (await first.text()).match(/\\d+/)[0] }"],
       ],
