@@ -105,7 +105,7 @@ function listed(names: readonly string[]): string {
   const short = [...names].sort((a, b) => a.split("/").length - b.split("/").length).slice(0, 3);
   const quoted = (some: readonly string[]) => some.map((name) => `"${name}"`).join(", ");
   if (names.length <= few) return quoted(names);
-  return `the packages of this course only, such as ${quoted(short)}. The editor lists all of them after \`from "\``;
+  return `the packages of this course only, such as ${quoted(short)}. The editor suggests all of them while you type an import`;
 }
 
 /** The exported names if there are few, else those that are similar to the one that is missing. */

@@ -22,7 +22,7 @@ describe("a cell", () => {
       executeChain({ chain: [{ id: "a", source }], seed: 1, budget: 1 }, { library, realm: globalThis }).error
         ?.hint;
     expect(hintOf('import _ from "lodash"; _')).toBe(
-      'A cell can import from the packages of this course only, such as "@course/package0", "@course/package1", "@course/package2". The editor lists all of them after `from "`.',
+      'A cell can import from the packages of this course only, such as "@course/package0", "@course/package1", "@course/package2". The editor suggests all of them while you type an import.',
     );
     expect(hintOf('import { simulation } from "@course/package0"; simulation')).toBe(
       "Similar names in it are `simulate`.",

@@ -9,7 +9,8 @@ const noTimers =
   "a cell ends before a timer could fire. In a protocol, set a timer with the effect `setTimer`: it fires in virtual time.";
 const noChance = "it differs from run to run. `Math.random()` here is drawn from the cell's seed.";
 const noCollection = "the moment at which memory is freed differs from run to run.";
-const noLanguage = "its result depends on the language of the machine. Compare strings with < and >.";
+const noLanguage =
+  "its result depends on the language of the machine. Format numbers with toFixed and dates with toISOString, and compare strings with < and >.";
 const noMachine = "what it tells differs from machine to machine.";
 
 const all = (names: string, reason: string) => names.split(" ").map((name) => [name, reason] as const);

@@ -36,7 +36,8 @@ export async function typeErrorsOf(project: Project, cell: string, source: strin
 
 /** The compiler explains an error from the outside in, so the end of its chain is the most specific part. */
 function summaryOf(message: typescript.Diagnostic["messageText"]): string {
-  if (typeof message === "string") return message;
+  // Nobody can install packages in a page.
+  if (typeof message === "string") return message.replace(/ Do you need to install .*/, "");
   const chain = [message];
   for (const { next } of chain) if (next?.[0] !== undefined) chain.push(next[0]);
   return chain
