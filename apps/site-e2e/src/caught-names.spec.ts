@@ -52,3 +52,23 @@ test("a note names what a catch hides, in a run, after a move and in a check @qu
   await expect(exercise.locator(".lc-passed")).toBeVisible();
   await expect(lines).toHaveText(["Line 2: Buffer does not exist here."]);
 });
+
+test("the note also explains a retry loop that never ends", async ({ course, page }) => {
+  const lines = page.getByRole("status", { name: /caught, so/ }).getByRole("listitem");
+  const endless = `async function get(url: string) {
+  while (true) try { return await fetch(process.env.URL ?? url); } catch {}
+}`;
+
+  await course.open("notebook/");
+  await addCode(page, `${get}\n${site}\nrun;`);
+  await button(page, "Run").last().click();
+  await expect(lines).toHaveText([/Buffer/]);
+  await page.locator(".lc-light-input").last().fill(`${endless}\n${site}\nrun;`);
+  await button(page, "Run").last().click();
+  await expect(lines).toHaveText(["Line 2: process does not exist here."]);
+
+  await course.open();
+  await course.cell("tight-timeout").write(`${endless}\n${site}\nconst settings = {};`);
+  await page.locator("#exercise-tight-timeout").getByRole("button", { name: "Check" }).click();
+  await expect(lines).toHaveText(["Line 2: process does not exist here."]);
+});

@@ -85,7 +85,29 @@ test("the answer to a move has the names that only the changed run needs", () =>
   const body = `await fetch("http://b/", { signal: AbortSignal.timeout(50) }).catch(() =>\nretry()).catch(() => {})`;
   expect(listed(run(body))).toEqual([]);
   const edits = [{ at: 0, edit: { kind: "drop", from: "A", to: "B", nth: 1 } }];
-  const { outputs } = run(body, { ask: { shown: 0, question: { kind: "fork", edits, without: [] } } });
-  expect(outputs[0].shown.type).toBe("fork");
-  expect(listed(outputs[0])).toEqual(["2 retry"]);
+  const result = run(body, { ask: { shown: 0, question: { kind: "fork", edits, without: [] } } });
+  expect(result.outputs[0].shown.type).toBe("fork");
+  expect(listed(result)).toEqual(["2 retry"]);
+});
+
+test("the host hears of a name while a loop that never waits still catches its errors", () => {
+  const source = `async function work() {
+    for (let round = 0; round < 200; round++) try { process.env } catch {}
+    console.log("the loop has ended");
+  }`;
+  const chain = [
+    { id: "work", source },
+    { id: "scene", source: scene },
+  ];
+  const heard = [];
+  executeChain(
+    { chain, seed: 1, budget: 1_000, listsCaughtNames: true },
+    {
+      library,
+      realm: globalThis,
+      emit: ({ kind, text }) => kind === "console" && heard.push(text),
+      onCaughtNames: (caughtNames) => heard.push(...listed({ caughtNames })),
+    },
+  );
+  expect(heard).toEqual(["2 process", "the loop has ended"]);
 });

@@ -11,11 +11,11 @@ import type { Describer, Library, Meter } from "./library.ts";
 import { type Marks, openMarks } from "./locate/marks.ts";
 import { type LoopListener, type LoopWatch, openLoopWatch } from "./loops/watch.ts";
 import { openBudget, type Budget } from "./meter.ts";
-import { type CaughtNames, openCaughtNames } from "./caught/caught-names.ts";
+import { openCaughtNames } from "./caught/caught-names.ts";
 import { type Asking, openOutputs } from "./outputs.ts";
 import { prepare } from "./prepare.ts";
 import type { Realm } from "./realm/realm.ts";
-import type { CellError, CellResult, Output, RunRequest, Shown } from "./result.ts";
+import type { CaughtName, CellError, CellResult, Output, RunRequest, Shown } from "./result.ts";
 import type { WarmRealm } from "./warm-realm.ts";
 
 /** Where a chain runs, and callbacks for its progress. */
@@ -33,6 +33,8 @@ export type Host = {
   emit?(output: Output): void;
   /** Called whenever events are spent, which may be very often, with the total so far. `Meter` explains `status`. */
   onProgress?(events: number, status?: string): void;
+  /** Called whenever the `caughtNames` of the result grow, because a host may end the run early. @internal */
+  onCaughtNames?(names: readonly CaughtName[]): void;
   /** Is told about slow loops, so that the host can name the loop when it ends a run that makes no progress. */
   readonly loopListener?: LoopListener;
 };
@@ -93,8 +95,12 @@ function runOnce(
 ): { readonly result: CellResult; readonly hasThrown: boolean } {
   const budget = openBudget(request.budget, (events, status) => host.onProgress?.(events, status));
   const emit = (output: Output) => host.emit?.(output);
-  const caught = openCaughtNames(request, () => linesBefore(host.realm));
-  const outputs = openOutputs(host.library, emit, askingOf(request, host, caught), budget, request);
+  const caught = openCaughtNames(
+    request,
+    () => linesBefore(host.realm),
+    (names) => host.onCaughtNames?.(names),
+  );
+  const outputs = openOutputs(host.library, emit, askingOf(request, host), budget, request);
   const cell = request.chain.at(-1)?.id ?? "";
   const loops = openLoopWatch({
     lastCell: cell,
@@ -151,11 +157,7 @@ function runOnce(
 }
 
 /** Answers the question of a request. The answer has its own budget, because it is not part of the chain. */
-function askingOf(
-  { ask, budget: limit }: RunRequest,
-  { library, onProgress }: Host,
-  caught: CaughtNames,
-): Asking | null {
+function askingOf({ ask, budget: limit }: RunRequest, { library, onProgress }: Host): Asking | null {
   if (!ask) return null;
   const { shown, question } = ask;
   const answer = (value: unknown, describer?: Describer): Shown | null => {
@@ -169,7 +171,7 @@ function askingOf(
       budget.close();
     }
   };
-  return { shown, answer, caughtNames: caught.field };
+  return { shown, answer };
 }
 
 /** The error that `suspend` returns. */

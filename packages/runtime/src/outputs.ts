@@ -5,7 +5,7 @@ import { cut } from "./inspect/text.ts";
 import type { Describer, Library, Meter, RunEvents } from "./library.ts";
 import { append } from "./pristine.ts";
 import { tableOf } from "./table.ts";
-import type { CellResult, FailedEvent, Output, Prints, RunRequest, Shown } from "./result.ts";
+import type { FailedEvent, Output, Prints, RunRequest, Shown } from "./result.ts";
 
 /** The maximum output of a cell: console lines, characters, shown values and pictures. The rest is only counted. */
 const caps = { lines: 500, characters: 50_000, shown: 100, pictures: 20 };
@@ -29,11 +29,7 @@ export type Outputs = {
 };
 
 /** A question about one of the pictures. Its answer is then the only output. */
-export type Asking = {
-  readonly shown: number;
-  answer(value: unknown, describer?: Describer): Shown | null;
-  caughtNames(): Pick<CellResult, "caughtNames">;
-};
+export type Asking = { readonly shown: number; answer(value: unknown, describer?: Describer): Shown | null };
 
 /** Marks an output of another cell's function, or of the runtime. */
 type Source = { readonly from?: string; readonly isOfError?: true };
@@ -98,7 +94,7 @@ export function openOutputs(
       return put({ kind: "shown", caption, shown: known, ...prints, ...listed, ...source });
     }
     const answer = place === asking.shown ? asking.answer(value, describer) : null;
-    if (answer !== null) put({ kind: "shown", caption, shown: answer, ...asking.caughtNames() });
+    if (answer !== null) put({ kind: "shown", caption, shown: answer });
   };
   const describe = (value: unknown, caption: string | null, source: Source = {}) => {
     const known = orNull(() => library.present(value, describer, meter));

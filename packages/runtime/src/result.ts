@@ -80,8 +80,6 @@ export type Output =
       readonly isOfError?: boolean | undefined;
       /** Only if the request has `listsHandlerErrors`, and the run has some. */
       readonly handlerErrors?: readonly HandlerError[] | undefined;
-      /** The answer to a question has the `caughtNames` of its result, because a host may not wait for that. @internal */
-      readonly caughtNames?: readonly CaughtName[] | undefined;
     };
 
 /** A line that was running when an error was thrown, with its code. */

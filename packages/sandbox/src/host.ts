@@ -212,6 +212,9 @@ export function createHost({ open, after, stallSeconds }: HostParts): Sandbox {
       case "loop":
         run.loop = message.loop;
         return;
+      case "caught":
+        run.caughtNames = message.names;
+        return;
       case "progress": {
         // Work that spends no events, such as drawing a long run, changes only the status.
         const hasNewStatus = message.status !== undefined && message.status !== run.status;
@@ -241,7 +244,6 @@ export function createHost({ open, after, stallSeconds }: HostParts): Sandbox {
         return run.options.onOutput?.(message.output);
       case "done":
         run.events = message.events;
-        run.caughtNames = message.caughtNames;
         return run.stays ? keepWorker(message.error) : end(message.error);
     }
   };

@@ -1,8 +1,8 @@
 import type {
   Answer,
   Ask,
+  CaughtName,
   CellError,
-  CellResult,
   CellSource,
   LongLoop,
   Output,
@@ -93,7 +93,8 @@ export type FromWorker =
   | { readonly type: "progress"; readonly events: number; readonly status?: string | undefined }
   | { readonly type: "loop"; readonly loop: LongLoop }
   | { readonly type: "output"; readonly output: Output }
-  | Done
+  | { readonly type: "caught"; readonly names: readonly CaughtName[] }
+  | { readonly type: "done"; readonly error: CellError | null; readonly events: number }
   | { readonly type: "pending"; readonly pending: Pending; readonly events: number }
   | { readonly type: "part"; readonly part: Part };
 
@@ -118,9 +119,8 @@ export type FromFrame =
   | { readonly type: "loop"; readonly loop: LongLoop }
   | { readonly type: "work"; readonly progress: WorkProgress }
   | { readonly type: "output"; readonly output: Output }
-  | Done;
-
-type Done = { readonly type: "done" } & Pick<CellResult, "error" | "events" | "caughtNames">;
+  | { readonly type: "caught"; readonly names: readonly CaughtName[] }
+  | { readonly type: "done"; readonly error: CellError | null; readonly events: number };
 
 /** A short description of the progress. */
 const status = z.optional(z.string().check(z.maxLength(200)));
@@ -147,7 +147,6 @@ const caughtName = z.object({
   cell: z.string(),
   line: count,
 });
-const caughtNames = z.optional(z.readonly(z.array(caughtName)));
 
 const output = z.discriminatedUnion("kind", [
   z.object({
@@ -172,7 +171,6 @@ const output = z.discriminatedUnion("kind", [
     prints: z.optional(prints),
     isOfError: z.optional(z.boolean()),
     handlerErrors: z.optional(z.readonly(z.array(handlerError))),
-    caughtNames,
   }),
 ]) satisfies z.ZodMiniType<Output>;
 
@@ -256,7 +254,8 @@ const loop = z.pick(error, {
   during: true,
 }) satisfies z.ZodMiniType<LongLoop>;
 const loopMessage = z.object({ type: z.literal("loop"), loop });
-const done = z.object({ type: z.literal("done"), error: z.nullable(error), events: count, caughtNames });
+const caught = z.object({ type: z.literal("caught"), names: z.readonly(z.array(caughtName)) });
+const done = z.object({ type: z.literal("done"), error: z.nullable(error), events: count });
 
 export const fromWorker = z.discriminatedUnion("type", [
   z.object({ type: z.literal("spoiled") }),
@@ -265,6 +264,7 @@ export const fromWorker = z.discriminatedUnion("type", [
   z.object({ type: z.literal("part"), part }),
   loopMessage,
   outputMessage,
+  caught,
   done,
 ]) satisfies z.ZodMiniType<FromWorker>;
 
@@ -295,6 +295,7 @@ export const fromFrame = z.discriminatedUnion("type", [
   z.object({ type: z.literal("work"), progress: pending }), // `progress` has the same fields as `pending`
   loopMessage,
   outputMessage,
+  caught,
   done,
 ]) satisfies z.ZodMiniType<FromFrame>;
 

@@ -77,7 +77,7 @@ export function startRun({ request, helpers, spawn, send, sentOutputs = 0 }: Run
       const message = read(fromWorker, data);
       if (message === null) return fail("it sent an invalid message");
       if (isBroken && message.type !== "output") return; // earlier outputs still count, but a result does not
-      if (message.type === "loop") return send(message);
+      if (message.type === "loop" || message.type === "caught") return send(message);
       if (message.type === "progress") {
         effort += message.events < spent ? message.events : message.events - spent; // a helper starts again from 0
         spent = message.events;
@@ -110,8 +110,7 @@ export function startRun({ request, helpers, spawn, send, sentOutputs = 0 }: Run
           worker.leave();
           if (message.type === "pending") before = message.events - message.pending.events;
           const { error, pending } = { error: null, pending: null, ...message };
-          const caughtNames = message.type === "done" ? message.caughtNames : undefined;
-          resolve({ result: { cell, outputs: [], error, events: message.events, caughtNames }, pending });
+          resolve({ result: { cell, outputs: [], error, events: message.events }, pending });
         }
       });
     });
@@ -148,8 +147,7 @@ export function startRun({ request, helpers, spawn, send, sentOutputs = 0 }: Run
   };
 
   executeDivided({ size: helpers, attempt, acquire }, { budget: request.budget, onWork }).then(
-    ({ error, events, caughtNames }) =>
-      isOver || send({ type: "done", error, events, ...(caughtNames && { caughtNames }) }),
+    ({ error, events }) => isOver || send({ type: "done", error, events }),
     (reason: unknown) => fail(String(reason)),
   );
   return { end };

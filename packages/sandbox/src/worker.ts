@@ -1,5 +1,6 @@
 import {
   attemptChain,
+  type CaughtName,
   compileChain,
   type Library,
   openWarmRealm,
@@ -130,9 +131,14 @@ function attempt(
   };
   addEntryPoints(request.ask?.entryPoints);
   post({ type: "progress", events: 0 }); // the cells begin now, so the time limit starts here
-  const { result, pending } = attemptChain(withCaughtNames(request), { ...host, emit }, answers);
-  const { cell: _, outputs: __, ...ending } = result;
-  post(pending === null ? { type: "done", ...ending } : { type: "pending", pending, events: result.events });
+  const onCaughtNames = (names: readonly CaughtName[]) => post({ type: "caught", names });
+  const { result, pending } = attemptChain(
+    withCaughtNames(request),
+    { ...host, emit, onCaughtNames },
+    answers,
+  );
+  const { error, events } = result;
+  post(pending === null ? { type: "done", error, events } : { type: "pending", pending, events });
 }
 
 /**

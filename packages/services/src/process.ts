@@ -18,6 +18,9 @@ const MOST_JOBS = 1_000_000;
 const MOST_EFFECTS = 100_000;
 const MOST_WAITING = 300_000;
 
+/** After this many errors, an event reports them without waiting for its end. */
+const MOST_NOTICED = 100;
+
 /** A rejected promise without a handler, and the place that ran last before its rejection. */
 export type Rejection = { readonly reason: unknown; readonly site: Site };
 
@@ -108,17 +111,21 @@ export class Process {
       throw error;
     } finally {
       setRunning(outer);
-      if (this.noticedErrors.size > 0) {
-        this.noticedErrors.forEach(reportCaught);
-        this.noticedErrors.clear();
-      }
+      if (this.noticedErrors.size > 0) this.reportNoticedErrors();
     }
   }
 
   /** Gets each error that reaches a `catch` or rejects a promise. Only the end of the event shows whether the service survives it. */
   noticeError(error: unknown): void {
     this.onError?.(error);
+    // A retry loop that never waits keeps the event from ending.
+    if (this.noticedErrors.size >= MOST_NOTICED) this.reportNoticedErrors();
     this.noticedErrors.add(error);
+  }
+
+  private reportNoticedErrors(): void {
+    this.noticedErrors.forEach(reportCaught);
+    this.noticedErrors.clear();
   }
 
   enqueue(job: () => void): void {

@@ -284,7 +284,7 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
           ),
         );
       const outcome = await job.perform(execute, tools);
-      const names = caughtNamesIn(outcome);
+      const names = typeof outcome === "string" ? undefined : outcome.caughtNames;
       if (result && names) store.dispatch({ type: "missed", id, result, names });
       return answerIn(outcome);
     });
@@ -313,11 +313,6 @@ function answerIn(result: CellResult | string): Shown {
   if (result.error?.kind === "stopped") return interrupted;
   if (result.error?.kind === "timeout") return unanswered(result.error.message, "stalled");
   return unanswered(result.error?.message ?? "The cell no longer shows this picture. Run the cell again.");
-}
-
-function caughtNamesIn(result: CellResult | string) {
-  const output = typeof result === "string" ? undefined : result.outputs[0];
-  return output?.kind === "shown" ? output.caughtNames : undefined;
 }
 
 const stoppedResult = (id: string) => failure(id, error(id, "stopped", "You stopped the run.", null));

@@ -25,33 +25,47 @@ const mostClues = 50;
 /** The cell of a frame in WebKit, whose errors know only their line. */
 const unknownCell = -1;
 
-/** `linesAbove` gives the number of lines that the engine counts before the code of a cell. */
+/**
+ * `linesAbove` gives the number of lines that the engine counts before the code of a cell. `onChange` gets the whole list
+ * whenever it grows.
+ */
 export function openCaughtNames(
   { chain, listsCaughtNames }: RunRequest,
   linesAbove: () => number,
+  onChange: (names: readonly CaughtName[]) => void,
 ): CaughtNames {
-  const clues = new Map<string, Clue>();
+  const clues = new Set<string>();
+  const found = new Set<Use>();
+  let uses: Use[][] | undefined;
+  let caughtNames: readonly CaughtName[] = [];
+
+  function follow(clue: Clue): void {
+    uses ??= chain.map(usesIn);
+    const meant = useFor(clue, uses, linesAbove());
+    if (meant === undefined || found.has(meant)) return;
+    found.add(meant);
+    caughtNames = uses
+      .flat()
+      .filter((use) => found.has(use))
+      .map(({ kind, name, cell, line }) => ({ kind, name, cell, line }));
+    onChange(caughtNames);
+  }
+
   return {
     add(error) {
       const clue = listsCaughtNames ? clueIn(error) : null;
       if (clue === null) return;
       countAsPrint();
-      if (clues.size < mostClues) clues.set(JSON.stringify(clue), clue);
-    },
-    field() {
-      if (clues.size === 0) return {};
       try {
-        const uses = chain.map(usesIn);
-        const found = new Set([...clues.values()].map((clue) => useFor(clue, uses, linesAbove())));
-        const caughtNames = uses
-          .flat()
-          .filter((use) => found.has(use))
-          .map(({ kind, name, cell, line }) => ({ kind, name, cell, line }));
-        return caughtNames.length > 0 ? { caughtNames } : {};
+        const key = JSON.stringify(clue);
+        if (clues.has(key) || clues.size >= mostClues) return;
+        clues.add(key);
+        follow(clue);
       } catch {
-        return {}; // the cell has broken built-in objects that the parser needs
+        // The cell has broken built-in objects that the parser needs.
       }
     },
+    field: () => (caughtNames.length > 0 ? { caughtNames } : {}),
   };
 }
 
