@@ -7,6 +7,7 @@ import { driftOf } from "../recordings/drift.ts";
 import { drillDrift, writeDrills } from "../recordings/drill-recording.ts";
 import { drawingProblems } from "./drawing-problems.ts";
 import { textProblems } from "./text-problems.ts";
+import { notesOnEndings } from "./unrecorded-endings.ts";
 import { choiceDrift, writeChoices } from "../recordings/recorded-choices.ts";
 import { runLesson, type LessonRun, type Outputs } from "./run-lesson.ts";
 import type { CheckContext, OpenContext } from "../cells/context.ts";
@@ -93,9 +94,11 @@ export async function reviewLesson(context: OpenContext, entry: CourseLesson): P
   // Other courses must still pass after an upgrade, which outdates all their checksums.
   if (isWhole && isOwnCourse(reader) && !lesson.isGuide && !problems.some(isError))
     problems.push(...(await checksumProblems(reader, lesson)));
+  const mayHideEndings = isWhole && !context.endings && !isIncluded(entry.path) && !problems.some(isError);
+  const notes = [...drift.notes, ...(mayHideEndings ? await notesOnEndings(reader, lesson, results) : [])];
   return {
     problems: inReadingOrder(problems, lesson.file),
-    ...(isWhole && { passed: { ...run, notes: drift.notes } }),
+    ...(isWhole && { passed: { ...run, notes } }),
     ...(context.endings && { endings: games.endings }),
   };
 }

@@ -74,6 +74,14 @@ test("every edit of a scene fails the check", async () => {
   expect(await run("check")).toMatch(/^0 ✓ a [^\n]*$/);
 });
 
+test("an edit of a game's ending, which no recording has, gives a note", async () => {
+  const goal = `goal: { text: "Lose the photo.", faults: { crash: true }, atEnd: () => false, won: () => "It is safe." },`;
+  const { edit, run } = await recorded(scene.replace("  view:", `  ${goal}\n  view:`));
+  expect(await run("check")).not.toContain("note:");
+  edit(lesson, "It is safe.", "It is lost.");
+  expect(await run("check")).toMatch(/note: the code has changed .* check --endings --lesson a`/);
+});
+
 test.for([null, "0.9.0", "99.0.0"])(
   "with a recording of release %s, another caption gives a note with the difference, until `record` renews it",
   { tags: "deep" },
