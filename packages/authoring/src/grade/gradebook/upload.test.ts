@@ -203,7 +203,7 @@ test("a mark that may be shown rounded is sent again", async () => {
 
 test("every zero is a millionth, because Moodle may take 0 for no mark", async () => {
   download([{ time: morning }, {}, { mark: "5,00", time: morning }]);
-  await grade([0, 0, 0]);
+  expect((await grade([0, 0, 0])).text).toContain("A mark of 0 is written as a millionth");
   expect(uploadedRows().map(([, , mark]) => mark)).toEqual(["0,000001", "0,000001", "0,000001"]);
 });
 

@@ -48,6 +48,8 @@ export async function writeUpload(
     say(
       `Moodle keeps marks that were changed after ${formatMoment(downloadedAt)}. If that is not when you downloaded ${file}, download a new worksheet, and grade again.`,
     );
+  if (written !== null && isMoodle && decisions.some(({ outcome, mark }) => outcome === "new" && mark === 0))
+    say("A mark of 0 is written as a millionth, because Moodle may skip a plain 0. It arrives as 0.");
 
   if (written !== null && assumedYes !== undefined)
     say(
