@@ -53,6 +53,7 @@ test.each<readonly [string | Buffer, string]>([
 test.each([
   ["d3-array", 'write `export { ... } from "d3-array";` in `modules/d3-array.ts`'],
   ["../../modules/ring.ts", "as `course/ring`"],
+  ["modules/ring", "as `course/ring`"],
   ["course/ring", "write the file `modules/ring.ts`"],
   ["node:fs", "without Node"],
 ])("a cell that imports %s gets advice", (specifier, advice) => {

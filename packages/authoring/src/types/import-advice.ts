@@ -61,7 +61,7 @@ export function adviceOnImport(specifier: string): string {
   if (isOurs(specifier)) return `Correct the name. ${ours}`;
   if (isCourseModule(specifier)) return fileFor(specifier);
   const only = "A cell can import only the modules of Lightcone and of the course.";
-  if (isPath(specifier) || specifier.includes(":")) {
+  if (isPath(specifier) || specifier.includes(":") || specifier.startsWith("modules/")) {
     const { name } = posix.parse(specifier);
     return `${only} It imports the file \`modules/${name}.ts\` as \`course/${name}\`.`;
   }
