@@ -51,7 +51,8 @@ export const gameMessages = {
     codeIsIdle: "Your code does not do its job.",
     codeThrew: "The opponent made the code throw {how}.",
     codeLost: "Your code lost {how}.",
-    otherSeed: "The code draws random numbers, and the opponent chose seed {seed} for this play.",
+    otherSeed:
+      "The code draws random numbers, and the opponent chose seed {seed} for this play. Your own plays get other numbers.",
     solutionWins: "This solution wins {how}.",
     cannotJudge: "This play cannot be judged.",
     whyUnjudged: "The run is too long, or the goal cannot read its states.",

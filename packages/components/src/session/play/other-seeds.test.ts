@@ -34,7 +34,7 @@ test.each(["loss", "planned"])(
     const { verdict, found } = await attack(page, gambler(1));
     expect(verdict).toMatchObject({
       headline: "Your code lost in one move.",
-      seedNote: `The code draws random numbers, and the opponent chose seed ${found.choiceSeed} for this play.`,
+      seedNote: `The code draws random numbers, and the opponent chose seed ${found.choiceSeed} for this play. Your own plays get other numbers.`,
     });
     expect(luckIn(page)).toBe("0");
     expect(sceneOf(page.play()).story.isWon).toBe(true);
