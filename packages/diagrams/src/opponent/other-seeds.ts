@@ -11,7 +11,7 @@ export type SeedsResult =
   | { readonly kind: "unrefuted"; readonly seeds: number };
 
 /** The limit of the work for all seeds, in events. */
-export const SEEDS_EFFORT = 300_000;
+export const SEEDS_EFFORT = 120_000;
 
 /** Each pass gets an equal share of the effort. A rare coincidence needs many seeds, and a long attack needs much work for each. */
 const SEEDS_BY_PASS = [100, 5];
