@@ -50,7 +50,7 @@ export type Staging = {
   readonly hasShortNames: boolean;
   readonly view: MainView;
   /** The view that the states suggest. The reader can switch between it and the space-time view. */
-  readonly stateView: Exclude<MainView, "space-time">;
+  readonly stateView: Exclude<MainView, "space-time" | "sequence">;
   /** The field that the state view draws large; null for cards. */
   readonly figure: string | null;
   /** The fields for cards and captions, the most telling first. */

@@ -19,9 +19,17 @@ export type MessageTest = (sent: {
 }) => boolean;
 
 /** The ways in which a scene can draw a run. */
-export type MainView = "cards" | "logs" | "ring" | "tree" | "clock" | "space-time";
+export type MainView = "cards" | "logs" | "ring" | "tree" | "clock" | "space-time" | "sequence";
 
-export const readMainView = oneOf<MainView>("cards", "logs", "ring", "tree", "clock", "space-time");
+export const readMainView = oneOf<MainView>(
+  "cards",
+  "logs",
+  "ring",
+  "tree",
+  "clock",
+  "space-time",
+  "sequence",
+);
 
 /** The part of a checker's verdict that names the wrong answer. */
 export type AnswerVerdict = {
