@@ -5,6 +5,8 @@ import { Bar } from "./bar.tsx";
 test.each([
   [{}, "back, next"],
   [{ step: 3 }, "back, next, replay"],
+  [{ step: 3, isPoster: true }, "back, next"],
+  [{ step: 39, steps: 40, isPoster: true }, "back, next, play"],
   [{ step: 3, canGoOn: true }, "back, next, go on"],
   [{ isPlaying: true }, "back, next, pause"],
   [{ runsOn: true }, "back, next, play"],

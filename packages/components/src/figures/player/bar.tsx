@@ -13,6 +13,8 @@ export type Control = PlayButton | "hint" | "code" | "view" | "inspect" | `move 
 export type BarProps = {
   readonly step: number;
   readonly steps: number;
+  /** Whether `step` is shown in advance, so that Next and Play begin the story. */
+  readonly isPoster?: boolean;
   readonly moves: readonly { readonly label: string; readonly reason: string | null }[];
   readonly isGame: boolean;
   readonly view: Staging["view"] | "inspect";
@@ -54,6 +56,7 @@ export function Bar(props: BarProps) {
   const {
     step,
     steps,
+    isPoster = false,
     moves,
     isGame,
     view,
@@ -72,7 +75,7 @@ export function Bar(props: BarProps) {
   const t = useMessages(playerMessages);
   const { code } = useContext(CellPartsContext);
   const otherView = otherViews[view === "inspect" || view === "space-time" ? view : "states"];
-  const isLast = step === steps - 1;
+  const isLast = !isPoster && step === steps - 1;
   const hasMoves = moves.length > 0;
   const isLong = runsOn || steps > FEW_STEPS;
   const isStepped = !isLong && !isChanged;

@@ -5,7 +5,7 @@ import { memo, type ReactNode, type RefObject, useContext, useMemo, useState } f
 import { AuthoringContext } from "../../ui/page/authoring.ts";
 import { NotebookContext } from "../../ui/page/context.ts";
 import { useIsPresenting } from "../../ui/presenting.ts";
-import { destinationOf, isPlaying } from "../../session/play/cursor.ts";
+import { destinationOf, isPlaying, isPoster } from "../../session/play/cursor.ts";
 import { buttonsOf, canGoOn } from "../../session/play/moves.ts";
 import type { Picture, Press } from "../../session/play/play.ts";
 import { canUndo } from "../../session/play/presses.ts";
@@ -215,6 +215,7 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
         <Bar
           step={destinationOf(cursor)}
           steps={story.steps.length}
+          isPoster={isPoster(cursor)}
           moves={buttons}
           isGame={scene.isGame}
           runsOn={scene.runsOn}

@@ -1,4 +1,4 @@
-/** A scene in the served page: its opening step, and what paper and pages without scripts show. */
+/** A scene in the served page: the step at which it rests, and what paper and pages without scripts show. */
 import { buttonsAt, startOf } from "@lightcone/diagrams/game";
 import { stepPicture } from "@lightcone/diagrams/scene";
 import type { Picture } from "../../session/play/play.ts";
@@ -16,9 +16,9 @@ export function StillScene({ picture }: { readonly picture: Picture }) {
         <CannotDraw />
       </div>
     );
-  const { panels, story, failing, isGame, runsOn } = scene;
-  const { steps, opening } = story;
-  const moves = panels.length === 1 ? buttonsAt(startOf(panels[0]!.staging), steps[opening]!) : [];
+  const { panels, story, failing, isGame, runsOn, untouched } = scene;
+  const { steps } = story;
+  const moves = panels.length === 1 ? buttonsAt(startOf(panels[0]!.staging), steps[untouched]!) : [];
   return (
     <div className="lc-scene-still">
       <div
@@ -28,11 +28,12 @@ export function StillScene({ picture }: { readonly picture: Picture }) {
         data-plays={runsOn || undefined}
       >
         <Caption story={story} isOpenEnded={isGame}>
-          {captionNodes(steps[opening]!, panels[0]!.staging.t)}
+          {captionNodes(steps[untouched]!, panels[0]!.staging.t)}
         </Caption>
-        {nodeOf(stepPicture(panels, story, opening))}
+        {nodeOf(stepPicture(panels, story, untouched))}
         <Bar
-          step={opening}
+          step={untouched}
+          isPoster={untouched > 0}
           steps={steps.length}
           runsOn={runsOn}
           isGame={isGame}

@@ -2,7 +2,7 @@
 import { type RefObject, useEffect, useEffectEvent, useState } from "react";
 import { flushSync } from "react-dom";
 import { isPresenting } from "../../ui/presenting.ts";
-import { destinationOf } from "../../session/play/cursor.ts";
+import { destinationOf, isPoster } from "../../session/play/cursor.ts";
 import type { Play, Press } from "../../session/play/play.ts";
 import { sceneOf } from "../../session/play/scene.ts";
 import { type Cue, liveEvent, playedEvent, playEvent, stepEvent } from "./context.ts";
@@ -42,7 +42,8 @@ export function useCues(
   });
   const show = useEffectEvent((cue: Cue) => {
     if (cue === "play") press({ kind: "replay" });
-    else press(cue === destinationOf(cursor) + 1 ? { kind: "next" } : { kind: "step", step: cue });
+    else if (cue === destinationOf(cursor) + 1 && !isPoster(cursor)) press({ kind: "next" });
+    else press({ kind: "step", step: cue });
   });
   useEffect(() => {
     const ended = new AbortController();

@@ -2,6 +2,7 @@
 import { questionMessages } from "@lightcone/base";
 import { useContext, useEffect, useLayoutEffect, useRef, useState, type ReactNode } from "react";
 import { flushSync } from "react-dom";
+import { IsPredictedContext } from "../../figures/context.ts";
 import { useIsHydrated } from "../../ui/hydration.ts";
 import { questionAnchor } from "../../ui/page/anchors.ts";
 import { useLesson, useNotebook } from "../../ui/page/context.ts";
@@ -67,7 +68,9 @@ function Predicted({
             </button>
           </div>
         )}
-        <div className="lc-covered">{children}</div>
+        <div className="lc-covered">
+          <IsPredictedContext value={true}>{children}</IsPredictedContext>
+        </div>
       </div>
       <div
         className="lc-quiz-verdict"

@@ -11,6 +11,8 @@ export type Cursor = Place & {
   readonly hasArrived: boolean;
   /** The step that the reader has chosen. Playing chooses none, so that a move never depends on an animation. */
   readonly chosen: number | null;
+  /** Whether the scene has put the cursor here, and the reader has neither stepped nor played since. */
+  readonly isResting: boolean;
   /** An event that the reader has selected in Inspect. `step` is then the last one up to that event. */
   readonly selected: { readonly panel: number; readonly event: number } | null;
 };
@@ -23,8 +25,16 @@ export const destinationOf = ({ step, motion }: Cursor): number => (motion === "
 export function atStep({ steps }: SharedStory, wanted: number): Cursor {
   const step = Math.max(0, Math.min(steps.length - 1, wanted));
   const { micros } = steps[step]!;
-  return { step, micros, motion: null, from: micros, hasArrived: false, chosen: step, selected: null };
+  return { ...moving({ step, micros }, null), chosen: step };
 }
+
+export const restingAt = (story: SharedStory, step: number): Cursor => ({
+  ...atStep(story, step),
+  isResting: true,
+});
+
+/** Whether the scene shows a later step in advance, like the poster of a video. Next and Play then begin the story. */
+export const isPoster = ({ isResting, step }: Cursor): boolean => isResting && step > 0;
 
 export function atEvent(story: SharedStory, { layout }: Staging, panel: number, now: Instant): Cursor {
   const { ranks } = layout.timetable;
@@ -46,7 +56,7 @@ export function playingFrom(story: SharedStory, micros: number, motion: Cursor["
 
 function moving({ step, micros }: Place, motion: Cursor["motion"]): Cursor {
   const chosen = motion === "step" ? step + 1 : null;
-  return { step, micros, motion, from: micros, hasArrived: false, chosen, selected: null };
+  return { step, micros, motion, from: micros, hasArrived: false, chosen, isResting: false, selected: null };
 }
 
 export function afterArrival(story: SharedStory, { step, motion, from, chosen }: Cursor): Cursor {
@@ -68,11 +78,13 @@ export function afterButton(story: SharedStory, cursor: Cursor, button: StepButt
     case "back":
       return atStep(story, isPastStep(story, cursor) ? step : step - 1);
     case "next": {
+      if (isPoster(cursor)) return atStep(story, 0);
       // On its way to a step, the cursor arrives at once and goes on to the one after.
       const start = cursor.motion === "step" ? atStep(story, step + 1) : cursor;
       return start.step === last ? { ...start, chosen: last } : moving(start, "step");
     }
     case "play":
+      if (isPoster(cursor)) return afterButton(story, cursor, "replay");
       return step < last ? moving(cursor, "play") : cursor;
     case "replay":
     case "autoplay":

@@ -58,6 +58,8 @@ export type Picture = {
   readonly shrinking?: "done" | "impossible" | undefined;
   /** With the id of a request, the picture opens in Inspect at this event, and draws only the path of that request. */
   readonly followed?: { readonly request: string; readonly event: number } | undefined;
+  /** Whether the lesson asks the reader to predict this picture. */
+  readonly isPredicted?: boolean | undefined;
   /** An "inner" run lies behind a result, like one seed of a sweep. An "error" run explains the cell's exception. */
   readonly origin: "cell" | "inner" | "error";
 };

@@ -2,7 +2,7 @@
 import { inOneLanguage } from "@lightcone/base";
 import type { ForkEdit } from "@lightcone/diagrams/executions";
 import { keepsModel, type Offer, turnsAfter, waitingIn } from "@lightcone/diagrams/game";
-import { afterButton, atStep } from "./cursor.ts";
+import { afterButton, atStep, type Cursor, isPoster } from "./cursor.ts";
 import { buttonsOf, instantOfStep, menuOf } from "./moves.ts";
 import type { Play, PlayedTurn, Press } from "./play.ts";
 import { movesOf, requestKept, startAgain, withRequest, withTurns } from "./requests.ts";
@@ -17,10 +17,8 @@ export function applyPress(before: Play, press: Press): Play {
   switch (press.kind) {
     case "button":
       return applyMove(play, press, 0, () => buttonsOf(play)[press.index]);
-    case "menu": {
-      const item = () => menuOf(play, press.panel, press.target).find(({ name }) => name === press.name);
-      return applyMove(play, press, press.panel, item);
-    }
+    case "menu":
+      return applyMove(play, press, press.panel, () => chosenItem(play, press));
     case "go on": {
       const panel = play.changes?.panel ?? 0;
       return applyMove(play, press, panel, () => waitingIn(positions[panel]!));
@@ -48,6 +46,15 @@ export function applyPress(before: Play, press: Press): Play {
       };
     }
   }
+}
+
+/** A crash or a cut would come too late at a story's decisive step, so it strikes at the start if the story is resting. */
+function chosenItem(play: Play, { panel, target, name }: Press & { kind: "menu" }): Offer | undefined {
+  const itemAt = (cursor: Cursor) =>
+    menuOf({ ...play, cursor }, panel, target).find((item) => item.name === name);
+  const early = isPoster(play.cursor) ? itemAt(atStep(sceneOf(play).story, 0)) : undefined;
+  const isOutage = early?.edits.some(({ edit }) => ["crash", "partition", "pause"].includes(edit.kind));
+  return isOutage ? early : itemAt(play.cursor);
 }
 
 const switchNotice = ({ changes, picture }: Play, panel: number) =>

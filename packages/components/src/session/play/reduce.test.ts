@@ -1,7 +1,6 @@
 import { library } from "@lightcone/cell-library";
 import { executeChain } from "@lightcone/runtime";
 import { expect, test } from "vitest";
-import { atStep } from "./cursor.ts";
 import { withPicture } from "./reduce.ts";
 import { sceneOf } from "./scene.ts";
 
@@ -24,27 +23,6 @@ function argument() {
   const { outputs } = executeChain(request, { library, realm: globalThis });
   return { data: outputs[0].shown.data, caption: "Compare.", origin: "cell" };
 }
-
-test("after an edit, guided runs side by side skip to their end only if the reader has stepped into them", () => {
-  const unread = withPicture(undefined, argument(), null);
-  expect(withPicture(unread, argument(), null).cursor.step).toBe(0);
-  const begun = { ...unread, cursor: atStep(sceneOf(unread).story, 1) };
-  expect(withPicture(begun, argument(), null).cursor.step).toBeGreaterThan(0);
-});
-
-test("after an error is repaired, the reader sees the last caption at once, but a new story begins at its start", () => {
-  function told(opening, origin) {
-    const drawn = `run.drawn({ opening: "${opening}", narrate: () => "Something happens." })`;
-    const chain = [{ id: "story", source: source.replace(/show\(.*/, drawn) }];
-    const { outputs } = executeChain({ chain, seed: 1, budget: 100_000 }, { library, realm: globalThis });
-    return { data: outputs[0].shown.data, origin };
-  }
-  const after = (origin) =>
-    withPicture(withPicture(undefined, told("It fails.", origin), null), told("Ann adds.", "cell"), null);
-  expect(after("cell").cursor.step).toBe(0);
-  const repaired = after("error");
-  expect(repaired.cursor.step).toBe(sceneOf(repaired).story.steps.length - 1);
-});
 
 test("saved faults are repeated in a new result, but not in the picture of an error", () => {
   const { fingerprint } = sceneOf(withPicture(undefined, argument(), null)).positions[0].execution;

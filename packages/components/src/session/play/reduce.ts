@@ -3,7 +3,7 @@ import { readForkAnswer, readOpenedRun } from "@lightcone/diagrams/executions";
 import { goalOf } from "@lightcone/diagrams/game";
 import type { Instant } from "@lightcone/diagrams/scene";
 import type { Shown } from "../result.ts";
-import { afterArrival, atEvent, atStep, type Cursor } from "./cursor.ts";
+import { afterArrival, atEvent, atStep, type Cursor, restingAt } from "./cursor.ts";
 import type { CellStatus, Faults, Picture, Play, Press, View } from "./play.ts";
 import { applyPress, isMove } from "./presses.ts";
 import {
@@ -18,7 +18,7 @@ import {
   startAgain,
   withRequest,
 } from "./requests.ts";
-import { originalScene, type Scene, sceneOf, sceneOfPicture } from "./scene.ts";
+import { type Scene, sceneOf, sceneOfPicture } from "./scene.ts";
 
 export type Action =
   | { readonly type: "pressed"; readonly press: Press }
@@ -141,7 +141,7 @@ export function withPicture(before: Play | undefined, picture: Picture, kept: Fa
     refusal: null,
     notice: null,
     cursor:
-      inspected ?? (before ? cursorInNewResult(before, scene) : atStep(scene.story, scene.story.opening)),
+      inspected ?? (before ? cursorInNewResult(before, scene) : restingAt(scene.story, scene.untouched)),
     view: inspected === null ? view : { ...view, isInspecting: true },
     search: before?.search ?? null,
     result: before?.result ? { ...before.result, isStaged: false } : null,
@@ -164,7 +164,7 @@ function overtakenPresses({ request, pending }: Play): readonly Press[] {
   return request?.kind === "move" ? [request.press!, ...waiting] : waiting;
 }
 
-/** After an edit or a changed input, the reader wants to see the result at once, unless there is a new game or a new story. */
+/** After an edit or a changed input, the reader wants to see the result at once, unless there is a new game. */
 function cursorInNewResult(before: Play, scene: Scene): Cursor {
   const { story, positions, isGame, failing } = scene;
   const { selected, micros } = before.cursor;
@@ -172,13 +172,6 @@ function cursorInNewResult(before: Play, scene: Scene): Cursor {
   if (keepsTime && micros <= (positions[selected.panel]?.execution.endedAt ?? -1))
     return cursorNear(scene, selected.panel, { micros, event: selected.event });
   if (positions.some((position) => goalOf(position)?.inputs)) return atStep(story, Infinity);
-  // Guided runs side by side make an argument, whose conclusion must not come first.
-  const isArgument = positions.length > 1 && positions.every(({ execution }) => execution.captions?.length);
-  if (isArgument && before.cursor.step === 0 && !story.isWon) return firstCursor(scene);
-  // The picture of an error has another first caption, although the story is the same.
-  const isNewStory =
-    before.picture.origin !== "error" &&
-    story.opening === 0 &&
-    story.steps[0]!.words() !== originalScene(before).story.steps[0]!.words();
-  return !story.isWon && (isGame || isNewStory) ? firstCursor(scene) : atStep(story, story.decisive);
+  if (!isGame) return restingAt(story, story.decisive);
+  return story.isWon ? atStep(story, story.decisive) : firstCursor(scene);
 }

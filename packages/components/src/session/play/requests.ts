@@ -8,7 +8,7 @@ import {
 } from "@lightcone/diagrams/executions";
 import { editsOf, keepsModel, objectionTo, resumed } from "@lightcone/diagrams/game";
 import type { Instant, Staging } from "@lightcone/diagrams/scene";
-import { atEvent, atStep, type Cursor, playingFrom } from "./cursor.ts";
+import { atEvent, atStep, type Cursor, playingFrom, restingAt } from "./cursor.ts";
 import type { Changes, MoveRequest, OpenRequest, Play, PlayedTurn, PlayRefusal } from "./play.ts";
 import { choiceSeedOf, originalScene, type Scene, sceneOf } from "./scene.ts";
 import { isNotLoaded } from "../loading/not-loaded.ts";
@@ -53,8 +53,8 @@ export function requestKept(play: Play, kind: "repeat" | "transfer"): Play {
   return withRequest(play, { kind, panel, turns, edits, without, playedBy: "reader", now: beginning });
 }
 
-export const firstCursor = ({ story, isGame, runsOn }: Scene): Cursor =>
-  isGame && runsOn ? playingFrom(story, 0) : atStep(story, 0);
+export const firstCursor = ({ story, isGame, runsOn, untouched }: Scene): Cursor =>
+  isGame && runsOn ? playingFrom(story, 0) : restingAt(story, untouched);
 
 /** The reader always plays with the scene's own seed. */
 export function startAgain(before: Play): Play {

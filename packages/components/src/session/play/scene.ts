@@ -30,6 +30,8 @@ export type Scene = {
   readonly isGame: boolean;
   /** Whether the scene is meant to play, rather than to be stepped through. */
   readonly runsOn: boolean;
+  /** The step that the scene shows before anybody has touched it. */
+  readonly untouched: number;
 };
 
 export const executionIn = once((data: object) => readExecution(data));
@@ -37,7 +39,7 @@ export const executionIn = once((data: object) => readExecution(data));
 const MAX_RUNS = 4;
 
 function readScene(
-  { data, caption, failingEvent, isChosen, headline = "", historyVerdict, translation }: Picture,
+  { data, caption, failingEvent, isChosen, headline = "", historyVerdict, isPredicted, translation }: Picture,
   part?: Part,
 ): Scene | null {
   const runs = Array.isArray(data) ? data.slice(0, MAX_RUNS) : [{ name: "", execution: data }];
@@ -59,13 +61,17 @@ function readScene(
   }
   if (panels.length === 0) return null;
   const appearances = panels.map(({ staging }) => staging.execution.appearance ?? {});
+  const story = sharedStory(panels, caption ?? null);
+  const isGame = failingEvent === undefined && appearances.some(({ goal, moves }) => goal ?? moves);
+  const runsOn = appearances.some(({ plays }) => plays);
   return {
     panels,
     positions: panels.map(({ staging }) => startOf(staging)),
-    story: sharedStory(panels, caption ?? null),
+    story,
     failing,
-    isGame: failingEvent === undefined && appearances.some(({ goal, moves }) => goal ?? moves),
-    runsOn: appearances.some(({ plays }) => plays),
+    isGame,
+    runsOn,
+    untouched: isGame || runsOn || isPredicted ? story.opening : story.decisive,
   };
 }
 

@@ -4,7 +4,7 @@ import { type Instant, instantAt } from "../../cluster/clock.ts";
 import type { Emphasis } from "../moment.ts";
 import type { Staging } from "../staging.ts";
 import type { Step } from "./steps.ts";
-import type { Story } from "./story.ts";
+import { hidesEnding, type Story } from "./story.ts";
 
 /** One run of a scene. Its name is empty if it is the only one. */
 export type Panel = { readonly name: string; readonly staging: Staging; readonly story: Story };
@@ -43,7 +43,8 @@ export function sharedStory(panels: readonly Panel[], title: string | null): Sha
   const opensAtStart = panels.some(({ story }) => story.opening === 0);
   if (!opensAtStart && title !== null && closing.length === 0)
     steps[last] = { ...steps[last]!, words: () => title };
-  return { steps, opening: opensAtStart ? 0 : last, decisive: last, isWon: won !== -1 };
+  const isHidden = closing.length === 0 && won === -1 && panels.some(({ staging }) => hidesEnding(staging));
+  return { steps, opening: opensAtStart ? 0 : last, decisive: isHidden ? 0 : last, isWon: won !== -1 };
 }
 
 /** The step that leads on to the end of the longest run, if no caption does. */

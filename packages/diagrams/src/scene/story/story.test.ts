@@ -215,3 +215,18 @@ test("a message that is lost at the very end is drawn as lost", () => {
   const shared = sharedStory([panel], null);
   expect(wordsAt(shared, panel.staging, shared.steps.length - 1)).toContain("Copy from B to A is lost");
 });
+
+test.each([
+  ["generated captions", {}],
+  ["a space-time diagram", { as: "space-time" }],
+  ["a narrator", { narrate: ({ from }) => from && `From ${from}.` }],
+])("stateAtMs: 0 hides the ending of a story with %s, also beside another run", (_, options) => {
+  const atOnce = scripted([{ client: "Ann", atMs: 0, at: "A", operation: { f: "write", value: 7 } }]);
+  const run = simulate(eager, { nodes: 3, model, workload: atOnce });
+  const shown = panelOf("Shown", run.drawn(options));
+  const hidden = panelOf("Hidden", run.drawn({ ...options, stateAtMs: 0 }));
+  expect(shown.story.decisive).toBeGreaterThan(0);
+  expect(hidden.story.decisive).toBe(0);
+  expect(sharedStory([shown, hidden], null).decisive).toBe(0);
+  expect(captionsOf(hidden.story)).toEqual(captionsOf(shown.story));
+});

@@ -24,8 +24,9 @@ import { isTranslated, namesOrCount } from "../../words/wording.ts";
 export type Story = {
   /** At least one. */
   readonly steps: readonly Step[];
-  /** The step at which the scene opens, and the one that a still picture shows. */
+  /** The step at which the scene opens if it must not give away an author's ending, as on a slide. */
   readonly opening: number;
+  /** The step at which an untouched scene rests, and that a still picture shows. */
   readonly decisive: number;
   readonly isWon: boolean;
 };
@@ -111,10 +112,17 @@ function settled(staging: Staging, given: readonly Step[], { title, opensAtStart
   const isWhole = staging.view === "space-time" && !isTold;
   // The last visible change has the same states as the end, and says more.
   const last = isTold || given.length === 1 ? steps.length - 1 : given.length - 1;
-  const decisive = isWhole ? steps.length - 1 : chosen >= 0 ? chosen : failure >= 0 ? failure : last;
+  const point = isWhole ? steps.length - 1 : chosen >= 0 ? chosen : failure >= 0 ? failure : last;
+  const decisive = hidesEnding(staging) ? 0 : point;
   if (title !== null && !opensAtStart)
     steps[decisive] = { ...steps[decisive]!, isWritten: true, words: () => sentence(title) };
   return { steps, opening: opensAtStart ? 0 : decisive, decisive, isWon: false };
+}
+
+/** Whether the author's decisive moment is the start. It then means the first step, although others may have the same time. */
+export function hidesEnding({ execution, layout }: Staging): boolean {
+  const { stateAt } = execution.appearance ?? {};
+  return stateAt != null && execution.events[stateAt]!.at <= spanOf(layout).start;
 }
 
 function firstStep(staging: Staging, title: string | null): Step {
