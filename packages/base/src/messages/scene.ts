@@ -157,6 +157,7 @@ export const sceneMessages = {
     hasOtherFaults: "This run has faults that the game does not allow. Start again.",
     outOfMoves: "No moves are left. Undo one, or start again.",
     beforeLastMove: "This step is before your last move. Go forward, or undo that move.",
+    sentBeforeLastMove: "This message was sent before your last move. Undo that move first.",
     altersPast: "It would alter events that have already happened. Go back, and make the change earlier.",
 
     // Labels in drawings, which have little room
