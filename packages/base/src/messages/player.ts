@@ -4,6 +4,7 @@ export const playerMessages = {
   english: {
     back: "Back",
     next: "Next",
+    toFirstStep: "Go to the first step",
     play: "Play",
     pause: "Pause",
     replay: "Replay",

@@ -39,7 +39,7 @@ export type BarProps = {
 type Look = {
   readonly isMain?: boolean;
   readonly isDisabled?: boolean;
-  readonly reason?: string | null;
+  readonly title?: string | null;
   readonly key?: string;
 };
 
@@ -87,7 +87,7 @@ export function Bar(props: BarProps) {
   const button = (
     control: Control,
     content: ReactNode,
-    { isMain, isDisabled, reason, key = control }: Look = {},
+    { isMain, isDisabled, title, key = control }: Look = {},
   ) => (
     <button
       key={key}
@@ -95,7 +95,7 @@ export function Bar(props: BarProps) {
       className={isMain ? "lc-button lc-scene-main" : "lc-button"}
       data-do={control}
       aria-disabled={isDisabled || undefined}
-      title={reason ?? undefined}
+      title={title ?? undefined}
       onClick={onControl && (() => onControl(control))}
     >
       {content}
@@ -116,7 +116,7 @@ export function Bar(props: BarProps) {
             button(`move ${place}`, withFormulas(label), {
               isMain: true,
               isDisabled: reason !== null,
-              reason,
+              title: reason,
             }),
           )}
         </div>
@@ -124,7 +124,12 @@ export function Bar(props: BarProps) {
       <div className="lc-scene-time" role="group" {...t.label("steps")} onKeyDown={onControl && onKeyDown}>
         {steps > 1 && button("back", t.node("back"), { isDisabled: step === 0 })}
         {/* Next never gives its place to another button, which a quick reader would press by mistake. */}
-        {steps > 1 && button("next", t.node("next"), { isMain: isStepped && !hasMoves, isDisabled: isLast })}
+        {steps > 1 &&
+          button("next", t.node("next"), {
+            isMain: isStepped && !hasMoves,
+            isDisabled: isLast,
+            title: isPoster ? t("toFirstStep") : null,
+          })}
         {steps > 1 &&
           hasPlayback &&
           button(playback, t.node(playback === "go on" ? "keepRunning" : playback), {
@@ -134,7 +139,7 @@ export function Bar(props: BarProps) {
         {canUndo && button("undo", t.node("undo"))}
         {(isChanged || (isGame && isStepped && step > 0)) &&
           button("reset", t.node(isShown ? "playYourself" : "startAgain"))}
-        {steps > 1 && !isChanged && <Progress step={step} steps={steps} />}
+        {steps > 1 && !isChanged && <Progress step={step} steps={steps} isPoster={isPoster} />}
       </div>
       <div className="lc-scene-tools">
         {tools}
@@ -164,8 +169,9 @@ export function Bar(props: BarProps) {
   );
 }
 
-function Progress({ step, steps }: Pick<BarProps, "step" | "steps">) {
+function Progress({ step, steps, isPoster }: Pick<BarProps, "step" | "steps" | "isPoster">) {
   const t = useMessages(playerMessages);
+  const passed = isPoster ? 0 : step + 1;
   return (
     <span
       className="lc-scene-progress"
@@ -174,10 +180,10 @@ function Progress({ step, steps }: Pick<BarProps, "step" | "steps">) {
     >
       {steps <= FEW_STEPS ? (
         Array.from({ length: steps }, (_, place) => (
-          <i key={place} data-is-past={place <= step || undefined} />
+          <i key={place} data-is-past={place < passed || undefined} />
         ))
       ) : (
-        <b style={{ backgroundSize: `${(100 * step) / (steps - 1)}% 100%` }} />
+        <b style={{ backgroundSize: `${(100 * Math.max(0, passed - 1)) / (steps - 1)}% 100%` }} />
       )}
     </span>
   );

@@ -30,7 +30,7 @@ import { startSearch, usePlayInView } from "../opponent/in-view.ts";
 import { Achieved, OpponentRow, RoundTask } from "../opponent/opponent-row.tsx";
 import { ShownMoves } from "../opponent/shown-moves.tsx";
 import { Bar, type Control } from "./bar.tsx";
-import { Caption, captionNodes, stopsOf } from "./frame.tsx";
+import { Caption, captionNodes, showsEnding, stopsOf } from "./frame.tsx";
 import { Notes } from "./notes.tsx";
 import { otherRunKey, weakeningWords } from "./notice.ts";
 import { mainViewOf, Panels } from "./panel.tsx";
@@ -104,6 +104,7 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
     if (loaded !== "failed") player.dispatch({ type: "toggled", part: "isInspecting" });
   }
 
+  const isOnSlide = useIsPresenting();
   const focus = (selector: string) =>
     figure.current!.querySelector<HTMLElement>(selector)?.focus({ preventScroll: true });
   function press(pressed: Press) {
@@ -120,6 +121,7 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
     else if (isAuthorsButton(control)) press({ kind: "button", index: Number(control.split(" ")[1]) });
     else press({ kind: control });
     if (control === "reset") focus(".lc-scene-bar button");
+    if (control === "reset" && isOnSlide && !scene.isGame) press({ kind: "step", step: 0 });
   }
   const [earlyPoint, setEarlyPoint] = useState<EarlyUse["point"]>();
   useCues(figure, play, press, function catchUp() {
@@ -144,14 +146,16 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
   const weakening = changes && weakeningWords(changes.fork.weakening, play);
   const selection = captionOfSelection(play);
   const otherRun = otherRunKey(play);
+  // A mark needs a parser and scrolls its listing, which a reader who only passes a story has not asked for.
+  const subject = isPoster(cursor) && !hasActed && scene.failing === null ? null : step.subject;
   const marked = cursor.selected ?? {
     panel: step.panel,
-    event: view.isInspecting ? step.event : step.subject,
+    event: view.isInspecting ? step.event : subject,
   };
   const authoring = useContext(AuthoringContext);
   const keptFocus = useKeptFocus(figure);
   // Slides copy their sheets of paper from the page at the moment when printing begins.
-  const isOnPaper = useIsPresenting() || isPrinting;
+  const isOnPaper = isOnSlide || isPrinting;
   return (
     <>
       {game && play.cell.isSecondRound && <RoundTask game={game} />}
@@ -161,6 +165,7 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
         lang={language.lang}
         data-stops={stopsOf(story, scene.isGame && changes === null)}
         data-step={destinationOf(cursor)}
+        data-shows-ending={showsEnding(story, isPoster(cursor))}
         data-playing={isPlaying(cursor) || undefined}
         data-shown={isWatching || undefined}
         data-moving={isMoving || undefined}

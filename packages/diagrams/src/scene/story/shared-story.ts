@@ -39,12 +39,21 @@ export function sharedStory(panels: readonly Panel[], title: string | null): Sha
   const steps = (won === -1 ? all : all.slice(0, won + 1)).map((step, place, { length }) =>
     place === 0 || place === length - 1 ? step : withoutReminder(step),
   );
-  const last = steps.length - 1;
+  const isChanged = closing.length > 0 || won !== -1;
   const opensAtStart = panels.some(({ story }) => story.opening === 0);
-  if (!opensAtStart && title !== null && closing.length === 0)
-    steps[last] = { ...steps[last]!, words: () => title };
-  const isHidden = closing.length === 0 && won === -1 && panels.some(({ staging }) => hidesEnding(staging));
-  return { steps, opening: opensAtStart ? 0 : last, decisive: isHidden ? 0 : last, isWon: won !== -1 };
+  const point = opensAtStart || isChanged ? steps.length - 1 : lastDecisive(steps, panels);
+  if (!opensAtStart && !isChanged && title !== null) steps[point] = { ...steps[point]!, words: () => title };
+  const isHidden = !isChanged && panels.some(({ staging }) => hidesEnding(staging));
+  return { steps, opening: opensAtStart ? 0 : point, decisive: isHidden ? 0 : point, isWon: won !== -1 };
+}
+
+/** The step by which each run has reached its own decisive one. */
+function lastDecisive(steps: readonly SharedStep[], panels: readonly Panel[]): number {
+  const passed = panels.map(() => 0);
+  return steps.findIndex(({ panel }, place) => {
+    if (place > 0) passed[panel]!++;
+    return panels.every(({ story }, run) => passed[run]! >= story.decisive);
+  });
 }
 
 /** The step that leads on to the end of the longest run, if no caption does. */

@@ -40,7 +40,7 @@ test("a run without captions tells what changes, without the simulator's machine
   expect(story.steps[3].changes()).toBe("Now: value 7.");
 });
 
-test("a guided run opens at its start, and no step gives away a later violation", () => {
+test("a guided run rests at its violation, and no earlier step gives that away", () => {
   const protocol = { ...eager, always: { "C stays empty": (nodes) => nodes[2].state === null } };
   const run = guided(runWith([], protocol), [
     { text: "A has it.", when: ({ node, state }) => node === "A" && state === 7 },
@@ -50,7 +50,7 @@ test("a guided run opens at its start, and no step gives away a later violation"
   const staging = staged(run);
   const story = storyOf(staging, { title: "A write" });
   expect(captionsOf(story)).toEqual(["A write.", "A has it.", "Bob asks. Violated: “C stays empty”."]);
-  expect(story.opening).toBe(0);
+  expect(story).toMatchObject({ opening: 0, decisive: 2 });
   expect(momentWords(staging, momentAt(staging, story.steps[1], { since: null, subject: null }))).toMatch(
     /^A: value: 7. B: value: –. C: value: –\./,
   );
@@ -229,4 +229,24 @@ test.each([
   expect(hidden.story.decisive).toBe(0);
   expect(sharedStory([shown, hidden], null).decisive).toBe(0);
   expect(captionsOf(hidden.story)).toEqual(captionsOf(shown.story));
+});
+
+test("a story without captions never rests at the bare news that its run ends", () => {
+  const idle = {
+    ...eager,
+    init: () => [null, { type: "setTimer", timer: "idle", delay: { afterMs: 500 }, key: "" }],
+    onTimer: { idle: (state) => [state] },
+  };
+  const run = runWith([], idle);
+  const restingIn = (...runs) => {
+    const story = sharedStory(
+      runs.map((one, place) => panelOf(`Run ${place}`, one)),
+      null,
+    );
+    expect(captionsOf(story).at(-1)).toMatch(/The run ends here\.$/);
+    return captionsOf(story)[story.decisive];
+  };
+  expect(restingIn(run)).toBe("B answered Bob's “read”: 7.");
+  expect(restingIn(run, run)).toBe("Run 1: B answered Bob's “read”: 7.");
+  expect(restingIn(run.drawn({ as: "space-time" }))).toBe("B answered Bob's “read”: 7. The run ends here.");
 });

@@ -116,6 +116,11 @@ function settled(staging: Staging, given: readonly Step[], { title, opensAtStart
   const decisive = hidesEnding(staging) ? 0 : point;
   if (title !== null && !opensAtStart)
     steps[decisive] = { ...steps[decisive]!, isWritten: true, words: () => sentence(title) };
+  else if (!isTold && decisive === given.length) {
+    // A resting scene shows this caption alone, and the end of the run is no news.
+    const words = () => `${given.at(-1)!.words()} ${staging.t("ends")}`;
+    steps[decisive] = { ...steps[decisive]!, words };
+  }
   return { steps, opening: opensAtStart ? 0 : decisive, decisive, isWon: false };
 }
 
