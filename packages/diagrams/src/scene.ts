@@ -18,7 +18,7 @@ export {
   stillScene,
   stillSteps,
 } from "./scene/picture.ts";
-export { restaged, type Staging, stagingOf, wordedIn } from "./scene/staging.ts";
+export { restaged, type Staging, stagingOf, withSameCast, wordedIn } from "./scene/staging.ts";
 export {
   type Panel,
   panelAt,

@@ -8,6 +8,9 @@ import { viewAt } from "../state/view-at.ts";
 import { nodeName } from "../words/message.ts";
 import { brief } from "../words/visible.ts";
 import { english, type Wording } from "../words/wording.ts";
+import { seatsOf } from "./seats.ts";
+
+export { idleNodes } from "./seats.ts";
 
 export type Client = {
   readonly name: string;
@@ -40,9 +43,12 @@ export type Staging = {
   readonly layout: Layout;
   /** The language of captions, labels and menus. The steps and the names of moves never depend on it. */
   readonly t: Wording;
+  /** The servers that are drawn, in the order of the run's nodes. */
   readonly servers: readonly number[];
   /** The servers that are drawn faint, because nothing happens to them while others are busy. */
   readonly idle: readonly number[];
+  /** The idle servers of a small cluster that are not drawn, because they have nothing to show. A move can bring them in. */
+  readonly offstage: readonly number[];
   readonly clients: readonly Client[];
   /** The links of a small cluster that are always drawn, also if a changed run no longer uses them. */
   readonly pairs: readonly Pair[];
@@ -68,9 +74,6 @@ const viewFor: Partial<Record<PartKind, Staging["stateView"]>> = {
   interval: "clock",
 };
 
-/** A cluster up to this size keeps the seats of its idle nodes, so that its nodes have the same places in all runs. */
-export const SMALL_CLUSTER = 7;
-
 const MOST = { samples: 160, fields: 8, defaultFields: 3, linkedNodes: 5 };
 
 export const stagingOf = once((execution: Execution): Staging => {
@@ -88,27 +91,21 @@ export const stagingOf = once((execution: Execution): Staging => {
   const isAboutArrows = appearance.mustLabel !== undefined || appearance.stateAt === null;
   const isTimeline = appearance.as === undefined ? isAboutArrows : appearance.as === "space-time";
   const stateView = suggested ?? "cards";
-  // In a game, the reader may bring any node into play.
-  const isGame = appearance.goal !== undefined || appearance.moves !== undefined;
-  const idle = idleNodes(execution);
-  const busy = everyServer.filter((node) => !idle.has(node));
-  const seatsAll = everyServer.length <= SMALL_CLUSTER || busy.length < 2 || stateView === "ring" || isGame;
-  const servers = seatsAll ? everyServer : busy;
-  // Before the first move, the nodes are only waiting for the reader.
-  const hasBystanders = busy.length > 0 && appearance.moves === undefined;
+  const { servers, idle, offstage } = seatsOf(execution, everyServer, stateView === "ring");
   return {
     execution,
     layout: layOut(execution, { orientation: "horizontal", width: 720 }),
     t: english,
     servers,
-    idle: hasBystanders ? servers.filter((node) => idle.has(node)) : [],
+    idle,
+    offstage,
     clients: clientsOf(
       execution,
       servers,
       all.filter((node) => !everyServer.includes(node)),
     ),
-    pairs: pairsOf(execution, servers),
-    hasShortNames: servers.every((node) => nodeName(execution, node).length <= 2),
+    pairs: pairsOf(execution, servers, offstage),
+    hasShortNames: haveShortNames(execution, servers),
     view: isTimeline ? "space-time" : stateView,
     stateView,
     figure: suggested ? first!.name : null,
@@ -139,12 +136,15 @@ export function restaged(original: Staging, execution: Execution): Staging {
   const nodeOf = (name: string) => changed.clients.find((client) => client.name === name)?.node ?? null;
   const known = original.clients.map((client) => ({ ...client, node: nodeOf(client.name) }));
   const added = changed.clients.filter(({ name }) => !known.some((client) => client.name === name));
+  const servers = inOrder([...original.servers, ...changed.servers]);
   return {
     ...original,
     execution,
     layout: changed.layout,
-    servers: [...new Set([...original.servers, ...changed.servers])].sort((a, b) => a - b),
-    idle: changed.idle,
+    servers,
+    idle: inOrder([...changed.idle, ...changed.offstage.filter((node) => servers.includes(node))]),
+    offstage: original.offstage.filter((node) => !servers.includes(node)),
+    hasShortNames: haveShortNames(execution, servers),
     clients: [...known, ...added],
     fields: [...new Set([...original.fields, ...changed.fields])].slice(0, MOST.fields),
     samples: [...original.samples, ...changed.samples],
@@ -152,16 +152,41 @@ export function restaged(original: Staging, execution: Execution): Staging {
   };
 }
 
-/** The nodes that only start: they have no other event, and no message comes from them or is sent to them. */
-export function idleNodes(execution: Execution): Set<number> {
-  const { byNode } = linksOf(execution);
-  const talks = new Set(execution.envelopes.flatMap(({ from, to }) => [from, to]));
-  const idle = [...byNode.keys()].filter((node) => !talks.has(node) && byNode[node]!.length <= 1);
-  return new Set(idle.length < byNode.length ? idle : []);
+/** Runs that share a frame draw the same servers, so that the reader compares what happens and not who is there. */
+export function withSameCast(stagings: readonly Staging[]): Staging[] {
+  const drawn = new Set(
+    stagings.flatMap(({ execution, servers }) => servers.map((node) => execution.nodes[node])),
+  );
+  return stagings.map((staging) => {
+    const { execution, idle, offstage } = staging;
+    const added = offstage.filter((node) => drawn.has(execution.nodes[node]));
+    if (added.length === 0) return staging;
+    const servers = inOrder([...staging.servers, ...added]);
+    return {
+      ...staging,
+      servers,
+      idle: inOrder([...idle, ...added]),
+      offstage: offstage.filter((node) => !added.includes(node)),
+      hasShortNames: haveShortNames(execution, servers),
+    };
+  });
 }
 
-function pairsOf({ envelopes, appearance }: Execution, servers: readonly number[]): Pair[] {
-  if (servers.length > MOST.linkedNodes) return [];
+/** The servers that moves can name. Isolating one of them cuts it off from all the others, drawn or not. */
+export const clusterOf = ({ servers, offstage }: Staging): number[] => inOrder([...servers, ...offstage]);
+
+const inOrder = (nodes: readonly number[]) => [...new Set(nodes)].sort((a, b) => a - b);
+
+const haveShortNames = (execution: Execution, servers: readonly number[]) =>
+  servers.every((node) => nodeName(execution, node).length <= 2);
+
+function pairsOf(
+  { envelopes, appearance }: Execution,
+  servers: readonly number[],
+  offstage: readonly number[],
+): Pair[] {
+  // Links have menus, so the servers that are not drawn count too.
+  if (servers.length + offstage.length > MOST.linkedNodes) return [];
   const all = servers.flatMap((a) => servers.filter((b) => a < b).map((b) => ({ a, b })));
   const used = all.filter(({ a, b }) =>
     envelopes.some(({ from, to }) => Math.min(from, to) === a && Math.max(from, to) === b),

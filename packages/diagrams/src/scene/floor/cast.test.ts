@@ -89,7 +89,7 @@ describe.each([
     expect(textsIn(back).map(({ text }) => text)).toEqual(expect.arrayContaining(["Ann", "Bob"]));
   });
 
-  test("the servers have the same seats, whichever of them are idle", () => {
+  test("servers that show a state have the same seats, whichever of them are idle", () => {
     const [first, ...others] = servers.slice(1).map((calls) => placesOf(shopRun({ calls }), width));
     expect(Object.keys(first)).toEqual([...servers, "Ann"]);
     for (const other of others) expect(other).toEqual(first);
@@ -159,6 +159,15 @@ test("an idle server is faint and keeps its color", () => {
     marksWith("lc-sc-idle", picturesOf(shopRun({ calls }), 858)[0].back).map((card) => classesOf(card)[0]);
   expect(colorsOfIdle("bank")).toEqual(["lc-node-1", "lc-node-2", "lc-node-3"]);
   expect(colorsOfIdle("catalog")).toEqual(["lc-node-2", "lc-node-3", "lc-node-4"]);
+});
+
+test("a server keeps its color and its order when others are not drawn", () => {
+  const staging = shopRun({ calls: "depot", view: () => ({}) });
+  const cards = all(picturesOf(staging, 858)[0].back).filter(({ children }) =>
+    children.some((child) => typeof child !== "string" && classesOf(child).includes("lc-sc-card")),
+  );
+  expect(cards.map((card) => classesOf(card)[0])).toEqual(["lc-node-0", "lc-node-3"]);
+  expect(orderOf(placesOf(staging, 858), "x")).toEqual(["Ann", "shop", "depot"]);
 });
 
 test("no server is faint in a game that waits for the reader's move", () => {

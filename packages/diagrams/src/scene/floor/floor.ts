@@ -5,7 +5,7 @@ import { element, type SvgElement } from "../../svg/element.ts";
 import { nodeClass } from "../../svg/style-sheet.ts";
 import { drawnServers } from "../drawn.ts";
 import type { Moment } from "../moment.ts";
-import type { Staging } from "../staging.ts";
+import { clusterOf, type Staging } from "../staging.ts";
 import type { Thing } from "../../game/menus.ts";
 import { cardSeating } from "./cards.ts";
 import { seatClients, sidesOf } from "./clients.ts";
@@ -70,13 +70,14 @@ export function seatingIn(staging: Staging, { width, height, isUpright, magnific
 /** The room that the note about omitted nodes needs beyond the margin. */
 const NOTE = 12;
 
-/** A failure leaves out only nodes that do not matter, so it does not count them. */
+/** A failure leaves out only nodes that do not matter, so it does not count them. Servers that are offstage never count. */
 function omittedOf(staging: Staging, omittedClients: number) {
   const { execution, servers, clients, focus } = staging;
   if (focus !== null) return { nodes: 0, idle: 0, clients: 0 };
+  const present = clients.filter(({ node }) => node !== null);
   return {
     nodes: servers.length - drawnServers(staging).length,
-    idle: execution.nodes.length - servers.length - clients.filter(({ node }) => node !== null).length,
+    idle: execution.nodes.length - clusterOf(staging).length - present.length,
     clients: omittedClients,
   };
 }

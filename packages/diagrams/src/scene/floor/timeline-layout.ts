@@ -7,7 +7,8 @@ import { textWidth } from "../../space-time/type-size.ts";
 import { roleLabelOf } from "../../state/role-label.ts";
 import { nodeName } from "../../words/message.ts";
 import { labelsOf } from "../labels.ts";
-import { idleNodes, SMALL_CLUSTER, type Staging } from "../staging.ts";
+import { idleNodes, SMALL_CLUSTER } from "../seats.ts";
+import type { Staging } from "../staging.ts";
 import type { FloorSize } from "./floor.ts";
 import { clamp } from "./marks.ts";
 
@@ -30,7 +31,7 @@ type Size = Omit<FloorSize, "magnification">;
 
 const isUprightIn = ({ isUpright, height }: Size) => isUpright && height > 300;
 
-/** The idle nodes that get no lane. The servers of a small cluster keep theirs, if there is room. */
+/** The idle nodes that get no lane. Those that the other views of a small cluster draw keep theirs, if there is room. */
 export function nodesWithoutLane({ execution, servers, focus }: Staging, size: Size): ReadonlySet<number> {
   const idle = new Set([...idleNodes(execution)].filter((node) => !focus?.nodes.includes(node)));
   const unseated = new Set([...idle].filter((node) => !servers.includes(node)));

@@ -40,7 +40,8 @@ type Page = {
 
 export function timelineFloor(staging: Staging, size: FloorSize): Floor {
   const hidden = nodesWithoutLane(staging, size);
-  const note = staging.focus ? [] : omittedNote({ idle: hidden.size }, size.height, staging.t);
+  const missed = [...hidden].filter((node) => !staging.offstage.includes(node));
+  const note = staging.focus ? [] : omittedNote({ idle: missed.length }, size.height, staging.t);
   const height = size.height - 14 * note.length;
   const { layout, magnification, margin } = timelineOf(staging, { ...size, height }, hidden);
   const { execution, frame, timetable } = layout;
