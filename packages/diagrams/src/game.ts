@@ -1,6 +1,7 @@
 /** The rules by which a reader changes a scene: the possible moves, when they take effect, and the outcome. The page, the opponent and `check` share them. */
 export type { StoredGoal } from "@lightcone/simulation/parts";
 export type { Thing } from "./game/menus.ts";
+export { messageMenu } from "./game/message-menu.ts";
 export { buttonsAt, menuAt, pausesAt, type Offer, waitingIn } from "./game/offers.ts";
 export {
   editsOf,
@@ -13,7 +14,7 @@ export {
 } from "./game/position.ts";
 export { translatedName } from "./game/translated-name.ts";
 export { resumed } from "./game/resume.ts";
-export { firstOpenStep, keepsModel, objectionTo, restingStep, turnsAfter } from "./game/timing.ts";
+export { keepsModel, objectionTo, restingStep, turnsAfter } from "./game/timing.ts";
 export type { Attack } from "./opponent/attack.ts";
 export { doubtAbout, isFinished, movesWords, playsIn } from "./opponent/doubt.ts";
 export type { AttackQuestion } from "./opponent/question.ts";

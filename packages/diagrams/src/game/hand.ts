@@ -3,6 +3,7 @@ import { inOneLanguage } from "@lightcone/base";
 import { type ExecutionEnvelope, partition, pause, type Value } from "@lightcone/simulation";
 import type { Allowed } from "@lightcone/simulation/parts";
 import { type Action, editFor } from "../cluster/actions.ts";
+import type { Instant } from "../cluster/clock.ts";
 import { describeFault, type ForkEdit, onMessage } from "../fork/edits.ts";
 import type { Moment } from "../scene/moment.ts";
 import type { Staging } from "../scene/staging.ts";
@@ -17,10 +18,9 @@ export type Hand = ReturnType<typeof handOf>;
 const anything: Allowed = { crash: true, restart: true, lose: true, delayMs: null };
 
 export function handOf(staging: Staging, moment: Moment) {
-  const { execution, layout, servers, t } = staging;
+  const { execution, servers, t } = staging;
   const { now, links, members } = moment;
   const { nodes, envelopes, appearance } = execution;
-  const { ranks } = layout.timetable;
   const allowed = appearance?.allowed ?? anything;
   const at = now.event + (execution.skipped ?? 0);
   const on = { atMs: (Math.floor(now.micros) + 1) / 1_000 };
@@ -28,12 +28,7 @@ export function handOf(staging: Staging, moment: Moment) {
   const act = (action: Action) => [editFor(execution, now, action)];
   const isDown = (node: number) => members[node]!.condition === "crashed";
   const name = (node: number) => members[node]!.name;
-  const canStrike = (envelope: number) => {
-    const { fate, isCopy, deliveredBy, arrivesAt } = envelopes[envelope]!;
-    const isAhead =
-      deliveredBy === null ? (arrivesAt ?? 0) > now.micros : ranks[deliveredBy]! > ranks[now.event]!;
-    return fate !== "lost" && !isCopy && isAhead;
-  };
+  const canStrike = (envelope: number) => canStrikeAt(staging, now, envelope);
   return {
     allowed,
     act,
@@ -76,6 +71,15 @@ export function handOf(staging: Staging, moment: Moment) {
     request: (client: string, node: number, operation: Value) =>
       told({ kind: "request", line: { client, ...on, at: nodes[node]!, operation } }),
   };
+}
+
+/** Whether a message has yet to arrive. It need not have been sent. */
+export function canStrikeAt({ execution, layout }: Staging, now: Instant, envelope: number): boolean {
+  const { ranks } = layout.timetable;
+  const { fate, isCopy, deliveredBy, arrivesAt } = execution.envelopes[envelope]!;
+  const isAhead =
+    deliveredBy === null ? (arrivesAt ?? 0) > now.micros : ranks[deliveredBy]! > ranks[now.event]!;
+  return fate !== "lost" && !isCopy && isAhead;
 }
 
 function longestDelayMs({ delayMs, lateBound }: Allowed, sentAt: number): number {

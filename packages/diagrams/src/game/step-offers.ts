@@ -13,10 +13,9 @@ export const offersAt = (position: Position, step: number): readonly Offer[] =>
 function listOffers(position: Position, step: number): Offer[] {
   const { staging, story, execution } = position;
   const now = story.steps[step]!;
-  const next = story.steps[step + 1]?.micros ?? now.micros;
   const things: Thing[] = [
-    ...execution.envelopes.flatMap(({ sentAt, sentBy }, envelope) =>
-      sentAt < next || sentBy <= now.event ? [{ kind: "message", envelope } as const] : [],
+    ...execution.envelopes.flatMap((_, envelope) =>
+      isSentBeforeNextStep(position, step, envelope) ? [{ kind: "message", envelope } as const] : [],
     ),
     ...drawnServers(staging).map((node) => ({ kind: "node", node }) as const),
     ...staging.pairs
@@ -24,4 +23,14 @@ function listOffers(position: Position, step: number): Offer[] {
       .map((pair) => ({ kind: "link", ...pair }) as const),
   ];
   return [...buttonsAt(position, now), ...menuAt(position, now, ...things)];
+}
+
+export function isSentBeforeNextStep(
+  { story, execution }: Position,
+  step: number,
+  envelope: number,
+): boolean {
+  const { sentAt, sentBy } = execution.envelopes[envelope]!;
+  const now = story.steps[step]!;
+  return sentAt < (story.steps[step + 1] ?? now).micros || sentBy <= now.event;
 }

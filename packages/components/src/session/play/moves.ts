@@ -1,8 +1,8 @@
 /** The moves that a play offers at its cursor. The bar and the menus list them, and `presses.ts` makes them. */
 import {
   buttonsAt,
-  firstOpenStep,
   menuAt,
+  messageMenu,
   type Offer,
   pausesAt,
   type Thing,
@@ -25,17 +25,6 @@ function instantOfMove(play: Play, panel: number): Instant {
   return instantOfStep(scene, panel, play.cursor.chosen ?? resting);
 }
 
-/** A message is struck where the reader sees it. Its fate does not depend on that step. */
-function instantOfMenu(play: Play, panel: number, { kind }: Thing): Instant {
-  const scene = sceneOf(play);
-  if (!scene.isGame) return panelAtCursor(scene, play.cursor, panel).now;
-  if (kind !== "message") return instantOfMove(play, panel);
-  const position = scene.positions[panel]!;
-  const seen = instantOfStep(scene, panel, play.cursor.step);
-  const first = position.story.steps[firstOpenStep(position)]!;
-  return play.cursor.motion === "aftermath" && seen.micros < first.micros ? first : seen;
-}
-
 export function buttonsOf(play: Play): Offer[] {
   const [position, other] = sceneOf(play).positions;
   const hasButtons = other === undefined && position!.original.execution.appearance?.moves !== undefined;
@@ -49,13 +38,16 @@ export function canGoOn(play: Play): boolean {
   return waitingIn(positions[play.changes?.panel ?? 0]!) !== null;
 }
 
-export function menuOf(play: Play, panel: number, target: Thing): Offer[] {
-  const { positions } = sceneOf(play);
-  const position = positions[panel];
+export function menuOf(play: Play, panel: number, target: Thing): readonly Offer[] {
+  const scene = sceneOf(play);
+  const position = scene.positions[panel];
   if (position === undefined) return [];
-  // A press may have waited for an answer, whose run no longer has the message.
-  if (target.kind === "message" && target.envelope >= position.execution.envelopes.length) return [];
-  const now = instantOfMenu(play, panel, target);
+  const now = scene.isGame ? instantOfMove(play, panel) : panelAtCursor(scene, play.cursor, panel).now;
+  if (target.kind === "message") {
+    // A press may have waited for an answer, whose run no longer has the message.
+    const isInRun = target.envelope < position.execution.envelopes.length;
+    return isInRun ? messageMenu(position, now, target.envelope) : [];
+  }
   const items = menuAt(position, now, target);
-  return positions.length === 1 ? items : [...items, ...pausesAt(position, now, target)];
+  return scene.positions.length === 1 ? items : [...items, ...pausesAt(position, now, target)];
 }

@@ -126,7 +126,7 @@ const unshown = `
   scene.deedWrote scene.deedArbitrary scene.deedOfService scene.resultUnknown scene.answerLabel
   scene.linksRepaired scene.manyLinksRepaired scene.arrivesTwice scene.isDamaged scene.haveStarted
   scene.beginsLate scene.yourTask scene.seeInspect scene.outsideRules scene.moveMade scene.addFault
-  scene.lasting scene.alreadyDown scene.alreadyRunning scene.alreadyHeld scene.alreadyLate
+  scene.lasting scene.alreadyDown scene.alreadyRunning scene.alreadyHeld scene.alreadyLate scene.sentBeforeLastMove
   scene.noFailures scene.allWithin scene.thatWithin scene.hasOtherFaults scene.altersPast scene.notStarted
   scene.allNodes scene.moreNodes scene.omittedMessages scene.oneWay scene.lateGst scene.targets
   game.rewound game.switchedRun game.eventOfOriginal game.yourAttackFails game.attackFails game.missesDuty
