@@ -18,6 +18,7 @@ export {
   stillScene,
   stillSteps,
 } from "./scene/picture.ts";
+export { futureAt } from "./scene/sequence/future.ts";
 export { restaged, type Staging, stagingOf, withSameCast, wordedIn } from "./scene/staging.ts";
 export {
   type Panel,

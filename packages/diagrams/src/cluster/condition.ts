@@ -12,7 +12,7 @@ export function conditionAt(execution: Execution, lastEvent: number | null, micr
 }
 
 /** The end of a pause is not an event, so it follows from the fault. Pauses can overlap. */
-function endOfPause({ events, faults = [] }: Execution, pause: number): number {
+export function endOfPause({ events, faults = [] }: Execution, pause: number): number {
   const ends = faults
     .filter(({ event }) => event <= pause && events[event]!.node === events[pause]!.node)
     .flatMap(({ words, at }) => {

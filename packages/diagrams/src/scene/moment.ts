@@ -34,7 +34,11 @@ export type Moment = {
   readonly flights: readonly Flight[];
   readonly links: readonly Link[];
   readonly hasFailed: boolean;
+  readonly future: Future;
 };
+
+/** How a sequence diagram draws the rest of the run. */
+export type Future = "shown" | "dimmed" | "hidden";
 
 /** What the current step marks. */
 export type Emphasis = {
@@ -44,7 +48,12 @@ export type Emphasis = {
   readonly subject: number | null;
 };
 
-export function momentAt(staging: Staging, now: Instant, { since, subject }: Emphasis): Moment {
+export function momentAt(
+  staging: Staging,
+  now: Instant,
+  { since, subject }: Emphasis,
+  future: Future = "dimmed",
+): Moment {
   const { execution, layout, clients, focus } = staging;
   const { ranks } = layout.timetable;
   const hasHappened = (event: number) => ranks[event]! <= ranks[now.event]!;
@@ -95,6 +104,7 @@ export function momentAt(staging: Staging, now: Instant, { since, subject }: Emp
     ),
     links,
     hasFailed: failures.some(hasHappened),
+    future,
   };
 }
 

@@ -10,6 +10,7 @@ import { draw } from "../space-time/space-time.ts";
 import { element, type SvgElement } from "../svg/element.ts";
 import { headerSvg } from "../svg/header.ts";
 import { sketchSvg } from "../svg/svg.ts";
+import { sizeOf, stillWidths } from "./floor/floors.ts";
 import { circle, group, path, pointIn, write } from "./floor/marks.ts";
 import { timelineOf } from "./floor/timeline-layout.ts";
 import { captionList, type ListedStep, listedSteps, stepPanels, stepPicture } from "./picture.ts";
@@ -26,13 +27,17 @@ const MOST = { messages: 60, lanes: 16 };
 /** The row of numbers above the lanes: its height, and the distance between two numbers. */
 const NUMBERS = { height: 24, apart: 22 };
 
-/** The pictures and the captions. A scene without messages, or in which no time passes, shows its decisive moment. */
+/** The pictures and the captions. A sequence diagram stays as it is, and so does a scene without messages or in which no time passes. */
 export function paperScene(panels: readonly Panel[], story: SharedStory): Markup[] {
   const { t } = panels[0]!.staging;
   const steps = listedSteps(story);
   const excerpts = panels.map(({ staging }, panel) => excerptOf(staging.execution, steps, panel));
   const moments = [...new Set(excerpts.flatMap((excerpt) => excerpt.moments))].sort((a, b) => a - b);
-  if (moments.length === 1 || excerpts.every(({ messages }) => messages.size === 0))
+  const { isSequence } = sizeOf(
+    panels.map(({ staging }) => staging),
+    stillWidths.wide,
+  );
+  if (isSequence || moments.length === 1 || excerpts.every(({ messages }) => messages.size === 0))
     return [stepPicture(panels, story, story.decisive), captionList(story, t)];
   const diagrams = panels.map(({ name, staging }, panel) => {
     const { omitted } = excerpts[panel]!;
@@ -47,7 +52,7 @@ export function paperScene(panels: readonly Panel[], story: SharedStory): Markup
   });
   // Logs, trees, rings and clocks are the subject of their captions, so paper has them too.
   const hasFigure = panels.length === 1 && isFigure(panels[0]!.staging);
-  const state = hasFigure && stepPanels(panels, story, story.decisive, "narrow");
+  const state = hasFigure && stepPanels(panels, story, { step: story.decisive, isResting: true }, "narrow");
   return [
     html("div", "lc-sc-picture", ...diagrams),
     html("div", "lc-sc-legend", captionList(story, t), state),

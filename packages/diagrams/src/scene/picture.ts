@@ -7,6 +7,7 @@ import type { Floor } from "./floor/floor.ts";
 import { floorOf, sizeOf, stillWidths } from "./floor/floors.ts";
 import { focusedOn } from "./focus.ts";
 import { type Moment, momentAt, momentWords } from "./moment.ts";
+import { futureAt } from "./sequence/future.ts";
 import { stagedFor, type Staging, stagingOf } from "./staging.ts";
 import { type Panel, panelAt, type SharedStep, type SharedStory, sharedStory } from "./story/shared-story.ts";
 import type { Step } from "./story/steps.ts";
@@ -22,22 +23,31 @@ export const floorAttributes = ({ width, height }: Floor) => ({
 });
 
 /** The attributes that describe a moment's drawing to a screen reader. */
-export function pictureLabel(staging: Staging, moment: Moment) {
-  const words = momentWords(staging, moment);
+export function pictureLabel(staging: Staging, moment: Moment, floor: Floor) {
+  const words = floor.words?.(moment) ?? momentWords(staging, moment);
   const { lang } = languageMarkOf(staging.t, words);
   return { role: "img", "aria-label": words, ...(lang !== undefined && { lang }) };
 }
 
 /** The drawings of one step, for wide and for narrow frames. The style sheet shows the one that fits. */
-export function stepPicture(panels: readonly Panel[], story: SharedStory, step: number): Markup {
+export function stepPicture(
+  panels: readonly Panel[],
+  story: SharedStory,
+  step: number,
+  isResting = true,
+): Markup {
   const kinds = ["wide", "narrow"] as const;
-  return html("div", "lc-sc-picture", ...kinds.map((kind) => stepPanels(panels, story, step, kind)));
+  return html(
+    "div",
+    "lc-sc-picture",
+    ...kinds.map((kind) => stepPanels(panels, story, { step, isResting }, kind)),
+  );
 }
 
 export function stepPanels(
   panels: readonly Panel[],
   story: SharedStory,
-  step: number,
+  { step, isResting }: { readonly step: number; readonly isResting: boolean },
   kind: keyof typeof stillWidths,
 ): Markup {
   const size = sizeOf(
@@ -46,9 +56,9 @@ export function stepPanels(
   );
   const all = panels.map(({ name, staging }, panel) => {
     const { now, emphasis } = panelAt(story, { step, micros: story.steps[step]!.micros }, staging, panel);
-    const moment = momentAt(staging, now, emphasis);
+    const moment = momentAt(staging, now, emphasis, futureAt(story, { step, isResting }, staging));
     const floor = floorOf(staging, size);
-    const label = pictureLabel(staging, moment);
+    const label = pictureLabel(staging, moment, floor);
     const svg: SvgElement = element("svg", { ...floorAttributes(floor), ...label }, [
       floor.back(moment),
       floor.front(moment).marks,
@@ -151,7 +161,7 @@ export function stillSteps(
         "div",
         "lc-sc-still",
         html("p", "lc-sc-caption", ...captionOf(step)),
-        stepPicture(panels, story, place),
+        stepPicture(panels, story, place, false),
       ),
     );
 }

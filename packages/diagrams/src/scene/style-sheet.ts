@@ -2,6 +2,7 @@ import { clientColorRule } from "./floor/colors.ts";
 import { NARROW } from "./floor/floors.ts";
 import { sizes } from "./floor/marks.ts";
 import { partRules } from "./floor/parts/style-sheet.ts";
+import { sequenceRules } from "./sequence/style-sheet.ts";
 
 const ringRules = `
 .lc-sc-key-arc { stroke: #e0a800; stroke-width: 8; }
@@ -106,4 +107,4 @@ ${clientColorRule}
 .lc-sc-lost > .lc-sc-tie { stroke: var(--lc-trouble); }
 .lc-sc-lost > rect { fill: var(--lc-paper); stroke: var(--lc-trouble); }
 .lc-floor .lc-sc-lost > text, .lc-floor text.lc-sc-bad { fill: var(--lc-trouble); font-weight: 600; }
-${partRules}${ringRules}${treeRules}${clockRules}${timelineRules}`;
+${partRules}${ringRules}${treeRules}${clockRules}${timelineRules}${sequenceRules}`;

@@ -3,6 +3,7 @@ import {
   floorAttributes,
   floorOf,
   type FloorSize,
+  futureAt,
   hasClock,
   type Moment,
   momentAt,
@@ -37,12 +38,13 @@ type PanelsProps = {
 export function Panels({ play, width, touching, onPress }: PanelsProps) {
   const scene = sceneOf(play);
   const originals = originalScene(play).panels.map(({ staging }) => staging);
-  const { columns, ...size } = sizeOf(originals, width, useIsPresenting());
+  const shown = scene.panels.map(({ staging }) => staging);
+  const { columns, ...size } = sizeOf(originals, width, useIsPresenting(), shown);
   return (
     <div className="lc-sc-panels" data-columns={columns}>
       {scene.panels.map(({ name, staging }, panel) => {
         const { now, emphasis } = panelAtCursor(scene, play.cursor, panel);
-        const moment = momentAt(staging, now, emphasis);
+        const moment = momentAt(staging, now, emphasis, futureAt(scene.story, play.cursor, staging));
         const cuts = moment.links.filter(({ isCut }) => isCut).map(({ a, b }) => `${a}-${b}`);
         return (
           <Panel
@@ -51,7 +53,7 @@ export function Panels({ play, width, touching, onPress }: PanelsProps) {
             staging={staging}
             view={mainViewOf(play, panel)}
             moment={moment}
-            stateKey={[now.event, emphasis.since, emphasis.subject, ...cuts].join()}
+            stateKey={[now.event, emphasis.since, emphasis.subject, moment.future, ...cuts].join()}
             {...size}
             touching={
               touching && {
@@ -80,10 +82,10 @@ type PanelProps = FloorSize & {
 
 /** The drawing of one run at one moment. */
 export function Panel({ name, staging, view, moment, stateKey, touching, ...size }: PanelProps) {
-  const { width, height, isUpright, magnification } = size;
+  const { width, height, isUpright, magnification, isSequence = false } = size;
   const floor = useMemo(
-    () => floorOf(staging, { width, height, isUpright, magnification }, view),
-    [staging, width, height, isUpright, magnification, view],
+    () => floorOf(staging, { width, height, isUpright, magnification, isSequence }, view),
+    [staging, width, height, isUpright, magnification, isSequence, view],
   );
   const { marks, targets } = floor.front(moment);
   return (
@@ -107,7 +109,7 @@ type BackProps = Pick<PanelProps, "staging" | "moment" | "stateKey"> & { readonl
 /** The nodes have a drawing of their own, so that the browser does not paint them again while only messages move. */
 const Back = memo(
   function Back({ floor, staging, moment }: BackProps) {
-    const label = pictureLabel(staging, moment);
+    const label = pictureLabel(staging, moment, floor);
     return nodeOf({
       tag: "svg",
       attributes: { ...floorAttributes(floor), ...label },

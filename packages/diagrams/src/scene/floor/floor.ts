@@ -30,6 +30,8 @@ export type FloorSize = Size & {
   readonly isUpright: boolean;
   /** Below 1, a view of states is drawn for a larger frame, and reduced to this size. */
   readonly magnification: number;
+  /** Whether the size is that of a sequence diagram, which then takes the place of the view of states. */
+  readonly isSequence?: boolean;
 };
 
 /** A place that opens a menu. */
@@ -39,6 +41,8 @@ export type Floor = Size & {
   /** It changes only with the event, the emphasis and the cuts of the moment. */
   readonly back: (moment: Moment) => SvgElement;
   readonly front: (moment: Moment) => { readonly marks: SvgElement; readonly targets: readonly Target[] };
+  /** The text alternative of a drawing that shows more than the moment. */
+  readonly words?: (moment: Moment) => string;
 };
 
 type Seater = (staging: Staging, room: Box, isUpright: boolean) => Seating;
@@ -175,7 +179,7 @@ export function stateFloor(staging: Staging, size: FloorSize): Floor {
   });
 }
 
-function magnified(
+export function magnified(
   { width, height, magnification: by }: FloorSize,
   { back, front }: Omit<Floor, keyof Size>,
 ): Floor {

@@ -1,5 +1,7 @@
 /** The sizes of a scene's drawings. The height depends only on the runs and on the width. */
 import { once } from "@lightcone/base";
+import { sequenceFloor } from "../sequence/floor.ts";
+import { sequenceSize } from "../sequence/size.ts";
 import type { Staging } from "../staging.ts";
 import { BAND, clientsBySide, takenSides } from "./clients.ts";
 import { type Floor, type FloorSize, seatingIn, stateFloor } from "./floor.ts";
@@ -23,21 +25,33 @@ const WIDE = 636;
 /** The height of the name of a run. */
 const TITLE = 22;
 
-export const floorOf = (staging: Staging, size: FloorSize, view = staging.view): Floor =>
-  view === "space-time" ? timelineFloor(staging, size) : stateFloor(staging, size);
+/** The height that a slide has for its sequence diagrams. */
+const SLIDE = 290;
 
-/** The size of each run's drawing, and the number of drawings in a row. A slide is wider than a page, and lower. */
+export function floorOf(staging: Staging, size: FloorSize, view = staging.view): Floor {
+  if (view === "space-time") return timelineFloor(staging, size);
+  return size.isSequence ? sequenceFloor(staging, size) : stateFloor(staging, size);
+}
+
+/**
+ * The size of each run's drawing, and the number of drawings in a row. A slide is wider than a page, and lower. Only a sequence
+ * diagram depends on `shown`, the runs after the reader's moves.
+ */
 export function sizeOf(
   stagings: readonly Staging[],
   width: number,
   isOnSlide = false,
+  shown = stagings,
 ): FloorSize & { readonly columns: number } {
   const isUpright = width < UPRIGHT;
+  // The served picture has the same height as the live one, so a typical width decides.
+  const typical = isUpright ? USUAL.phone : width < WIDE ? USUAL.beside : stillWidths.wide;
+  const slideHeight = isOnSlide && !isUpright ? SLIDE : null;
+  const sequence = sequenceSize(stagings, shown, { width, typical, isUpright, slideHeight });
+  if (sequence !== null) return { ...sequence, isUpright, isSequence: true };
   const columns = isUpright ? uprightColumns(stagings) : columnsFor(stagings, width, isOnSlide);
   const rows = stagings.length / columns;
   const { least, most } = heightsFor(stagings, rows, isUpright, isOnSlide && !isUpright);
-  // The served picture has the same height as the live one, so a typical width decides.
-  const typical = isUpright ? USUAL.phone : width < WIDE ? USUAL.beside : stillWidths.wide;
   const usual = { width: Math.floor(typical / columns), height: least, isUpright, magnification: 1 };
   const height = isOnSlide
     ? least

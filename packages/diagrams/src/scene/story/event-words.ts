@@ -164,12 +164,12 @@ function causeOf(staging: Staging, event: number, count: number): string | null 
   return isTranslated(t) ? t("deedOfService", { count }) : ofService;
 }
 
+export const isTimeout = (timer: string): boolean => /time ?out|election|patience|no answer/i.test(timer);
+
 function timerWords(timer: string, count: number, t: Wording): string {
   if (timer.startsWith(byzantineTimer)) return t("deedArbitrary", { count });
   if (timer.startsWith("next ")) return t("deedBegan", { count, timer: timerName(timer) });
-  return /time ?out|election|patience|no answer/i.test(timer)
-    ? t("deedTimedOut", { count })
-    : t("deedTimer", { count, timer: timerName(timer) });
+  return isTimeout(timer) ? t("deedTimedOut", { count }) : t("deedTimer", { count, timer: timerName(timer) });
 }
 
 function sendsOf(staging: Staging, event: number, count: number): string | null {

@@ -1,0 +1,98 @@
+/** The arrows of a sequence diagram. One is level, in the row of its arrival, unless that would show a wrong order. */
+import { spanOf } from "../../cluster/clock.ts";
+import { roughDuration } from "../../words/duration.ts";
+import type { Staging } from "../staging.ts";
+import type { Beat } from "./beats.ts";
+import { type Excerpt, isFold } from "./excerpt.ts";
+import { arrowLabel, isStruck, weightOf } from "./messages.ts";
+
+export type Arrow = {
+  readonly envelope: number;
+  readonly from: number;
+  readonly to: number;
+  readonly label: string;
+  /** A remark after the label, such as the time that a slow message takes. */
+  readonly remark: string;
+  /** A "lost" message vanishes on its way, a "vain" one at its receiver, and an "open" one has not arrived by the end. */
+  readonly end: "delivered" | "lost" | "vain" | "open";
+  readonly isLevel: boolean;
+  readonly isSlow: boolean;
+  readonly isWrong: boolean;
+  readonly weight: number;
+};
+
+/** A time is long if it is this many usual delays, and this share of the diagram. */
+const LONG = { delays: 4, share: 0.06 };
+
+/** The time from which a wait or a delay is worth a remark, in microseconds. */
+export function longTime({ layout }: Staging, { beats }: Excerpt): number {
+  const last = beats.findLast((item): item is Beat => !isFold(item) && item.arrival !== null);
+  const { start } = spanOf(layout);
+  return Math.max(
+    1,
+    LONG.delays * (layout.timetable.typicalDelay ?? 0),
+    LONG.share * ((last?.micros ?? start) - start),
+  );
+}
+
+/** By their envelopes. */
+export function arrowsOf(staging: Staging, excerpt: Excerpt): Map<number, Arrow> {
+  const { execution, focus, t } = staging;
+  const { envelopes, appearance } = execution;
+  const beats = excerpt.beats.filter((item): item is Beat => !isFold(item));
+  const departures = new Map(beats.flatMap(({ sent }, place) => sent.map((one) => [one, place] as const)));
+  const arrivals = new Map(
+    beats.flatMap(({ arrival }, place) => (arrival === null ? [] : [[arrival, place]])),
+  );
+  const long = longTime(staging, excerpt);
+
+  function arrowOf(envelope: number): Arrow {
+    const { from, to, fate, sentAt, arrivesAt, deliveredBy, isCopy } = envelopes[envelope]!;
+    const [departure, arrival] = [departures.get(envelope), arrivals.get(envelope)];
+    const end =
+      arrival !== undefined ? (fate === "delivered" ? fate : "vain") : fate === "lost" ? fate : "open";
+    const delay = (arrivesAt ?? sentAt) - sentAt;
+    const isDelayed = isStruck(staging, envelope) && !isCopy && !envelopes[envelope + 1]?.isCopy;
+    const isSlow = end === "delivered" && (delay >= long || isDelayed);
+    const remarks = [
+      isCopy && t("duplicate"),
+      isSlow && t("takes", { time: roughDuration(delay) }),
+      end === "open" && t("onItsWay"),
+      end === "vain" && fate === "corrupted" && t("damaged"),
+    ];
+    const between =
+      departure === undefined || arrival === undefined ? [] : beats.slice(departure + 1, arrival);
+    const isBlamed =
+      deliveredBy === focus?.event && focus.marked.includes(to) && !staging.servers.includes(to);
+    return {
+      envelope,
+      from,
+      to,
+      label: arrowLabel(staging, envelope),
+      remark: remarks.filter(Boolean).join(", "),
+      end,
+      isLevel: from === to || !between.some((beat) => comesBetween(staging, envelope, beat)),
+      isSlow,
+      isWrong: end === "delivered" && (deliveredBy === appearance?.wrongAnswer || isBlamed),
+      weight: weightOf(staging, envelope),
+    };
+  }
+  const drawn = new Set([...departures.keys(), ...arrivals.keys()]);
+  return new Map([...drawn].map((envelope) => [envelope, arrowOf(envelope)]));
+}
+
+/** Whether a beat during the journey of a message must be drawn below its departure. */
+function comesBetween({ execution, layout, servers }: Staging, envelope: number, beat: Beat): boolean {
+  const { from, to, sentAt, sentBy } = execution.envelopes[envelope]!;
+  const other = execution.envelopes[beat.arrival ?? -1];
+  if (beat.mark !== null || beat.cut !== null) return true;
+  if (beat.news.some(({ node }) => node === from)) return true;
+  // A copy of a broadcast that the sender gets itself is part of the same step.
+  if (beat.node === from) return other === undefined ? beat.sent.length > 0 : other.sentBy !== sentBy;
+  if (other === undefined) return false;
+  // Whether a request began before another client had its answer decides what it may read.
+  if (!servers.includes(from) && !servers.includes(other.to)) return true;
+  if (other.from === from && other.to === to) return beat.arrival! > envelope;
+  // Messages that leave at about the same time do not overtake each other.
+  return other.sentAt > sentAt + (layout.timetable.typicalDelay ?? 0) / 2;
+}

@@ -1,0 +1,116 @@
+/** Everything in a run that a sequence diagram could show, in the order of time. */
+import { groupBy, once } from "@lightcone/base";
+import { type ExecutionCut, linksOf } from "@lightcone/simulation";
+import { spanOf } from "../../cluster/clock.ts";
+import { viewAt } from "../../state/view-at.ts";
+import type { Staging } from "../staging.ts";
+import { type Fact, factsIn, freshFacts } from "./facts.ts";
+import { type Mark, markOf } from "./marks.ts";
+
+export type NodeFacts = { readonly node: number; readonly facts: readonly Fact[] };
+
+/** An event, the end of a message that is not delivered, or an edge of a partition. */
+export type Beat = {
+  readonly micros: number;
+  readonly event: number | null;
+  readonly node: number | null;
+  /** The envelope that ends here, and those that leave. */
+  readonly arrival: number | null;
+  readonly sent: readonly number[];
+  readonly mark: Mark | null;
+  readonly cut: { readonly of: ExecutionCut; readonly isEnd: boolean } | null;
+  /** The facts of the servers that the event may have changed, and those that it did change. */
+  readonly states: readonly NodeFacts[];
+  readonly news: readonly NodeFacts[];
+};
+
+export type Beats = {
+  /** The facts of all servers at the start, and after the last beat. */
+  readonly first: readonly NodeFacts[];
+  readonly last: readonly NodeFacts[];
+  readonly beats: readonly Beat[];
+};
+
+export const noBeat: Omit<Beat, "micros"> = {
+  event: null,
+  node: null,
+  arrival: null,
+  sent: [],
+  mark: null,
+  cut: null,
+  states: [],
+  news: [],
+};
+
+/** The beats of a failure end with the failing event. */
+export function beatsOf(staging: Staging): Beats {
+  const { execution, layout, servers, focus } = staging;
+  const { events, appearance, carried = 0 } = execution;
+  const { order, ranks } = layout.timetable;
+  const { sent, byNode } = linksOf(execution);
+  const { start } = spanOf(layout);
+  const elsewhere = groupBy(appearance?.views?.elsewhere ?? [], ([event]) => event);
+  const factsOf = once((view: ReturnType<typeof viewAt>) => factsIn(staging, view));
+  const isServer = new Set(servers);
+  const present = new Map<number, readonly Fact[]>();
+  const first = new Map<number, readonly Fact[]>();
+
+  function statesAfter(event: number): NodeFacts[] {
+    const { node, kind } = events[event]!;
+    const others = (elsewhere.get(event) ?? []).map(([, other]) => other!);
+    // What a crash destroys shows at the restart.
+    return [...(kind === "crash" ? [] : [node]), ...others]
+      .filter((each) => isServer.has(each) && byNode[each]!.length > 0)
+      .map((each) => ({
+        node: each,
+        facts: factsOf(viewAt(execution, each === node ? event : byNode[each]![0]!, event)),
+      }));
+  }
+
+  const beats: Beat[] = [];
+  for (const event of order.subarray(0, focus === null ? order.length : ranks[focus.event]! + 1)) {
+    const { kind, at, node, envelope = null } = events[event]!;
+    const states = statesAfter(event);
+    const news = states
+      .map(({ node: each, facts }) => ({ node: each, facts: freshFacts(present.get(each) ?? [], facts) }))
+      .filter(({ facts }) => facts.length > 0);
+    for (const state of states) present.set(state.node, state.facts);
+    const beat = { ...noBeat, micros: at, event, node, sent: sent[event]! };
+    if (event < carried || (kind === "start" && at <= start)) {
+      for (const state of states) first.set(state.node, state.facts);
+      beats.push(beat);
+    } else {
+      const mark = markOf(staging, event, beat.sent.length + news.length > 0);
+      beats.push({ ...beat, arrival: envelope, mark, states, news });
+    }
+  }
+  const end = focus === null ? execution.endedAt : events[focus.event]!.at;
+  const listed = (facts: typeof first) => [...facts].map(([node, own]) => ({ node, facts: own }));
+  return {
+    first: listed(first),
+    last: listed(present),
+    // The sort is stable. A cut strikes what is sent at its time, and a message ends after the event that sends it.
+    beats: [...cutBeats(staging, end), ...beats, ...vainArrivals(staging, end)].sort(
+      (a, b) => a.micros - b.micros,
+    ),
+  };
+}
+
+const cutBeats = ({ execution }: Staging, end: number): Beat[] =>
+  [true, false]
+    .flatMap((isEnd) =>
+      execution.cuts.map((cut) => ({
+        ...noBeat,
+        micros: isEnd ? (cut.until ?? Infinity) : cut.since,
+        cut: { of: cut, isEnd },
+      })),
+    )
+    .filter(({ micros }) => micros <= end);
+
+/** The messages that reach a crashed node, or that their receiver rejects. */
+const vainArrivals = ({ execution }: Staging, end: number): Beat[] =>
+  execution.envelopes.flatMap(({ fate, arrivesAt }, arrival) =>
+    fate === "delivered" || fate === "pending" || fate === "lost" || arrivesAt === null || arrivesAt > end
+      ? []
+      : { ...noBeat, micros: arrivesAt, arrival },
+  );

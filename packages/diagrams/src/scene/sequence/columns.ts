@@ -1,0 +1,77 @@
+/** The actors of a sequence diagram, from left to right. */
+import { nodeName } from "../../words/message.ts";
+import { clamp, fitsOn, type Size, widthOf, wrapped } from "../floor/marks.ts";
+import { httpText } from "@lightcone/simulation/parts";
+import type { Staging } from "../staging.ts";
+import { isGame } from "./messages.ts";
+import { actorsIn, type Row } from "./rows.ts";
+
+/** Up to this many actors, the diagram also has the servers of the scene that do nothing. */
+const FEW_ACTORS = 5;
+
+/** Servers keep their order. Each caller stands on the side where its arrows cross fewer lines. */
+export function actorsOf(staging: Staging, rows: readonly Row[]): number[] {
+  const active = new Set(rows.flatMap(actorsIn));
+  const all = new Set([...active, ...staging.servers]);
+  const cast = [...(all.size <= FEW_ACTORS || isGame(staging) ? all : active)].sort((a, b) => a - b);
+  const links = rows.flatMap((row) => ("arrows" in row ? row.arrows : []));
+  const callers = cast.filter((node) => !staging.servers.includes(node) || onlyCalls(staging, node));
+  const servers = cast.filter((node) => !callers.includes(node));
+  const left: number[] = [];
+  const right: number[] = [];
+  for (const caller of callers) {
+    const peers = links
+      .flatMap(({ from, to }) => (from === caller ? to : to === caller ? from : []))
+      .filter((peer) => servers.includes(peer));
+    // It is less confusing to pass another caller than a server.
+    const cost = (side: readonly number[], passed: (place: number) => number) =>
+      peers.reduce((sum, peer) => sum + passed(servers.indexOf(peer)) + side.length / 2, 0);
+    const isRight = cost(right, (place) => servers.length - 1 - place) < cost(left, (place) => place);
+    (isRight ? right : left).push(caller);
+  }
+  return [...left, ...servers, ...right];
+}
+
+/** Whether a node calls services, and is never called itself. */
+function onlyCalls({ execution: { envelopes, messages } }: Staging, node: number): boolean {
+  const isCall = (message: number) =>
+    httpText(messages[message]) !== null && "request" in Object(messages[message]);
+  const own = envelopes.filter(({ from }) => from === node);
+  return own.length > 0 && own.every(({ message }) => isCall(message));
+}
+
+export type Column = { readonly node: number; readonly x: number; readonly name: readonly string[] };
+
+export type Columns = {
+  readonly all: readonly Column[];
+  /** The distance between two lines. */
+  readonly gap: number;
+  /** The space between `left` and `width` is for the actors. The times are left of it. */
+  readonly left: number;
+  readonly width: number;
+  readonly nameSize: Size;
+  readonly xOf: (node: number) => number;
+};
+
+/** A narrower diagram has no room for times. */
+const TIMES = { width: 58, from: 480 };
+const GAP = { least: 58, most: 330 };
+
+export function columnsOf({ execution }: Staging, actors: readonly number[], width: number): Columns {
+  const left = width < TIMES.from ? 0 : TIMES.width;
+  const names = actors.map((node) => nodeName(execution, node));
+  const widest = Math.max(widthOf(names[0]!, "small"), widthOf(names.at(-1)!, "small"));
+  // Half of a name or of a state sticks out beyond the first and the last line.
+  const margin = left === 0 ? clamp(widest / 2 + 16, 36, width / actors.length / 2 + 6) : (width - left) / 9;
+  const gap = Math.min((width - left - 2 * margin) / Math.max(1, actors.length - 1), GAP.most);
+  const room = Math.min(gap, 2 * margin) - 16;
+  const nameSize = names.every((name) => fitsOn(1, name, room, "plain")) ? "plain" : "small";
+  const all = actors.map((node, place) => ({
+    node,
+    x: (left + width) / 2 + (place - (actors.length - 1) / 2) * gap,
+    name: wrapped(names[place]!, room + 4, nameSize),
+  }));
+  return { all, gap, left, width, nameSize, xOf: (node) => all[actors.indexOf(node)]!.x };
+}
+
+export const hasRoom = ({ gap }: Columns): boolean => gap >= GAP.least;

@@ -1,0 +1,42 @@
+/** Partitions in a sequence diagram. */
+import type { ExecutionCut } from "@lightcone/simulation";
+import { inOneLanguage } from "@lightcone/base";
+import { severs } from "../../space-time/held.ts";
+import { nodeName } from "../../words/message.ts";
+import { namesOrCount } from "../../words/wording.ts";
+import type { Staging } from "../staging.ts";
+import type { Arrow } from "./arrows.ts";
+import type { Columns } from "./columns.ts";
+
+/** The lines of the actors on both sides of a cut. */
+export const sidesOf = ({ all }: Columns, { from, to }: ExecutionCut): number[][] =>
+  [from, to].map((side) => all.filter(({ node }) => side.includes(node)).map(({ x }) => x));
+
+/** The place of the wall that stands for a cut; null if any wall would also stand in the way of other messages. */
+export function wallOf(
+  { execution }: Staging,
+  columns: Columns,
+  arrows: readonly Arrow[],
+  cut: ExecutionCut,
+): number | null {
+  const [left, right] = sidesOf(columns, cut).sort((a, b) => a[0]! - b[0]!);
+  const [last, next] = [Math.max(...left!), Math.min(...right!)];
+  if (!cut.both || Math.abs(next - last - columns.gap) > 1) return null;
+  const x = (last + next) / 2;
+  const passes = ({ envelope, from, to }: Arrow) => {
+    const sent = execution.envelopes[envelope]!;
+    const isDuring = sent.sentAt >= cut.since && sent.sentAt < (cut.until ?? Infinity);
+    return isDuring && !severs(cut, sent) && columns.xOf(from) < x !== columns.xOf(to) < x;
+  };
+  return arrows.some(passes) ? null : x;
+}
+
+export function cutWords({ execution, t }: Staging, { from, to }: ExecutionCut, isEnd: boolean): string {
+  const side = (nodes: readonly number[]) =>
+    namesOrCount(
+      nodes.map((node) => nodeName(execution, node)),
+      3,
+      t,
+    );
+  return inOneLanguage(() => t(isEnd ? "canReach" : "cannotReach", { from: side(from), to: side(to) }));
+}

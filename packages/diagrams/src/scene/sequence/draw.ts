@@ -1,0 +1,152 @@
+/** The marks of a sequence diagram. */
+import type { Point } from "../../space-time/drawing.ts";
+import type { SvgElement } from "../../svg/element.ts";
+import { endOfPause } from "../../cluster/condition.ts";
+import { roughDuration } from "../../words/duration.ts";
+import { actorClass } from "../floor/colors.ts";
+import {
+  along,
+  type Box,
+  boxAround,
+  distance,
+  group,
+  line,
+  middleOf,
+  path,
+  pointIn,
+  rectangle,
+  type Size,
+  widthOf,
+  write,
+  writeLines,
+} from "../floor/marks.ts";
+import type { Staging } from "../staging.ts";
+import type { Column } from "./columns.ts";
+import { type Diagram, lineHeight, LOOP, type PlacedArrow, type PlacedRow } from "./layout.ts";
+
+export function headBox({ columns: { nameSize }, top }: Diagram, { x, name }: Column): Box {
+  const width = Math.max(...name.map((words) => widthOf(words, nameSize))) + (nameSize === "plain" ? 22 : 12);
+  const height = 9 + name.length * lineHeight(nameSize);
+  return boxAround({ x, y: top - height / 2 }, Math.max(width, 30), height);
+}
+
+export function drawActor(staging: Staging, diagram: Diagram, column: Column, bottom: number): SvgElement {
+  const { node, x, name } = column;
+  const box = headBox(diagram, column);
+  return group(actorClass(staging, node), [
+    line({ x, y: diagram.top }, { x, y: bottom }, "lc-sq-life"),
+    rectangle(box, "lc-sc-disc", staging.servers.includes(node) ? 6 : 13),
+    ...writeLines(name, middleOf(box), diagram.columns.nameSize, "lc-sc-initial"),
+  ]);
+}
+
+/** The stretch that a row begins: an outage on its actor's line, or a wall between two lines. */
+export function drawStretch(
+  { execution }: Staging,
+  { rows, columns, walls }: Diagram,
+  { row, y }: PlacedRow,
+  bottom: number,
+): SvgElement | null {
+  const until = (ends: (later: PlacedRow["row"]) => boolean) =>
+    Math.min(bottom, rows.find((later) => later.y > y && ends(later.row))?.y ?? bottom);
+  if (row.kind === "cut") {
+    const wall = walls.get(row.cut) ?? null;
+    if (wall === null || row.isEnd) return null;
+    const end = until((later) => later.kind === "cut" && later.cut === row.cut);
+    return rectangle({ x: wall - 6, y, width: 12, height: end - y }, "lc-band", 0);
+  }
+  if (row.kind !== "mark" || (row.mark.kind !== "crash" && row.mark.kind !== "pause")) return null;
+  const end = until((later) =>
+    row.mark.kind === "pause"
+      ? later.micros >= endOfPause(execution, row.event!)
+      : later.kind === "mark" && later.node === row.node,
+  );
+  const x = columns.xOf(row.node);
+  return group("", [
+    line({ x, y }, { x, y: end }, "lc-sq-erased"),
+    line({ x, y }, { x, y: end }, "lc-sq-down"),
+  ]);
+}
+
+export function drawArrow(staging: Staging, { arrow, from, to }: PlacedArrow): SvgElement {
+  const { end, weight, isWrong } = arrow;
+  const isLoop = arrow.from === arrow.to;
+  const corner = isLoop ? { x: to.x + LOOP.width, y: to.y } : from;
+  const length = 8 + 2 * weight;
+  const before = (by: number) => along(to, corner, by / (distance(to, corner) || 1));
+  const tip = end === "vain" ? before(7) : to;
+  const turns = isLoop ? `h${LOOP.width}v${LOOP.height}` : "";
+  const isCrossed = end === "lost" || end === "vain";
+  const shaft = `M${pointIn(from)}${turns}L${pointIn(isCrossed ? tip : before(length))}`;
+  return group(isWrong ? "lc-sq-wrong" : actorClass(staging, arrow.from), [
+    path(
+      shaft,
+      `lc-sq-arrow${weight > 0 ? ` lc-sq-weight-${weight}` : ""}${end === "open" ? " lc-sq-open" : ""}`,
+    ),
+    isCrossed
+      ? path(`M${pointIn(tip)}m-5 -5l10 10m0 -10l-10 10`, "lc-sc-tear")
+      : path(
+          headPath(before(1), before(1 + length), 0.5 + weight / 10),
+          end === "open" ? "lc-sq-arrow" : "lc-sc-head",
+        ),
+  ]);
+}
+
+/** A triangle from the middle of its base to its tip. */
+function headPath(tip: Point, base: Point, spread: number): string {
+  const aside = (side: number) =>
+    pointIn({ x: base.x + side * spread * (tip.y - base.y), y: base.y - side * spread * (tip.x - base.x) });
+  return `M${aside(1)}L${pointIn(tip)}L${aside(-1)}z`;
+}
+
+export function drawText(staging: Staging, size: Size, { row, text }: PlacedRow): SvgElement | null {
+  if (text === null) return null;
+  const lines = (own: Size, look: string) => writeLines(text.lines, middleOf(text.box), own, look);
+  if ("arrows" in row) {
+    const { from, isWrong } = row.arrows[0]!;
+    const isShared = row.arrows.some((arrow) => arrow.from !== from);
+    const color = isWrong ? "lc-sq-wrong" : isShared ? "" : actorClass(staging, from);
+    return group(color, lines(size, "lc-sq-label"));
+  }
+  if (row.kind === "state")
+    return group(`lc-sq-state lc-sq-${row.tone} ${actorClass(staging, row.node)}`, [
+      rectangle(text.box, "", 6),
+      ...lines(row.tone === "first" ? "small" : size, ""),
+    ]);
+  if (row.kind === "mark") {
+    const isBad = row.mark.kind === "crash" || row.mark.kind === "gave up";
+    return group(`lc-sq-mark ${isBad ? "lc-sq-wrong" : actorClass(staging, row.node)}`, [
+      rectangle(text.box, "", 9),
+      ...lines("small", ""),
+    ]);
+  }
+  const isBad = row.kind === "cut" && !row.isEnd;
+  return group("lc-sq-aside", [rectangle(text.box, "", 4), ...lines("small", isBad ? "lc-sc-bad" : "")]);
+}
+
+/** The least distance between two times. */
+const TIMES_APART = 30;
+
+/** The rows that have their time beside them. The last row and those after a wait go first. */
+export function timedRows({ rows, columns }: Diagram): PlacedRow[] {
+  if (columns.left === 0) return [];
+  const events = rows.filter(
+    ({ row }) =>
+      !["wait", "fold"].includes(row.kind) &&
+      row.micros > rows[0]!.row.micros - Number(rows[0]!.row.event !== null),
+  );
+  const firsts = events.filter(({ row }, place) => row.micros !== events[place - 1]?.row.micros);
+  const followsGap = (one: PlacedRow) =>
+    ["wait", "fold"].includes(rows[rows.indexOf(one) - 1]?.row.kind ?? "");
+  const chosen: PlacedRow[] = [];
+  for (const one of [...firsts.slice(-1), ...firsts.filter(followsGap), ...firsts]) {
+    const isNear = (other: PlacedRow) =>
+      Math.abs(other.y - one.y) < TIMES_APART ||
+      roughDuration(other.row.micros) === roughDuration(one.row.micros);
+    if (!chosen.some(isNear)) chosen.push(one);
+  }
+  return chosen;
+}
+
+export const drawTime = ({ columns }: Diagram, { row, y }: PlacedRow): SvgElement =>
+  write(roughDuration(row.micros), { x: columns.left - 4, y }, "small", "lc-sc-right lc-sc-quiet");

@@ -1,0 +1,56 @@
+/** The parts of a view as the short texts that a sequence diagram puts on an actor's line. */
+import type { StateView, ViewPart } from "@lightcone/simulation";
+import { isGauge, isWrong } from "../../state/gauges.ts";
+import { roleLabelOf } from "../../state/role-label.ts";
+import { partIn, short } from "../../state/rows.ts";
+import { brief } from "../../words/visible.ts";
+import type { Wording } from "../../words/wording.ts";
+import { isBadNews } from "../conflict.ts";
+import { committedIn, partWords } from "../part-words.ts";
+import type { Staging } from "../staging.ts";
+
+export type Fact = {
+  readonly field: string;
+  readonly text: string;
+  readonly isHarm: boolean;
+  /** Whether the value is missing, zero or false. That is news only after another value. */
+  readonly isBlank: boolean;
+};
+
+/** The usual view of a service has this field, and the arrows already show it. */
+const WAITING = "waits for";
+
+export function factsIn({ fields, t }: Staging, view: StateView): Fact[] {
+  const role = roleLabelOf(view, t)?.text;
+  const drawn = fields.filter((field) => field !== WAITING && partIn(view, field) !== undefined);
+  return [
+    ...(role === undefined ? [] : [factOf("role", "", role, t)]),
+    ...drawn.map((field) => factOf(field, brief(field, 24), partIn(view, field)!, t)),
+  ];
+}
+
+function factOf(field: string, name: string, part: ViewPart, t: Wording): Fact {
+  const words = valueWords(part, t);
+  const isEmpty = words === "–" || words === "";
+  const value = isEmpty ? t("noValue") : isBadNews(words) ? words.slice(2) : words;
+  return {
+    field,
+    text: `${name} ${value}`.trim(),
+    isHarm: isBadNews(words) || (isGauge(part) && "value" in part && isWrong(part)),
+    isBlank: isEmpty || part === 0 || part === false,
+  };
+}
+
+function valueWords(part: ViewPart, t: Wording): string {
+  if (isGauge(part) && "value" in part && !isWrong(part)) return short(part.value, t);
+  const committed = committedIn(part);
+  const words = partWords(part, t);
+  return committed ? `${words} (${t("committedUpTo", { index: committed })})` : words;
+}
+
+/** The facts that differ from the earlier ones. */
+export const freshFacts = (before: readonly Fact[], after: readonly Fact[]): Fact[] =>
+  after.filter(({ field, text, isHarm, isBlank }) => {
+    const old = before.find((fact) => fact.field === field);
+    return old === undefined ? !isBlank || isHarm : old.text !== text || (isHarm && !old.isHarm);
+  });

@@ -1,0 +1,109 @@
+/** The sequence view of a scene: the whole run, with actors as columns and time running down. */
+import { inOneLanguage } from "@lightcone/base";
+import type { Instant } from "../../cluster/clock.ts";
+import type { SvgElement } from "../../svg/element.ts";
+import { actorClass } from "../floor/colors.ts";
+import { type Floor, type FloorSize, magnified, type Size, type Target } from "../floor/floor.ts";
+import { along, boxAround, circle, group, write } from "../floor/marks.ts";
+import type { Moment } from "../moment.ts";
+import type { Staging } from "../staging.ts";
+import { type Sequence, sequenceOf } from "./diagram.ts";
+import { drawActor, drawArrow, drawStretch, drawText, drawTime, headBox, timedRows } from "./draw.ts";
+import type { PlacedArrow, PlacedRow } from "./layout.ts";
+import type { Row } from "./rows.ts";
+import { arrowTarget, linkHandles } from "./targets.ts";
+import { rowWords } from "./words.ts";
+
+export function sequenceFloor(staging: Staging, size: FloorSize): Floor {
+  const width = Math.floor(size.width / size.magnification);
+  const height = Math.round(size.height / size.magnification);
+  const { words, ...floor } = floorFor(staging, sequenceOf(staging, width, height)!, height);
+  return { ...magnified(size, floor), words };
+}
+
+function floorFor(staging: Staging, diagram: Sequence, height: number): Required<Omit<Floor, keyof Size>> {
+  const { execution, layout, t } = staging;
+  const { ranks } = layout.timetable;
+  const { columns, rows, arrows, size, omitted } = diagram;
+  const bottom = height - (omitted > 0 ? 20 : 6);
+  const timed = timedRows(diagram);
+  const handles = linkHandles(staging, diagram);
+  const note = () => inOneLanguage(() => t("omittedMessages", { count: omitted }));
+
+  const isSent = (envelope: number, now: Instant) =>
+    ranks[execution.envelopes[envelope]!.sentBy]! <= ranks[now.event]!;
+  /** An arrow appears when its message leaves. */
+  function isPast(row: Row, now: Instant): boolean {
+    if ("arrows" in row) return row.arrows.some(({ envelope }) => isSent(envelope, now));
+    return row.event === null ? row.micros <= now.micros : ranks[row.event]! <= ranks[now.event]!;
+  }
+
+  function back(moment: Moment): SvgElement {
+    const { now, future } = moment;
+    const hasHappened = ({ row }: PlacedRow) => future === "shown" || isPast(row, now);
+    const hasLeft = ({ arrow }: PlacedArrow) => future === "shown" || isSent(arrow.envelope, now);
+    const layer = <Item>(
+      items: readonly Item[],
+      isLit: (item: Item) => boolean,
+      draw: (item: Item) => SvgElement | null,
+    ) => {
+      const later = future === "dimmed" ? items.filter((item) => !isLit(item)) : [];
+      return [later.length > 0 && group("lc-sq-future", later.map(draw)), ...items.filter(isLit).map(draw)];
+    };
+    return group("lc-sq", [
+      ...columns.all.map((column) => drawActor(staging, diagram, column, bottom)),
+      ...layer(rows, hasHappened, (row) => drawStretch(staging, diagram, row, bottom)),
+      ...(future === "shown" ? [] : haloAt(moment)),
+      ...layer(arrows, hasLeft, (arrow) => drawArrow(staging, arrow)),
+      ...layer(rows, hasHappened, (row) => drawText(staging, size, row)),
+      ...layer(timed, hasHappened, (row) => drawTime(diagram, row)),
+      ...handles.map(({ at }) => circle(at, 5, "lc-sc-handle")),
+      omitted > 0 && write(note(), { x: 12, y: height - 9 }, "small", "lc-sc-left lc-sc-quiet"),
+    ]);
+  }
+
+  /** Marks where the event of the current step happens. */
+  function haloAt({ members }: Moment): SvgElement[] {
+    const acting = members.find(({ acts }) => acts);
+    const isOwn = (event: number | null) => event === acting?.lastEvent;
+    const received = arrows.find(({ arrow }) => isOwn(execution.envelopes[arrow.envelope]!.deliveredBy));
+    const sent = arrows.find(({ arrow }) => isOwn(execution.envelopes[arrow.envelope]!.sentBy));
+    const at = received?.to ?? sent?.from;
+    return at === undefined ? [] : [circle(at, 10, `lc-sc-halo ${actorClass(staging, acting!.node)}`)];
+  }
+
+  const fixed: Target[] = [
+    ...columns.all
+      .filter(({ node }) => staging.servers.includes(node))
+      .map((column): Target => ({
+        thing: { kind: "node", node: column.node },
+        box: headBox(diagram, column),
+      })),
+    ...handles.map(({ a, b, at }): Target => ({ thing: { kind: "link", a, b }, box: boxAround(at, 28, 28) })),
+  ];
+
+  function front({ flights, now, future }: Moment): ReturnType<Floor["front"]> {
+    const travelers = (future === "shown" ? [] : flights).flatMap(({ envelope, share, isLost }) => {
+      const placed = arrows.find(({ arrow }) => arrow.envelope === envelope);
+      if (placed === undefined || isLost) return [];
+      // A lost message vanishes half-way.
+      const at = along(placed.from, placed.to, placed.arrow.end === "lost" ? 2 * share : share);
+      return circle(at, 4.5, `lc-sc-disc ${actorClass(staging, placed.arrow.from)}`);
+    });
+    const visible = arrows.filter(({ arrow }) => future !== "hidden" || isSent(arrow.envelope, now));
+    return {
+      marks: group("", travelers),
+      targets: [...fixed, ...visible.map((one) => arrowTarget(diagram, one))],
+    };
+  }
+
+  const words = ({ now, future }: Moment) =>
+    inOneLanguage(() =>
+      [
+        t("sequenceOf", { nodes: columns.all.map(({ node }) => execution.nodes[node]!) }),
+        ...rows.flatMap(({ row }) => (future === "shown" || isPast(row, now) ? rowWords(staging, row) : [])),
+        ...(omitted > 0 ? [note()] : []),
+      ].join(" "),
+    );
+  return { back, front, words };
+}

@@ -1,0 +1,46 @@
+/** The events that a sequence diagram names with a word on an actor's line. */
+import { linksOf } from "@lightcone/simulation";
+import { isIdleTimer, resumedAtIn } from "@lightcone/simulation/parts";
+import { endOfPause } from "../../cluster/condition.ts";
+import { roughDuration } from "../../words/duration.ts";
+import { timerName } from "../../words/step-words.ts";
+import { speechOf } from "../speech.ts";
+import type { Staging } from "../staging.ts";
+import { isTimeout } from "../story/event-words.ts";
+
+export type Mark = {
+  readonly kind: "crash" | "restart" | "pause" | "timeout" | "timer" | "gave up";
+  readonly text: string;
+};
+
+/** `hasEffect` says whether the diagram shows that the event sends or changes something. */
+export function markOf(staging: Staging, event: number, hasEffect: boolean): Mark | null {
+  const { execution, t } = staging;
+  const { kind, at } = execution.events[event]!;
+  if (kind === "crash") return { kind, text: t("crashed") };
+  if (kind === "restart") return { kind, text: t("restarted") };
+  if (kind === "timer") return timerMark(staging, event, hasEffect);
+  if (kind !== "pause") return null;
+  const end = endOfPause(execution, event);
+  return { kind, text: end === Infinity ? t("paused") : t("pausedFor", { time: roughDuration(end - at) }) };
+}
+
+function timerMark(staging: Staging, event: number, hasEffect: boolean): Mark | null {
+  const { execution, servers, t } = staging;
+  const { events, states, nodes, clients } = execution;
+  const { node, at, timer = "", setBy, after } = events[event]!;
+  const isClient = !servers.includes(node);
+  const givesUp = (speech: { event: number; mood: string }) =>
+    speech.event === event && speech.mood === "gave up";
+  if (isClient && speechOf(execution, node, t).some(givesUp)) return { kind: "gave up", text: t("givesUp") };
+  // The other timers of a workload's clients are machinery.
+  if (node >= nodes.length - clients) return null;
+  const isService = resumedAtIn(states[after]) !== undefined;
+  const setting = events[setBy ?? -1];
+  if (isTimeout(timer) && setting !== undefined && (isService ? !isIdleTimer(execution, event) : hasEffect))
+    return { kind: "timeout", text: t("timeoutAfter", { time: roughDuration(at - setting.at) }) };
+  // A timer that wakes an actor for the first time only begins its part in the story.
+  const isCue = linksOf(execution).previous[event] === setBy && setting?.kind === "start";
+  const isNamed = hasEffect && !isService && !isClient && !isCue;
+  return isNamed ? { kind: "timer", text: t("timerFired", { timer: timerName(timer) }) } : null;
+}

@@ -1,0 +1,44 @@
+/** What a sequence diagram says about each message. */
+import { once } from "@lightcone/base";
+import { counts } from "../../game/menus.ts";
+import { isOffLink } from "../../game/struck.ts";
+import { messageLabels, messageType } from "../../words/message.ts";
+import { brief } from "../../words/visible.ts";
+import { labelsOf } from "../labels.ts";
+import type { Staging } from "../staging.ts";
+
+export const isGame = ({ execution: { appearance }, focus }: Staging): boolean =>
+  focus === null && (appearance?.goal !== undefined || appearance?.moves !== undefined);
+
+const wordedLabels = once(labelsOf);
+
+/** The author's label, or else the message with its values. A game calls a message as its moves do. */
+export function arrowLabel(staging: Staging, envelope: number): string {
+  const { envelopes, messages } = staging.execution;
+  const { message } = envelopes[envelope]!;
+  const worded = wordedLabels(staging)[message];
+  if (worded) return brief(worded, 60);
+  return isGame(staging) ? messageType(messages[message]!) : messageLabels(messages[message]!)[0]!;
+}
+
+/** Whether the rules of a game may let the reader lose or delay a message. */
+export function isInPlay(staging: Staging, envelope: number): boolean {
+  const { execution } = staging;
+  const type = messageType(execution.messages[execution.envelopes[envelope]!.message]!);
+  const isNamed = counts(staging, "lose", type) || counts(staging, "delay", type);
+  return isGame(staging) && isNamed && !isOffLink(execution, envelope);
+}
+
+const struckIn = once(({ execution }: Staging) => new Set(execution.faults?.map(({ envelope }) => envelope)));
+
+/** Whether a fault has struck a message. */
+export const isStruck = (staging: Staging, envelope: number): boolean => struckIn(staging).has(envelope);
+
+/** The sizes in bytes from which an arrow is one step thicker. */
+const SIZES = [2_000, 10_000, 50_000];
+
+/** From 0 for an ordinary message to 3 for a huge one. */
+export function weightOf({ execution }: Staging, envelope: number): number {
+  const { length } = JSON.stringify(execution.messages[execution.envelopes[envelope]!.message]);
+  return SIZES.filter((size) => length >= size).length;
+}

@@ -1,0 +1,70 @@
+/** Decides whether the runs of a scene are drawn as sequence diagrams, and how large. */
+import { resumedAtIn } from "@lightcone/simulation/parts";
+import type { Size } from "../floor/floor.ts";
+import type { Staging } from "../staging.ts";
+import { hasArrows, sequenceOf } from "./diagram.ts";
+
+/** The author has chosen this view, or it is the default: for a failure or for services, in place of cards. */
+function wantsSequence(staging: Staging): boolean {
+  const { execution, view, focus } = staging;
+  if (execution.appearance?.as !== undefined) return execution.appearance.as === "sequence";
+  const isOfServices = execution.states.some((state) => resumedAtIn(state) !== undefined);
+  return view === "cards" && (focus !== null || isOfServices) && hasArrows(staging);
+}
+
+/** With its caption and its bar, a default diagram fits a laptop's window, or a phone's. A chosen one may be higher. */
+const MOST = { wide: 500, upright: 580, chosen: 780 };
+const LEAST_HEIGHT = 130;
+/** A slide is enlarged, so its text can be this much smaller. */
+const LEAST_MAGNIFICATION = 0.6;
+/** Runs side by side need this width for each actor. */
+const ACTOR = 125;
+
+export type Frame = {
+  readonly width: number;
+  /** The width that decides, so that the served picture and the live one agree. */
+  readonly typical: number;
+  readonly isUpright: boolean;
+  /** The height that a slide has for all runs; null on a page. */
+  readonly slideHeight: number | null;
+};
+
+export type SequenceSize = Size & { readonly columns: number; readonly magnification: number };
+
+/** `shown` are the runs after the reader's moves. Their diagrams may be higher than the original ones, but never lower. */
+export function sequenceSize(
+  originals: readonly Staging[],
+  shown: readonly Staging[],
+  { width, typical, isUpright, slideHeight }: Frame,
+): SequenceSize | null {
+  if (!originals.every(wantsSequence)) return null;
+  const columns = columnsFor(originals, typical);
+  const rows = originals.length / columns;
+  const isChosen = originals.every(({ execution }) => execution.appearance?.as === "sequence");
+  const most = (isChosen ? MOST.chosen : isUpright ? MOST.upright : MOST.wide) * (rows > 1 ? 1.4 / rows : 1);
+  const heightOf = (stagings: readonly Staging[], frame: number) =>
+    Math.max(
+      ...stagings.map(
+        (staging) => sequenceOf(staging, Math.floor(frame / columns), most)?.height ?? Infinity,
+      ),
+    );
+  if (heightOf(originals, typical) > most) return null;
+  const needed = Math.max(
+    LEAST_HEIGHT,
+    heightOf(originals, typical),
+    heightOf([...originals, ...shown], width),
+  );
+  if (needed > Math.max(most, MOST.chosen) + LEAST_HEIGHT) return null;
+  const height = slideHeight === null ? needed : Math.floor(slideHeight / rows);
+  const magnification = Math.min(1, height / needed);
+  return magnification < LEAST_MAGNIFICATION
+    ? null
+    : { width: Math.floor(width / columns), height, columns, magnification };
+}
+
+function columnsFor(stagings: readonly Staging[], width: number): number {
+  const columns = stagings.length === 4 ? 2 : stagings.length;
+  const fits = ({ servers, clients }: Staging) =>
+    ACTOR * (servers.length + clients.length) <= width / columns;
+  return columns > 1 && stagings.every(fits) ? columns : 1;
+}

@@ -1,0 +1,46 @@
+/** The rows of a sequence diagram as sentences, for readers who do not see it. */
+import { nodeName } from "../../words/message.ts";
+import type { Staging } from "../staging.ts";
+import type { Arrow } from "./arrows.ts";
+import { cutWords } from "./cuts.ts";
+import type { Row } from "./rows.ts";
+
+export function rowWords(staging: Staging, row: Row): string[] {
+  const { execution, t } = staging;
+  const about = (node: number, text: string) => [`${nodeName(execution, node)}: ${text}.`];
+  switch (row.kind) {
+    case "arrows":
+    case "departure":
+      return row.arrows.map((arrow) => `${arrowWords(staging, arrow)}.`);
+    case "arrival":
+      return [`${t("arrivesNow", { message: nameOf(staging, row.arrow) })}.`];
+    case "state": {
+      const state = row.texts.join("; ");
+      return about(row.node, row.tone === "harm" ? t("whichIsWrong", { answer: state }) : state);
+    }
+    case "mark":
+      return about(row.node, row.mark.text);
+    case "cut":
+      return [cutWords(staging, row.cut, row.isEnd)];
+    default:
+      return [`${row.text}.`];
+  }
+}
+
+const nameOf = ({ execution, t }: Staging, { label, from, to }: Arrow): string =>
+  t("messageBetween", {
+    message: t("quoted", { text: label }),
+    from: nodeName(execution, from),
+    to: nodeName(execution, to),
+  });
+
+function arrowWords(staging: Staging, arrow: Arrow): string {
+  const { t } = staging;
+  const { end, remark, isLevel, isWrong } = arrow;
+  const message = nameOf(staging, arrow);
+  if (end === "lost" || end === "vain") return t("isLost", { message });
+  if (end === "open") return t("isOnItsWay", { message });
+  const told = isLevel ? message : t("isOnItsWay", { message });
+  const whole = remark === "" ? told : `${told} (${remark})`;
+  return isWrong ? t("whichIsWrong", { answer: whole }) : whole;
+}
