@@ -211,6 +211,7 @@ export const sceneMessages = {
     oneWay: "one way only",
     lateGst: "no bound on delays until {time}",
     repaired: "repaired",
+    restarted: "restarted",
     pausedFor: "paused for {time}",
     timeoutAfter: "timeout after {time}",
     timerFired: "timer: {timer}",

@@ -38,8 +38,12 @@ export const hasArrows = (staging: Staging): boolean =>
 
 const known = once((_: Staging) => new Map<string, Sequence | null>());
 
-/** Large text is only for a diagram up to this height. */
-const ROOMY = 340;
+/** A diagram gets large text and air only up to a height. Large text also needs a wide frame. */
+const DENSITIES = [
+  { size: "plain", air: 3, upTo: 380, leastGap: 140 },
+  { size: "small", air: 2, upTo: 420, leastGap: 0 },
+  { size: "small", air: 0, upTo: Infinity, leastGap: 0 },
+] as const;
 
 /** The fullest diagram within a height, or else the lowest one. Null if the run has too many events or actors. */
 export function sequenceOf(staging: Staging, width: number, most: number): Sequence | null {
@@ -53,12 +57,11 @@ function bestSequence(staging: Staging, width: number, most: number): Sequence |
   for (const { rows, actors, omitted } of scriptsOf(staging)) {
     const columns = columnsOf(staging, actors, width);
     if (!hasRoom(columns)) continue;
-    for (const size of columns.gap >= 150 && width >= 400
-      ? (["plain", "small"] as const)
-      : (["small"] as const)) {
-      const diagram = layOutRows(staging, rows, columns, size);
+    for (const { upTo, leastGap, ...density } of DENSITIES) {
+      if (columns.gap < leastGap || (leastGap > 0 && columns.left === 0)) continue;
+      const diagram = layOutRows(staging, rows, columns, density);
       lowest = { ...diagram, omitted, height: diagram.height + (omitted > 0 ? NOTE : 0) };
-      if (lowest.height <= (size === "plain" ? Math.min(most, ROOMY) : most)) return lowest;
+      if (lowest.height <= Math.min(most, upTo)) return lowest;
     }
   }
   return lowest;

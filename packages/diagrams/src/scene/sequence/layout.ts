@@ -28,63 +28,70 @@ export type Diagram = {
   readonly walls: ReadonlyMap<ExecutionCut, number | null>;
 };
 
-/** The distances between two arrows: usually, under one label, and where a finger must hit one. */
-const APART = { usual: 9, bundled: 7, inPlay: 24 };
+/** The distances between two arrows (usually, under one label, and where a finger must hit one), and to anything else that is later. */
+const APART = { usual: 9, bundled: 7, inPlay: 24, later: 11 };
 /** The size of the arrow of a message that a node sends to itself. */
 export const LOOP = { width: 20, height: 9 };
 
 export const lineHeight = (size: Size): number => sizes[size] + 2;
 
-export function layOutRows(staging: Staging, rows: readonly Row[], columns: Columns, size: Size): Diagram {
+/** The size of the text, and the space that is added between rows. */
+export type Density = { readonly size: Size; readonly air: number };
+
+export function layOutRows(
+  staging: Staging,
+  rows: readonly Row[],
+  columns: Columns,
+  { size, air }: Density,
+): Diagram {
   const nameLines = Math.max(...columns.all.map(({ name }) => name.length));
-  const top = 10 + 9 + nameLines * lineHeight(columns.nameSize);
+  const top = 19 + nameLines * lineHeight(columns.nameSize);
   const all = rows.flatMap((row) => ("arrows" in row ? row.arrows : []));
   const walls = new Map(staging.execution.cuts.map((cut) => [cut, wallOf(staging, columns, all, cut)]));
   const setting = { staging, columns, size, walls };
-  const taken: Box[] = [{ x: 0, y: 0, width: columns.width, height: top + 3 }];
+  const taken: Box[] = [{ x: 0, y: 0, width: columns.width, height: top + 2 }];
   const departures = new Map<Arrow, Point>();
   const arrows: PlacedArrow[] = [];
   const placed: PlacedRow[] = [];
   let reached = top;
   let lastArrow = -Infinity;
 
+  /** The highest place that keeps a row after the earlier ones. */
+  function leastFor(row: Row): number {
+    // The first states are no events, so they need not keep an order.
+    if (row.kind === "state" && row.tone === "first") return top;
+    if (!("arrows" in row) && row.kind !== "arrival")
+      return row.micros === placed.at(-1)?.row.micros ? reached : reached + APART.later + air;
+    const isTapped = "arrows" in row && isInPlay(staging, row.arrows[0]!.envelope);
+    return Math.max(reached + 2 + air, lastArrow + (isTapped ? APART.inPlay : APART.usual) + 2 * air);
+  }
+
   for (const row of rows) {
     const text = textOf(setting, row);
     const ways = "arrows" in row ? waysOf(setting, row.arrows) : [];
     const boxes = [...(text ? [text.box] : []), ...roomFor(setting, row, ways)];
-    const isInGame = ways.some(({ arrow }) => isInPlay(staging, arrow.envelope));
-    const isArrow = ways.length > 0 || row.kind === "arrival";
-    const least = isArrow
-      ? Math.max(reached + 2, lastArrow + (isInGame ? APART.inPlay : APART.usual))
-      : reached;
-    // The first states are no events, so they need not keep an order.
-    const y = Math.max(
-      row.kind === "state" && row.tone === "first" ? top : least,
-      ...boxes.map((box) => clearance(taken, box)),
-    );
+    const y = Math.max(leastFor(row), ...boxes.map((box) => clearance(taken, box) + air));
     const lowered = <Shape extends Point>(shape: Shape): Shape => ({ ...shape, y: shape.y + y });
     taken.push(...boxes.map(lowered));
     placed.push({ row, y, text: text && { ...text, box: lowered(text.box) } });
     for (const { arrow, from, to } of ways)
       if (row.kind === "departure") departures.set(arrow, lowered(from));
       else arrows.push({ arrow, from: lowered(from), to: lowered(to) });
-    if (row.kind === "arrival")
-      arrows.push({
-        arrow: row.arrow,
-        from: departures.get(row.arrow)!,
-        to: { x: columns.xOf(row.arrow.to), y },
-      });
+    if (row.kind === "arrival") {
+      const { arrow } = row;
+      arrows.push({ arrow, from: departures.get(arrow)!, to: { x: columns.xOf(arrow.to), y } });
+    }
     reached = Math.max(reached, y + Math.max(0, ...ways.map(({ to }) => to.y)));
-    if (isArrow) lastArrow = reached;
+    if (ways.length > 0 || row.kind === "arrival") lastArrow = reached;
   }
-  const height = Math.ceil(Math.max(top + 30, ...taken.map((box) => box.y + box.height))) + 12;
+  const height = Math.ceil(Math.max(top + 30, ...taken.map((box) => box.y + box.height))) + 12 + air;
   arrows.sort((a, b) => a.arrow.envelope - b.arrow.envelope);
   return { columns, size, top, height, rows: placed, arrows, walls };
 }
 
 /** How far a box must go down to be below all the boxes above it. */
 function clearance(taken: readonly Box[], { x, y, width }: Box): number {
-  const above = taken.filter((box) => box.x < x + width + 3 && x < box.x + box.width + 3);
+  const above = taken.filter((box) => box.x < x + width + 6 && x < box.x + box.width + 6);
   return Math.max(...above.map((box) => box.y + box.height)) + 2 - y;
 }
 

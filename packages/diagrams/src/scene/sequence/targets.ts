@@ -12,7 +12,9 @@ import { isGame } from "./messages.ts";
 export function linkHandles(staging: Staging, { columns, top }: Diagram): (Pair & { readonly at: Point })[] {
   const { nodes, appearance } = staging.execution;
   if (!isGame(staging) || appearance?.allowed?.lose === false) return [];
+  const isDrawn = (end: number) => columns.all.some(({ node }) => node === end);
   return staging.pairs
+    .filter(({ a, b }) => isDrawn(a) && isDrawn(b))
     .filter((pair) => isLinkDrawn(staging, pair) && counts(staging, "cut", nodes[pair.a]!, nodes[pair.b]!))
     .map(({ a, b }) => ({ a, b, at: { x: (columns.xOf(a) + columns.xOf(b)) / 2, y: top - 13 } }));
 }
