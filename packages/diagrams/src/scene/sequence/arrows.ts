@@ -48,7 +48,8 @@ export function arrowsOf(staging: Staging, excerpt: Excerpt): Map<number, Arrow>
 
   function arrowOf(envelope: number): Arrow {
     const { from, to, fate, sentAt, arrivesAt, deliveredBy, isCopy } = envelopes[envelope]!;
-    const [departure, arrival] = [departures.get(envelope), arrivals.get(envelope)];
+    const departure = departures.get(envelope);
+    const arrival = arrivals.get(envelope);
     const end =
       arrival !== undefined ? (fate === "delivered" ? fate : "vain") : fate === "lost" ? fate : "open";
     const delay = (arrivesAt ?? sentAt) - sentAt;

@@ -20,7 +20,8 @@ export function wallOf(
   cut: ExecutionCut,
 ): number | null {
   const [left, right] = sidesOf(columns, cut).sort((a, b) => a[0]! - b[0]!);
-  const [last, next] = [Math.max(...left!), Math.min(...right!)];
+  const last = Math.max(...left!);
+  const next = Math.min(...right!);
   if (!cut.both || Math.abs(next - last - columns.gap) > 1) return null;
   const x = (last + next) / 2;
   const passes = ({ envelope, from, to }: Arrow) => {

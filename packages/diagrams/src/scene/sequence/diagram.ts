@@ -40,8 +40,8 @@ const known = once((_: Staging) => new Map<string, Sequence | null>());
 
 /** A diagram gets large text and air only up to a height. Large text also needs a wide frame. */
 const DENSITIES = [
-  { size: "plain", air: 3, upTo: 380, leastGap: 140 },
-  { size: "small", air: 2, upTo: 420, leastGap: 0 },
+  { size: "plain", air: 3, upTo: 420, leastGap: 140 },
+  { size: "small", air: 2, upTo: 440, leastGap: 0 },
   { size: "small", air: 0, upTo: Infinity, leastGap: 0 },
 ] as const;
 

@@ -2,7 +2,6 @@
 import type { Point } from "../../space-time/drawing.ts";
 import type { SvgElement } from "../../svg/element.ts";
 import { endOfPause } from "../../cluster/condition.ts";
-import { roughDuration } from "../../words/duration.ts";
 import { actorClass } from "../floor/colors.ts";
 import {
   along,
@@ -17,12 +16,12 @@ import {
   rectangle,
   type Size,
   widthOf,
-  write,
   writeLines,
 } from "../floor/marks.ts";
 import type { Staging } from "../staging.ts";
 import type { Column } from "./columns.ts";
-import { type Diagram, lineHeight, LOOP, type PlacedArrow, type PlacedRow } from "./layout.ts";
+import { type Diagram, LOOP, type PlacedArrow, type PlacedRow } from "./layout.ts";
+import { lineHeight } from "./texts.ts";
 
 export function headBox({ columns: { nameSize }, top }: Diagram, { x, name }: Column): Box {
   const width = Math.max(...name.map((words) => widthOf(words, nameSize))) + (nameSize === "plain" ? 22 : 12);
@@ -123,30 +122,3 @@ export function drawText(staging: Staging, size: Size, { row, text }: PlacedRow)
   const isBad = row.kind === "cut" && !row.isEnd;
   return group("lc-sq-aside", [rectangle(text.box, "", 4), ...lines("small", isBad ? "lc-sc-bad" : "")]);
 }
-
-/** The least distance between two times. */
-const TIMES_APART = 30;
-
-/** The rows that have their time beside them. The last row and those after a wait go first. */
-export function timedRows({ rows, columns }: Diagram): PlacedRow[] {
-  if (columns.left === 0) return [];
-  const events = rows.filter(
-    ({ row }) =>
-      !["wait", "fold"].includes(row.kind) &&
-      row.micros > rows[0]!.row.micros - Number(rows[0]!.row.event !== null),
-  );
-  const firsts = events.filter(({ row }, place) => row.micros !== events[place - 1]?.row.micros);
-  const followsGap = (one: PlacedRow) =>
-    ["wait", "fold"].includes(rows[rows.indexOf(one) - 1]?.row.kind ?? "");
-  const chosen: PlacedRow[] = [];
-  for (const one of [...firsts.slice(-1), ...firsts.filter(followsGap), ...firsts]) {
-    const isNear = (other: PlacedRow) =>
-      Math.abs(other.y - one.y) < TIMES_APART ||
-      roughDuration(other.row.micros) === roughDuration(one.row.micros);
-    if (!chosen.some(isNear)) chosen.push(one);
-  }
-  return chosen;
-}
-
-export const drawTime = ({ columns }: Diagram, { row, y }: PlacedRow): SvgElement =>
-  write(roughDuration(row.micros), { x: columns.left - 4, y }, "small", "lc-sc-right lc-sc-quiet");

@@ -8,10 +8,11 @@ import { along, boxAround, circle, group, write } from "../floor/marks.ts";
 import type { Moment } from "../moment.ts";
 import type { Staging } from "../staging.ts";
 import { type Sequence, sequenceOf } from "./diagram.ts";
-import { drawActor, drawArrow, drawStretch, drawText, drawTime, headBox, timedRows } from "./draw.ts";
+import { drawActor, drawArrow, drawStretch, drawText, headBox } from "./draw.ts";
 import type { PlacedArrow, PlacedRow } from "./layout.ts";
 import type { Row } from "./rows.ts";
 import { arrowTarget, linkHandles } from "./targets.ts";
+import { drawTime, timedRows } from "./times.ts";
 import { rowWords } from "./words.ts";
 
 export function sequenceFloor(staging: Staging, size: FloorSize): Floor {

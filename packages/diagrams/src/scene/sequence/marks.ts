@@ -26,7 +26,7 @@ export function markOf(staging: Staging, event: number, hasEffect: boolean): Mar
 }
 
 function timerMark(staging: Staging, event: number, hasEffect: boolean): Mark | null {
-  const { execution, servers, t } = staging;
+  const { execution, servers, focus, t } = staging;
   const { events, states, nodes, clients } = execution;
   const { node, at, timer = "", setBy, after } = events[event]!;
   const isClient = !servers.includes(node);
@@ -41,6 +41,8 @@ function timerMark(staging: Staging, event: number, hasEffect: boolean): Mark | 
     return { kind: "timeout", text: t("timeoutAfter", { time: roughDuration(at - setting.at) }) };
   // A timer that wakes an actor for the first time only begins its part in the story.
   const isCue = linksOf(execution).previous[event] === setBy && setting?.kind === "start";
-  const isNamed = hasEffect && !isService && !isClient && !isCue;
+  // Where an author tells the story, the names of timers are only machinery.
+  const isTold = focus === null && (execution.appearance?.narration ?? execution.captions) !== undefined;
+  const isNamed = hasEffect && !isService && !isClient && !isCue && !isTold;
   return isNamed ? { kind: "timer", text: t("timerFired", { timer: timerName(timer) }) } : null;
 }

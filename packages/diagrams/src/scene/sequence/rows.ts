@@ -35,7 +35,7 @@ export function rowsOf(staging: Staging, excerpt: Excerpt): Row[] {
   const long = longTime(staging, excerpt);
   const shown = new Map(excerpt.first.map(({ node, facts }) => [node, facts]));
   const rows = excerpt.first.flatMap(({ node, facts }) =>
-    stateRow(node, freshFacts([], facts), "first").map((row): Row => ({
+    stateRows(node, freshFacts([], facts), "first").map((row): Row => ({
       ...row,
       micros: start,
       event: null,
@@ -91,8 +91,8 @@ function ownRows(staging: Staging, beat: Beat, shown: Map<number, readonly Fact[
   };
   return [
     ...(mark === null ? [] : [{ kind: "mark", node: node!, mark } as const]),
-    ...[...fresh].flatMap(([each, facts]) => (blamed.includes(each) ? [] : stateRow(each, facts, "news"))),
-    ...blamed.flatMap((server) => stateRow(server, evidenceOf(server), "harm")),
+    ...[...fresh].flatMap(([each, facts]) => (blamed.includes(each) ? [] : stateRows(each, facts, "news"))),
+    ...blamed.flatMap((server) => stateRows(server, evidenceOf(server), "harm")),
   ];
 }
 
@@ -108,10 +108,14 @@ function blamedAt(staging: Staging, event: number | null): readonly number[] {
     : servers.filter((node) => node === execution.events[event]!.node);
 }
 
-function stateRow(node: number, facts: readonly Fact[], tone: Tone): Content[] {
-  const harms = facts.filter(({ isHarm }) => isHarm);
-  const texts = (harms.length > 0 ? harms : facts).slice(0, MOST_FACTS).map(({ text }) => text);
-  return texts.length === 0 ? [] : [{ kind: "state", node, texts, tone: harms.length > 0 ? "harm" : tone }];
+/** A harm has a box of its own, after the other facts. */
+function stateRows(node: number, facts: readonly Fact[], tone: Tone): Content[] {
+  const harms = facts.filter(({ isHarm }) => isHarm).slice(0, MOST_FACTS);
+  const others = facts.filter(({ isHarm }) => !isHarm).slice(0, MOST_FACTS - harms.length);
+  const rowOf = (own: readonly Fact[], look: Tone): Content[] =>
+    own.length === 0 ? [] : [{ kind: "state", node, texts: own.map(({ text }) => text), tone: look }];
+  if (harms.length === 0) return rowOf(others, tone);
+  return [...(tone === "harm" ? [] : rowOf(others, tone)), ...rowOf(harms, "harm")];
 }
 
 const explainsWait = ({ arrival, mark }: Beat, arrows: ReadonlyMap<number, Arrow>): boolean =>
