@@ -212,6 +212,7 @@ export const sceneMessages = {
     lateGst: "no bound on delays until {time}",
     repaired: "repaired",
     restarted: "restarted",
+    noAnswer: "no answer",
     pausedFor: "paused for {time}",
     timeoutAfter: "timeout after {time}",
     timerFired: "timer: {timer}",

@@ -21,8 +21,8 @@ export type Arrow = {
   readonly weight: number;
 };
 
-/** A time is long if it is this many usual delays, and this share of the diagram. */
-const LONG = { delays: 4, share: 0.06 };
+/** A time is long if it is this many usual delays, and this share of the diagram. A fault needs only a multiple of the shortest delay. */
+const LONG = { delays: 4, share: 0.06, delayed: 3 };
 
 /** The time from which a wait or a delay is worth a remark, in microseconds. */
 export function longTime({ layout }: Staging, { beats }: Excerpt): number {
@@ -45,6 +45,10 @@ export function arrowsOf(staging: Staging, excerpt: Excerpt): Map<number, Arrow>
     beats.flatMap(({ arrival }, place) => (arrival === null ? [] : [[arrival, place]])),
   );
   const long = longTime(staging, excerpt);
+  const shortest = envelopes.reduce(
+    (least, { sentAt, arrivesAt }) => Math.min(least, (arrivesAt ?? Infinity) - sentAt),
+    Infinity,
+  );
 
   function arrowOf(envelope: number): Arrow {
     const { from, to, fate, sentAt, arrivesAt, deliveredBy, isCopy } = envelopes[envelope]!;
@@ -53,8 +57,8 @@ export function arrowsOf(staging: Staging, excerpt: Excerpt): Map<number, Arrow>
     const end =
       arrival !== undefined ? (fate === "delivered" ? fate : "vain") : fate === "lost" ? fate : "open";
     const delay = (arrivesAt ?? sentAt) - sentAt;
-    const isDelayed = isStruck(staging, envelope) && !isCopy && !envelopes[envelope + 1]?.isCopy;
-    const isSlow = end === "delivered" && (delay >= long || isDelayed);
+    const isDelayed = isStruck(staging, envelope) && delay >= LONG.delayed * shortest;
+    const isSlow = end === "delivered" && delay > 0 && (delay >= long || isDelayed);
     const remarks = [
       isCopy && t("duplicate"),
       isSlow && t("takes", { time: roughDuration(delay) }),
@@ -86,7 +90,7 @@ export function arrowsOf(staging: Staging, excerpt: Excerpt): Map<number, Arrow>
 function comesBetween({ execution, layout, servers }: Staging, envelope: number, beat: Beat): boolean {
   const { from, to, sentAt, sentBy } = execution.envelopes[envelope]!;
   const other = execution.envelopes[beat.arrival ?? -1];
-  if (beat.mark !== null || beat.cut !== null) return true;
+  if (beat.cut !== null || (beat.mark !== null && (beat.node === from || beat.node === to))) return true;
   if (beat.news.some(({ node }) => node === from)) return true;
   // A copy of a broadcast that the sender gets itself is part of the same step.
   if (beat.node === from) return other === undefined ? beat.sent.length > 0 : other.sentBy !== sentBy;

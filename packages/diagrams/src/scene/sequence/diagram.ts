@@ -21,7 +21,7 @@ type Script = { readonly rows: readonly Row[]; readonly actors: readonly number[
 const scriptsOf = once((staging: Staging): Script[] => {
   const { execution, focus } = staging;
   if (execution.events.length > MOST.events || (focus === null && isCut(execution))) return [];
-  return [wholeRun(staging), ...(focus === null ? [] : [causesOnly(staging)])].flatMap((excerpt) => {
+  return [wholeRun(staging), ...(focus === null ? [] : [causesOnly(staging, focus)])].flatMap((excerpt) => {
     const drawing = excerpt.beats.filter(
       (item) => isFold(item) || item.arrival !== null || item.sent.length > 0,
     );

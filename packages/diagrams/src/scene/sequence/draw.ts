@@ -7,6 +7,7 @@ import {
   along,
   type Box,
   boxAround,
+  circle,
   distance,
   group,
   line,
@@ -21,6 +22,7 @@ import {
 import type { Staging } from "../staging.ts";
 import type { Column } from "./columns.ts";
 import { type Diagram, LOOP, type PlacedArrow, type PlacedRow } from "./layout.ts";
+import type { PlacedLink } from "./links.ts";
 import { lineHeight } from "./texts.ts";
 
 export function headBox({ columns: { nameSize }, top }: Diagram, { x, name }: Column): Box {
@@ -37,6 +39,11 @@ export function drawActor(staging: Staging, diagram: Diagram, column: Column, bo
     rectangle(box, "lc-sc-disc", staging.servers.includes(node) ? 6 : 13),
     ...writeLines(name, middleOf(box), diagram.columns.nameSize, "lc-sc-initial"),
   ]);
+}
+
+export function drawLink({ columns: { xOf } }: Diagram, { a, b, handle }: PlacedLink): SvgElement {
+  const way = line({ ...handle, x: xOf(a) }, { ...handle, x: xOf(b) }, "lc-sq-life");
+  return group("", [way, circle(handle, 5, "lc-sc-handle")]);
 }
 
 /** The stretch that a row begins: an outage on its actor's line, or a wall between two lines. */

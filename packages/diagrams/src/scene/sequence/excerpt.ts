@@ -1,6 +1,6 @@
 /** Chooses the beats and the messages that a sequence diagram shows. */
 import { once } from "@lightcone/base";
-import type { Staging } from "../staging.ts";
+import type { Focus, Staging } from "../staging.ts";
 import { type Beat, type Beats, beatsOf } from "./beats.ts";
 import { type Fold, foldsIn } from "./folds.ts";
 
@@ -18,51 +18,65 @@ const knownBeats = once(beatsOf);
 
 /** The whole run, with its repetitions folded. */
 export function wholeRun(staging: Staging): Excerpt {
-  const { first, last, beats } = knownBeats(staging);
-  const arriving = new Set(beats.map(({ arrival }) => arrival));
+  const { first, last, beats: all } = knownBeats(staging);
+  const arriving = new Set(all.map(({ arrival }) => arrival));
+  const beats = withoutMessages(all, needlessMessages(staging, all, arriving));
   const drawing = beats.filter(
     (beat) => drawsSomething(beat) || beat.sent.some((envelope) => !arriving.has(envelope)),
   );
+  const folds = foldsIn(staging, drawing, last);
+  // A message belongs to the fold in which it arrives.
+  const folded = new Set(folds.flatMap(({ hidden }) => hidden.map(({ arrival }) => arrival)));
   const places = new Map(beats.map((beat, place) => [beat, place]));
-  const kept: (Beat | Fold | null)[] = [...beats];
-  for (const fold of foldsIn(staging, drawing, last)) {
+  const kept: (Beat | Fold | null)[] = withoutMessages(beats, folded);
+  for (const fold of folds) {
     const from = places.get(fold.hidden[0]!)!;
-    kept.fill(null, from, places.get(fold.hidden.at(-1)!)! + 1)[from] = fold;
+    kept.fill(null, from, places.get(fold.hidden.at(-1)!)! + 1);
+    kept[from] = fold;
   }
-  return { first, beats: withoutStrays(kept.filter((item) => item !== null)), omitted: 0 };
+  return { first, beats: kept.filter((item) => item !== null), omitted: countIn(all) - countIn(beats) };
 }
 
 const drawsSomething = ({ arrival, mark, cut, news }: Beat): boolean =>
   arrival !== null || mark !== null || cut !== null || news.length > 0;
 
-/** A message belongs to the fold in which it arrives. */
-function withoutStrays(items: readonly (Beat | Fold)[]): (Beat | Fold)[] {
-  const folded = new Set(items.filter(isFold).flatMap(({ hidden }) => hidden.map(({ arrival }) => arrival)));
-  return items.map((item) =>
-    isFold(item) ? item : { ...item, sent: item.sent.filter((envelope) => !folded.has(envelope)) },
-  );
+const withoutMessages = (beats: readonly Beat[], unwanted: ReadonlySet<number | null>): Beat[] =>
+  beats.map((beat) => ({ ...beat, sent: beat.sent.filter((envelope) => !unwanted.has(envelope)) }));
+
+const countIn = (beats: readonly Beat[]): number =>
+  new Set(beats.flatMap(({ arrival, sent }) => [arrival ?? [], sent].flat())).size;
+
+/** Up to this many messages that are on their way at a failure are all drawn. */
+const FEW_OPEN = 3;
+
+/** The messages that are still on their way when a check fails, if they are many and the failure does not wait for them. */
+function needlessMessages(
+  { execution, focus }: Staging,
+  beats: readonly Beat[],
+  arriving: ReadonlySet<number | null>,
+): Set<number> {
+  const { envelopes } = execution;
+  const open = beats
+    .flatMap(({ sent }) => sent)
+    .filter((one) => !arriving.has(one) && envelopes[one]!.fate !== "lost");
+  if (focus === null || open.length <= FEW_OPEN) return new Set();
+  const { at } = execution.events[focus.event]!;
+  const isAwaited = (one: number) => focus.marked.includes(envelopes[one]!.to) && envelopes[one]!.sentAt < at;
+  return new Set(open.filter((one) => !focus.messages.has(one) && !isAwaited(one)));
 }
 
 /** Only the events and the messages that explain a failure, and the faults. */
-export function causesOnly(staging: Staging): Excerpt {
-  const { execution, focus } = staging;
+export function causesOnly(staging: Staging, { messages, steps }: Focus): Excerpt {
   const { first, beats } = knownBeats(staging);
-  const messages = new Set([
-    ...focus!.messages,
-    ...beats.flatMap(({ event, sent }) => (event === focus!.event ? sent : [])),
-  ]);
-  const senders = new Set([...messages].map((envelope) => execution.envelopes[envelope]!.sentBy));
+  const senders = new Set([...messages].map((envelope) => staging.execution.envelopes[envelope]!.sentBy));
   const isCause = ({ event, arrival, mark, cut }: Beat) =>
     cut !== null ||
-    messages.has(arrival!) ||
-    focus!.steps.includes(event!) ||
-    senders.has(event!) ||
+    (arrival !== null && messages.has(arrival)) ||
+    (event !== null && (steps.includes(event) || senders.has(event))) ||
     ["crash", "restart", "pause"].includes(mark?.kind ?? "");
   const kept = beats.filter(isCause).map((beat) => ({
     ...beat,
     sent: beat.sent.filter((envelope) => messages.has(envelope)),
   }));
-  const countIn = (some: readonly Beat[]) =>
-    new Set(some.flatMap(({ arrival, sent }) => [arrival ?? [], sent].flat())).size;
   return { first, beats: kept, omitted: countIn(beats) - countIn(kept) };
 }

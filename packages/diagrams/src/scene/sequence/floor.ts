@@ -8,10 +8,10 @@ import { along, boxAround, circle, group, write } from "../floor/marks.ts";
 import type { Moment } from "../moment.ts";
 import type { Staging } from "../staging.ts";
 import { type Sequence, sequenceOf } from "./diagram.ts";
-import { drawActor, drawArrow, drawStretch, drawText, headBox } from "./draw.ts";
+import { drawActor, drawArrow, drawLink, drawStretch, drawText, headBox } from "./draw.ts";
 import type { PlacedArrow, PlacedRow } from "./layout.ts";
 import type { Row } from "./rows.ts";
-import { arrowTarget, linkHandles } from "./targets.ts";
+import { arrowTarget } from "./targets.ts";
 import { drawTime, timedRows } from "./times.ts";
 import { rowWords } from "./words.ts";
 
@@ -25,10 +25,9 @@ export function sequenceFloor(staging: Staging, size: FloorSize): Floor {
 function floorFor(staging: Staging, diagram: Sequence, height: number): Required<Omit<Floor, keyof Size>> {
   const { execution, layout, t } = staging;
   const { ranks } = layout.timetable;
-  const { columns, rows, arrows, size, omitted } = diagram;
+  const { columns, rows, arrows, links, size, omitted } = diagram;
   const bottom = height - (omitted > 0 ? 20 : 6);
   const timed = timedRows(diagram);
-  const handles = linkHandles(staging, diagram);
   const note = () => inOneLanguage(() => t("omittedMessages", { count: omitted }));
 
   const isSent = (envelope: number, now: Instant) =>
@@ -58,7 +57,7 @@ function floorFor(staging: Staging, diagram: Sequence, height: number): Required
       ...layer(arrows, hasLeft, (arrow) => drawArrow(staging, arrow)),
       ...layer(rows, hasHappened, (row) => drawText(staging, size, row)),
       ...layer(timed, hasHappened, (row) => drawTime(diagram, row)),
-      ...handles.map(({ at }) => circle(at, 5, "lc-sc-handle")),
+      ...links.map((link) => drawLink(diagram, link)),
       omitted > 0 && write(note(), { x: 12, y: height - 9 }, "small", "lc-sc-left lc-sc-quiet"),
     ]);
   }
@@ -80,7 +79,10 @@ function floorFor(staging: Staging, diagram: Sequence, height: number): Required
         thing: { kind: "node", node: column.node },
         box: headBox(diagram, column),
       })),
-    ...handles.map(({ a, b, at }): Target => ({ thing: { kind: "link", a, b }, box: boxAround(at, 28, 28) })),
+    ...links.map(({ a, b, handle }): Target => ({
+      thing: { kind: "link", a, b },
+      box: boxAround(handle, 36, 24),
+    })),
   ];
 
   function front({ flights, now, future }: Moment): ReturnType<Floor["front"]> {

@@ -7,6 +7,7 @@ import type { Staging } from "../staging.ts";
 import type { Arrow } from "./arrows.ts";
 import type { Columns } from "./columns.ts";
 import { wallOf } from "./cuts.ts";
+import { LINK_HEIGHT, linksBelow, type PlacedLink } from "./links.ts";
 import { isInPlay } from "./messages.ts";
 import type { Row } from "./rows.ts";
 import { lineHeight, type Text, textOf } from "./texts.ts";
@@ -24,6 +25,7 @@ export type Diagram = {
   readonly height: number;
   readonly rows: readonly PlacedRow[];
   readonly arrows: readonly PlacedArrow[];
+  readonly links: readonly PlacedLink[];
   readonly walls: ReadonlyMap<ExecutionCut, number | null>;
 };
 
@@ -46,7 +48,9 @@ export function layOutRows(
   const all = rows.flatMap((row) => ("arrows" in row ? row.arrows : []));
   const walls = new Map(staging.execution.cuts.map((cut) => [cut, wallOf(staging, columns, all, cut)]));
   const setting = { staging, columns, size, walls };
-  const taken: Box[] = [{ x: 0, y: 0, width: columns.width, height: top + 2 }];
+  const links = linksBelow(staging, columns, top);
+  const below = Math.max(top + 2, ...links.map(({ handle }) => handle.y + LINK_HEIGHT / 2));
+  const taken: Box[] = [{ x: 0, y: 0, width: columns.width, height: below }];
   const departures = new Map<Arrow, Point>();
   const arrows: PlacedArrow[] = [];
   const placed: PlacedRow[] = [];
@@ -56,14 +60,14 @@ export function layOutRows(
   /** The highest place that keeps a row after the earlier ones. */
   function leastFor(row: Row): number {
     // The first states are no events, so they need not keep an order.
-    if (row.kind === "state" && row.tone === "first") return top;
+    if (isFirstState(row)) return top;
     if (!("arrows" in row) && row.kind !== "arrival")
       return row.micros === placed.at(-1)?.row.micros ? reached : reached + APART.later + air;
     const isTapped = "arrows" in row && isInPlay(staging, row.arrows[0]!.envelope);
     return Math.max(reached + 2 + air, lastArrow + (isTapped ? APART.inPlay : APART.usual) + 2 * air);
   }
 
-  for (const row of rows) {
+  for (const row of staggered(rows, columns)) {
     const text = textOf(setting, row);
     const ways = "arrows" in row ? waysOf(setting, row.arrows) : [];
     const boxes = [...(text ? [text.box] : []), ...roomFor(setting, row, ways)];
@@ -83,7 +87,16 @@ export function layOutRows(
   }
   const height = Math.ceil(Math.max(top + 30, ...taken.map((box) => box.y + box.height))) + 12 + air;
   arrows.sort((a, b) => a.arrow.envelope - b.arrow.envelope);
-  return { columns, size, top, height, rows: withClearLabels(placed, arrows), arrows, walls };
+  return { columns, size, top, height, rows: withClearLabels(placed, arrows), arrows, links, walls };
+}
+
+const isFirstState = (row: Row): row is Extract<Row, { kind: "state" }> =>
+  row.kind === "state" && row.tone === "first";
+
+/** The first states of every other actor come first. If neighbors have no room side by side, they then need only two rows. */
+function staggered(rows: readonly Row[], { all }: Columns): Row[] {
+  const turnOf = (row: Row) => (isFirstState(row) ? all.findIndex(({ node }) => node === row.node) % 2 : 2);
+  return rows.toSorted((a, b) => turnOf(a) - turnOf(b));
 }
 
 /** How far a box must go down to be below all the boxes above it. */

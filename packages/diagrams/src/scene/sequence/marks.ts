@@ -1,10 +1,11 @@
 /** The events that a sequence diagram names with a word on an actor's line. */
-import { linksOf } from "@lightcone/simulation";
-import { isIdleTimer, resumedAtIn } from "@lightcone/simulation/parts";
+import { groupBy, once } from "@lightcone/base";
+import { type Execution, linksOf } from "@lightcone/simulation";
+import { httpText, isIdleTimer, resumedAtIn } from "@lightcone/simulation/parts";
 import { endOfPause } from "../../cluster/condition.ts";
 import { roughDuration } from "../../words/duration.ts";
 import { timerName } from "../../words/step-words.ts";
-import { speechOf } from "../speech.ts";
+import { isOfClient, type Speech, speechOf } from "../speech.ts";
 import type { Staging } from "../staging.ts";
 import { isTimeout } from "../story/event-words.ts";
 
@@ -25,13 +26,17 @@ export function markOf(staging: Staging, event: number, hasEffect: boolean): Mar
   return { kind, text: end === Infinity ? t("paused") : t("pausedFor", { time: roughDuration(end - at) }) };
 }
 
+/** A timer that fires more often is the routine of a protocol, such as its rounds. */
+const FEW_FIRINGS = 2;
+
+const firingsOf = once(({ events }: Execution) => groupBy(events, ({ timer = "" }) => timer));
+
 function timerMark(staging: Staging, event: number, hasEffect: boolean): Mark | null {
   const { execution, servers, focus, t } = staging;
   const { events, states, nodes, clients } = execution;
   const { node, at, timer = "", setBy, after } = events[event]!;
   const isClient = !servers.includes(node);
-  const givesUp = (speech: { event: number; mood: string }) =>
-    speech.event === event && speech.mood === "gave up";
+  const givesUp = (speech: Speech) => speech.event === event && speech.mood === "gave up";
   if (isClient && speechOf(execution, node, t).some(givesUp)) return { kind: "gave up", text: t("givesUp") };
   // The other timers of a workload's clients are machinery.
   if (node >= nodes.length - clients) return null;
@@ -43,6 +48,25 @@ function timerMark(staging: Staging, event: number, hasEffect: boolean): Mark | 
   const isCue = linksOf(execution).previous[event] === setBy && setting?.kind === "start";
   // Where an author tells the story, the names of timers are only machinery.
   const isTold = focus === null && (execution.appearance?.narration ?? execution.captions) !== undefined;
-  const isNamed = hasEffect && !isService && !isClient && !isCue && !isTold;
-  return isNamed ? { kind: "timer", text: t("timerFired", { timer: timerName(timer) }) } : null;
+  const isRoutine = firingsOf(execution).get(timer)!.length > FEW_FIRINGS;
+  const isNamed = event === focus?.event || (hasEffect && !isCue && !isTold && !isRoutine);
+  return isNamed && !isService && !isClient
+    ? { kind: "timer", text: t("timerFired", { timer: timerName(timer) }) }
+    : null;
+}
+
+/** The clients that have asked by an event, and whose answer is never sent or is lost. Other messages may expect no answer. */
+export function unansweredClients(staging: Staging, end: number): { node: number; mark: Mark }[] {
+  const { execution, layout, clients, t } = staging;
+  const { envelopes, messages } = execution;
+  const { ranks } = layout.timetable;
+  const isUnanswered = (node: number) => {
+    const last = speechOf(execution, node, t).at(-1);
+    if (last?.mood !== "waits" || ranks[last.event]! > ranks[end]!) return false;
+    const question = messages[envelopes[linksOf(execution).sent[last.event]![0]!]!.message];
+    const isComing = envelopes.some(({ to, fate }) => to === node && fate === "pending");
+    return (isOfClient(question) || httpText(question) !== null) && !isComing;
+  };
+  const mark = { kind: "gave up", text: t("noAnswer") } as const;
+  return clients.flatMap(({ node }) => (node !== null && isUnanswered(node) ? { node, mark } : []));
 }

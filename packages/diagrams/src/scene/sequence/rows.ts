@@ -2,46 +2,36 @@
 import type { ExecutionCut } from "@lightcone/simulation";
 import { spanOf } from "../../cluster/clock.ts";
 import { roughDuration } from "../../words/duration.ts";
-import { nodesInConflict } from "../conflict.ts";
 import type { Staging } from "../staging.ts";
 import { type Arrow, arrowsOf, longTime } from "./arrows.ts";
 import type { Beat } from "./beats.ts";
 import { type Excerpt, isFold } from "./excerpt.ts";
-import { type Fact, freshFacts } from "./facts.ts";
 import type { Fold } from "./folds.ts";
-import type { Mark } from "./marks.ts";
+import { type Mark, unansweredClients } from "./marks.ts";
 import { isInPlay } from "./messages.ts";
+import { followStates, type State } from "./states.ts";
 
 type Content =
   /** Level arrows that share one label, such as the copies of a broadcast. */
   | { readonly kind: "arrows"; readonly arrows: readonly Arrow[] }
   | { readonly kind: "departure"; readonly arrows: readonly Arrow[] }
   | { readonly kind: "arrival"; readonly arrow: Arrow }
-  | { readonly kind: "state"; readonly node: number; readonly texts: readonly string[]; readonly tone: Tone }
+  | State
   | { readonly kind: "mark"; readonly node: number; readonly mark: Mark }
   | { readonly kind: "wait" | "fold"; readonly nodes: readonly number[]; readonly text: string }
   | { readonly kind: "cut"; readonly cut: ExecutionCut; readonly isEnd: boolean };
 
-type Tone = "first" | "news" | "harm";
-
 /** A row happens at its event, or else at its time. */
 export type Row = Content & Pick<Beat, "micros" | "event">;
-
-const MOST_FACTS = 3;
 
 export function rowsOf(staging: Staging, excerpt: Excerpt): Row[] {
   const { start } = spanOf(staging.layout);
   const arrows = arrowsOf(staging, excerpt);
   const long = longTime(staging, excerpt);
-  const shown = new Map(excerpt.first.map(({ node, facts }) => [node, facts]));
-  const rows = excerpt.first.flatMap(({ node, facts }) =>
-    stateRows(node, freshFacts([], facts), "first").map((row): Row => ({
-      ...row,
-      micros: start,
-      event: null,
-    })),
-  );
-  let reached: number | null = start;
+  const states = followStates(staging, excerpt.first);
+  const rows = states.first.map((state): Row => ({ ...state, micros: start, event: null }));
+  /** The time of the latest beat. It is null at the start and after a fold, where no wait is told. */
+  let reached: number | null = null;
   for (const item of excerpt.beats) {
     if (isFold(item)) {
       rows.push(foldRow(staging, item));
@@ -51,17 +41,52 @@ export function rowsOf(staging: Staging, excerpt: Excerpt): Row[] {
     const { micros, event } = item;
     const contents = [
       ...arrivalRows(item, arrows),
-      ...ownRows(staging, item, shown),
+      ...markRows(item),
+      ...states.at(item),
       ...sendingRows(item, arrows),
     ];
-    const isSilent = contents.length === 0 && item.sent.length === 0;
-    if (isSilent) continue;
+    if (contents.length === 0 && item.sent.length === 0) continue;
     const waited = reached === null || explainsWait(item, arrows) ? 0 : micros - reached;
     if (waited >= long && item.cut === null) rows.push({ ...waitRow(staging, item, waited), micros, event });
     for (const content of contents) addRow(staging, rows, { ...content, micros, event });
     reached = micros;
   }
-  return rows;
+  return withoutEchoes([...rows, ...unansweredRows(staging)]);
+}
+
+/** A client that still waits when the diagram ends, and that never gets an answer. */
+function unansweredRows(staging: Staging): Row[] {
+  const { execution, layout, focus } = staging;
+  const event = focus?.event ?? layout.timetable.order.at(-1)!;
+  const micros = execution.events[event]!.at;
+  return unansweredClients(staging, event).map(({ node, mark }) => ({
+    kind: "mark",
+    node,
+    mark,
+    micros,
+    event,
+  }));
+}
+
+/** If a failure only recalls the latest box of a server, that box turns red instead. */
+function withoutEchoes(rows: readonly Row[]): Row[] {
+  const kept: Row[] = [];
+  for (const row of rows) {
+    const place =
+      row.kind === "state" && row.isRecalled
+        ? kept.findLastIndex((one) => one.kind === "state" && one.node === row.node)
+        : -1;
+    const latest = kept[place];
+    if (
+      row.kind === "state" &&
+      latest?.kind === "state" &&
+      latest.tone !== "first" &&
+      latest.texts.includes(row.texts[0]!)
+    )
+      kept[place] = { ...latest, tone: "harm" };
+    else kept.push(row);
+  }
+  return kept;
 }
 
 function arrivalRows({ arrival }: Beat, arrows: ReadonlyMap<number, Arrow>): Content[] {
@@ -78,44 +103,9 @@ const sendingRows = ({ sent }: Beat, arrows: ReadonlyMap<number, Arrow>): Conten
     return arrow.end === "lost" || arrow.end === "open" ? [{ kind: "arrows", arrows: [arrow] }] : [];
   });
 
-/** A state is compared with the last one that was drawn, so nothing is lost in a fold. */
-function ownRows(staging: Staging, beat: Beat, shown: Map<number, readonly Fact[]>): Content[] {
-  const { event, node, mark, cut, states } = beat;
+function markRows({ node, mark, cut }: Beat): Content[] {
   if (cut !== null) return [{ kind: "cut", cut: cut.of, isEnd: cut.isEnd }];
-  const fresh = new Map(states.map((own) => [own.node, freshFacts(shown.get(own.node) ?? [], own.facts)]));
-  for (const own of states) shown.set(own.node, own.facts);
-  const blamed = blamedAt(staging, event);
-  const evidenceOf = (server: number) => {
-    const all = shown.get(server) ?? [];
-    return [...new Set([...(fresh.get(server) ?? []), ...all.filter(({ isBlank }) => !isBlank), ...all])];
-  };
-  return [
-    ...(mark === null ? [] : [{ kind: "mark", node: node!, mark } as const]),
-    ...[...fresh].flatMap(([each, facts]) => (blamed.includes(each) ? [] : stateRows(each, facts, "news"))),
-    ...blamed.flatMap((server) => stateRows(server, evidenceOf(server), "harm")),
-  ];
-}
-
-/** The servers whose states are the failure of a check, or the first violation. */
-function blamedAt(staging: Staging, event: number | null): readonly number[] {
-  const { execution, servers, focus } = staging;
-  if (focus !== null)
-    return event === focus.event ? focus.marked.filter((node) => servers.includes(node)) : [];
-  if (event !== execution.violations[0]?.event) return [];
-  const inConflict = nodesInConflict(staging, event);
-  return inConflict.length > 0
-    ? inConflict
-    : servers.filter((node) => node === execution.events[event]!.node);
-}
-
-/** A harm has a box of its own, after the other facts. */
-function stateRows(node: number, facts: readonly Fact[], tone: Tone): Content[] {
-  const harms = facts.filter(({ isHarm }) => isHarm).slice(0, MOST_FACTS);
-  const others = facts.filter(({ isHarm }) => !isHarm).slice(0, MOST_FACTS - harms.length);
-  const rowOf = (own: readonly Fact[], look: Tone): Content[] =>
-    own.length === 0 ? [] : [{ kind: "state", node, texts: own.map(({ text }) => text), tone: look }];
-  if (harms.length === 0) return rowOf(others, tone);
-  return [...(tone === "harm" ? [] : rowOf(others, tone)), ...rowOf(harms, "harm")];
+  return mark === null ? [] : [{ kind: "mark", node: node!, mark }];
 }
 
 const explainsWait = ({ arrival, mark }: Beat, arrows: ReadonlyMap<number, Arrow>): boolean =>

@@ -1,23 +1,7 @@
-/** The places in a sequence diagram that open the menus of links and messages. */
-import { counts } from "../../game/menus.ts";
-import type { Point } from "../../space-time/drawing.ts";
-import { isLinkDrawn } from "../drawn.ts";
+/** The places in a sequence diagram that open the menus of messages. */
 import type { Target } from "../floor/floor.ts";
 import { along, boxAround } from "../floor/marks.ts";
-import type { Pair, Staging } from "../staging.ts";
 import type { Diagram, PlacedArrow } from "./layout.ts";
-import { isGame } from "./messages.ts";
-
-/** The links that a game lets the reader cut. Each has a handle between the names, in a gap of its own if there is one. */
-export function linkHandles(staging: Staging, { columns, top }: Diagram): (Pair & { readonly at: Point })[] {
-  const { nodes, appearance } = staging.execution;
-  if (!isGame(staging) || appearance?.allowed?.lose === false) return [];
-  const isDrawn = (end: number) => columns.all.some(({ node }) => node === end);
-  return staging.pairs
-    .filter(({ a, b }) => isDrawn(a) && isDrawn(b))
-    .filter((pair) => isLinkDrawn(staging, pair) && counts(staging, "cut", nodes[pair.a]!, nodes[pair.b]!))
-    .map(({ a, b }) => ({ a, b, at: { x: (columns.xOf(a) + columns.xOf(b)) / 2, y: top - 13 } }));
-}
 
 const TARGET_HEIGHT = 24;
 

@@ -29,11 +29,11 @@ export function textOf(setting: Setting, row: Row): Text | null {
     case "state": {
       const [first, ...rest] = row.texts;
       const texts = [row.tone === "harm" ? `✗ ${first}` : first!, ...rest];
-      const most = clamp(row.tone === "first" ? gap - 22 : 2 * gap - 36, 104, 300);
+      const most = row.tone === "first" ? clamp(gap - 22, 104, 300) : clamp(2 * gap - 36, 150, 300);
       const own = row.tone === "first" ? "small" : size;
       const joined = texts.join(" · ");
       const lines =
-        widthOf(joined, own) <= most ? [joined] : texts.flatMap((text) => wrapped(text, most, own));
+        widthOf(joined, own) <= most ? [joined] : texts.flatMap((text) => wrapped(text, most, own, 3));
       return boxed(columns, lines, own, { x: xOf(row.node), y: 0 }, 7, 2);
     }
     case "mark": {

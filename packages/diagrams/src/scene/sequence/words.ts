@@ -42,5 +42,6 @@ function arrowWords(staging: Staging, arrow: Arrow): string {
   if (end === "open") return t("isOnItsWay", { message });
   const told = isLevel ? message : t("isOnItsWay", { message });
   const whole = remark === "" ? told : `${told} (${remark})`;
-  return isWrong ? t("whichIsWrong", { answer: whole }) : whole;
+  // A check also fails at an answer that is only late.
+  return isWrong && staging.focus === null ? t("whichIsWrong", { answer: whole }) : whole;
 }

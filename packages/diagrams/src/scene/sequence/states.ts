@@ -1,0 +1,61 @@
+/** The boxes on the actors' lines, which show how their states change. */
+import { nodesInConflict } from "../conflict.ts";
+import type { Staging } from "../staging.ts";
+import type { Beat, NodeFacts } from "./beats.ts";
+import { type Fact, freshFacts } from "./facts.ts";
+
+export type State = {
+  readonly kind: "state";
+  readonly node: number;
+  readonly texts: readonly string[];
+  readonly tone: "first" | "news" | "harm";
+  /** Whether the box is the evidence of a failure, and nothing in it has just changed. */
+  readonly isRecalled?: boolean;
+};
+
+const MOST_FACTS = 3;
+
+/** `at` takes the drawn beats in order. It compares a state with the last one that was drawn, so nothing is lost in a fold. */
+export function followStates(staging: Staging, first: readonly NodeFacts[]) {
+  const shown = new Map(first.map(({ node, facts }) => [node, facts]));
+  function at({ event, states }: Beat): State[] {
+    const fresh = new Map(states.map(({ node, facts }) => [node, freshFacts(shown.get(node) ?? [], facts)]));
+    for (const { node, facts } of states) shown.set(node, facts);
+    const blamed = event === null ? [] : blamedAt(staging, event);
+    return [
+      ...[...fresh].flatMap(([node, facts]) => (blamed.includes(node) ? [] : boxesOf(node, facts, "news"))),
+      ...blamed.flatMap((node) => evidenceOf(node, fresh.get(node) ?? [], shown.get(node) ?? [])),
+    ];
+  }
+  return { first: first.flatMap(({ node, facts }) => boxesOf(node, freshFacts([], facts), "first")), at };
+}
+
+/** The servers whose states are the failure of a check, or the first violation. A crash has its own mark. */
+function blamedAt(staging: Staging, event: number): readonly number[] {
+  const { execution, servers, focus } = staging;
+  if (event !== (focus ?? execution.violations[0])?.event) return [];
+  const { node, kind } = execution.events[event]!;
+  const inConflict = focus?.marked ?? nodesInConflict(staging, event);
+  const blamed = focus === null && inConflict.length === 0 ? [node] : inConflict;
+  return blamed.filter((each) => servers.includes(each) && (each !== node || kind !== "crash"));
+}
+
+/** What has just changed comes first, and blank values last. */
+function evidenceOf(node: number, fresh: readonly Fact[], all: readonly Fact[]): State[] {
+  const filled = [...new Set([...fresh, ...all.filter(({ isBlank }) => !isBlank)])];
+  const harms = filled.filter(({ isHarm }) => isHarm);
+  const boxes =
+    harms.length > 0
+      ? boxesOf(node, [...new Set([...fresh, ...harms])], "news")
+      : boxesOf(node, filled.length > 0 ? filled : all, "harm");
+  return boxes.map((box) => ({ ...box, isRecalled: fresh.length === 0 }));
+}
+
+/** A harm has a box of its own, after the other facts. */
+function boxesOf(node: number, facts: readonly Fact[], tone: State["tone"]): State[] {
+  const harms = facts.filter(({ isHarm }) => isHarm).slice(0, MOST_FACTS);
+  const others = facts.filter(({ isHarm }) => !isHarm).slice(0, MOST_FACTS - harms.length);
+  const boxOf = (own: readonly Fact[], look: State["tone"]): State[] =>
+    own.length === 0 ? [] : [{ kind: "state", node, texts: own.map(({ text }) => text), tone: look }];
+  return [...boxOf(others, tone), ...boxOf(harms, "harm")];
+}
