@@ -216,7 +216,6 @@ export const sceneMessages = {
     pausedFor: "paused for {time}",
     timeoutAfter: "timeout after {time}",
     timerFired: "timer: {timer}",
-    givesUp: "gives up",
     later: "{time} later",
     takes: "takes {time}",
     onItsWay: "on its way",

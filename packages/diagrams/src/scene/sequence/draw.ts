@@ -120,7 +120,7 @@ export function drawText(staging: Staging, size: Size, { row, text }: PlacedRow)
       ...lines(row.tone === "first" ? "small" : size, ""),
     ]);
   if (row.kind === "mark") {
-    const isBad = row.mark.kind === "crash" || row.mark.kind === "gave up";
+    const isBad = row.mark.kind === "crash" || row.mark.kind === "no answer";
     return group(`lc-sq-mark ${isBad ? "lc-sq-wrong" : actorClass(staging, row.node)}`, [
       rectangle(text.box, "", 9),
       ...lines("small", ""),

@@ -10,7 +10,7 @@ import type { Staging } from "../staging.ts";
 import { isTimeout } from "../story/event-words.ts";
 
 export type Mark = {
-  readonly kind: "crash" | "restart" | "pause" | "timeout" | "timer" | "gave up";
+  readonly kind: "crash" | "restart" | "pause" | "timeout" | "timer" | "no answer";
   readonly text: string;
 };
 
@@ -37,12 +37,17 @@ function timerMark(staging: Staging, event: number, hasEffect: boolean): Mark | 
   const { node, at, timer = "", setBy, after } = events[event]!;
   const isClient = !servers.includes(node);
   const givesUp = (speech: Speech) => speech.event === event && speech.mood === "gave up";
-  if (isClient && speechOf(execution, node, t).some(givesUp)) return { kind: "gave up", text: t("givesUp") };
+  if (isClient && speechOf(execution, node, t).some(givesUp))
+    return { kind: "no answer", text: t("noAnswer") };
   // The other timers of a workload's clients are machinery.
   if (node >= nodes.length - clients) return null;
   const isService = resumedAtIn(states[after]) !== undefined;
   const setting = events[setBy ?? -1];
-  if (isTimeout(timer) && setting !== undefined && (isService ? !isIdleTimer(execution, event) : hasEffect))
+  if (
+    isTimeout(timer) &&
+    setting !== undefined &&
+    (isService ? !isIdleTimer(execution, event) : hasEffect || event === focus?.event)
+  )
     return { kind: "timeout", text: t("timeoutAfter", { time: roughDuration(at - setting.at) }) };
   // A timer that wakes an actor for the first time only begins its part in the story.
   const isCue = linksOf(execution).previous[event] === setBy && setting?.kind === "start";
@@ -61,12 +66,14 @@ export function unansweredClients(staging: Staging, end: number): { node: number
   const { envelopes, messages } = execution;
   const { ranks } = layout.timetable;
   const isUnanswered = (node: number) => {
-    const last = speechOf(execution, node, t).at(-1);
-    if (last?.mood !== "waits" || ranks[last.event]! > ranks[end]!) return false;
-    const question = messages[envelopes[linksOf(execution).sent[last.event]![0]!]!.message];
+    const speeches = speechOf(execution, node, t);
+    const place = speeches.findLastIndex(({ event }) => ranks[event]! <= ranks[end]!);
+    const isAnswered = speeches.slice(place + 1).some(({ mood }) => mood === "told" || mood === "refused");
+    if (speeches[place]?.mood !== "waits" || isAnswered) return false;
+    const question = messages[envelopes[linksOf(execution).sent[speeches[place].event]![0]!]!.message];
     const isComing = envelopes.some(({ to, fate }) => to === node && fate === "pending");
     return (isOfClient(question) || httpText(question) !== null) && !isComing;
   };
-  const mark = { kind: "gave up", text: t("noAnswer") } as const;
+  const mark = { kind: "no answer", text: t("noAnswer") } as const;
   return clients.flatMap(({ node }) => (node !== null && isUnanswered(node) ? { node, mark } : []));
 }
