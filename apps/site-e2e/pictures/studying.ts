@@ -76,7 +76,7 @@ export async function lab(course: Course): Promise<Buffer> {
   const { page } = course;
   await page.setViewportSize({ width: 1280, height: 1080 });
   await course.open("labs/shop/");
-  await expect(page.locator(".lc-lab-scene [data-step]")).toContainText("Ann wants a lamp.");
+  await expect(page.locator(".lc-lab-scene [data-step]")).toBeVisible();
   await expect(page.locator(".lc-editor[data-ready=true]")).toBeVisible();
   await expect(button(page, /^Check/)).toBeEnabled();
   return wholeWindow(page);

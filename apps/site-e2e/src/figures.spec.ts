@@ -83,7 +83,7 @@ test("the keys and the focus in a served figure pass to the live one @quick", as
   await page.keyboard.down("Space");
   scenes.release();
   await page.keyboard.up("Space");
-  await expect(scene.player).toHaveAttribute("data-step", "2");
+  await expect(scene.player).toHaveAttribute("data-step", "1");
   await expect(scene.button("Next")).toBeFocused();
 });
 
@@ -104,7 +104,7 @@ test("without its code, a figure keeps its picture and says so, and the next pre
 
   await page.unrouteAll();
   await scene.button("Next").click();
-  await expect(scene.player).toHaveAttribute("data-step", "1");
+  await expect(scene.player).toHaveAttribute("data-step", "0");
   await expect(table.button("6")).toHaveAttribute("aria-pressed", "true");
   await expect(page.getByText("could not be loaded")).toHaveCount(0);
   course.messages.length = 0; // the browser reports the requests that failed

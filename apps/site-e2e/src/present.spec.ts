@@ -111,7 +111,8 @@ test("a clicker steps through a scene, even before its code arrives and from its
   const scenes = await holdBack(page, "lc-scene-targets");
   await present(course, "cell-register", "first-run");
   const caption = page.locator("#cell-register .lc-scene-caption [aria-live]");
-  await expect(caption).toContainText("The run begins");
+  await expect(caption).toContainText("A majority has the value");
+  await expect(caption).toBeHidden();
   await page.keyboard.press("PageDown");
   scenes.release();
   await expect(caption).toContainText("Ann asks A");

@@ -26,7 +26,7 @@ const relayCaptions = [
   "C hears the news from B.",
 ];
 
-test("a recorded scene steps without the sandbox, hides the future, and takes a fault @quick", async ({
+test("a recorded scene rests at its end, steps from its start without the sandbox, and takes a fault @quick", async ({
   course,
   page,
 }) => {
@@ -34,8 +34,11 @@ test("a recorded scene steps without the sandbox, hides the future, and takes a 
   page.on("request", (request) => addresses.push(request.url()));
   const scene = await open(course, "relay");
   const informed = async () => (await scene.drawings.textContent())!.match(/yes/g)!.length;
+  await expect(scene.caption).toHaveText(relayCaptions.at(-1)!);
+  expect(await informed()).toBe(3);
+  await expect(scene.button("Next")).toHaveAccessibleDescription("Go to the first step");
   for (const [step, caption] of relayCaptions.entries()) {
-    if (step > 0) await scene.button("Next").click();
+    await scene.button("Next").click();
     await expect(scene.caption).toHaveText(caption);
     expect(await informed()).toBe(Math.max(1, step));
     for (const later of relayCaptions.slice(step + 1)) await expect(scene.locator).not.toContainText(later);
@@ -48,6 +51,14 @@ test("a recorded scene steps without the sandbox, hides the future, and takes a 
 
   await scene.touch(/^Node C/, "Crash C");
   await expect(scene.caption).toHaveText("The run ends differently. C is down.");
+
+  await test.step("Start again lets the story rest, and a crash then strikes at its start", async () => {
+    await scene.button("Start again").click();
+    await expect(scene.caption).toHaveText(relayCaptions.at(-1)!);
+    await scene.touch(/^Node B/, "Crash B");
+    await expect(scene.caption).toHaveText("The run ends differently for C. B is down.");
+    await expect(scene.locator).toContainText("The scene went back for your move.");
+  });
 });
 
 test("a scene speaks only after the reader has used it", async ({ course }) => {
@@ -59,7 +70,9 @@ test("a scene speaks only after the reader has used it", async ({ course }) => {
   await expect(scene.newValues).toHaveAttribute("aria-live", "polite");
 });
 
-test("on a slide, the space-time view of a scene shows only the past", async ({ course }) => {
+test("on a slide, a story begins at its start, and its space-time view shows only the past", async ({
+  course,
+}) => {
   await course.open("lessons/scenes/#slide=cell-relay");
   const { scene } = course.cell("relay");
   await scene.button("Show the space-time diagram").click();
@@ -86,7 +99,7 @@ for (const width of [360, 1280])
       expect(await controlsOf(scene)).toBeLessThanOrEqual(mostControls);
     };
     await scene.wake();
-    for (const caption of relayCaptions.slice(1)) {
+    for (const caption of relayCaptions) {
       await expectSameFrame();
       await scene.button("Next").click();
       await expect(scene.caption).toHaveText(caption);
@@ -179,8 +192,10 @@ for (const [name, hand] of Object.entries(hands))
       const scene = await open(course, "relay");
       for (const { thing, item, told, outcome } of faults)
         await test.step(item, async () => {
-          await hand.press(scene.button("Next"));
-          await expect(scene.caption).toHaveText("A tells B.");
+          for (const caption of relayCaptions.slice(0, 2)) {
+            await hand.press(scene.button("Next"));
+            await expect(scene.caption).toHaveText(caption);
+          }
           await hand.touch(scene, thing, item);
           await expect(scene.caption).toHaveText(outcome);
 
@@ -188,7 +203,7 @@ for (const [name, hand] of Object.entries(hands))
             await hand.press(scene.button("Back"));
           await expect(scene.caption).toHaveText(told);
           await hand.press(scene.button("Start again"));
-          await expect(scene.caption).toHaveText(relayCaptions[0]!);
+          await expect(scene.caption).toHaveText(relayCaptions.at(-1)!);
         });
     });
   });
@@ -197,6 +212,7 @@ test("a reader restarts a node, repairs a link and asks a node in a guided run, 
   course,
 }) => {
   const scene = await open(course, "register", "first-run");
+  await scene.begin();
   await scene.button("Next").click();
   await expect(scene.caption).toHaveText("Ann asks A to write.");
   await scene.button("Next").click();
@@ -236,6 +252,7 @@ for (const width of [360, 1280])
   }) => {
     await page.setViewportSize({ width, height: 800 });
     const scene = await open(course, "relay");
+    await scene.begin();
     await scene.button("Next").click();
     await scene.button("Next").click();
     await scene.inspect();
@@ -323,6 +340,7 @@ test("runs side by side share one clock, and a touch changes only one of them", 
   const slow = scene.drawings.last();
   await expect(scene.drawings).toHaveCount(2);
   expect((await fast.boundingBox())!.y).toBe((await slow.boundingBox())!.y);
+  await scene.begin();
   for (let step = 0; step < 4; step++) await scene.button("Next").click();
   await expect(scene.caption).toHaveText("Fast: C hears the news from B.");
   await expect(fast).not.toHaveAccessibleName(/on its way/);
@@ -378,7 +396,7 @@ test("a press before the scene's code has arrived is carried out", async ({ cour
   await scene.button("Next").click();
   await expect(scene.player).toHaveCount(0);
   arrive();
-  await expect(scene.caption).toHaveText("A tells B.");
+  await expect(scene.caption).toHaveText(relayCaptions[0]!);
   await expect(scene.button("Next")).toBeFocused();
 });
 

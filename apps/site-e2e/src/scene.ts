@@ -37,6 +37,12 @@ export class Scene {
     await expect(this.player).toBeVisible();
   }
 
+  /** Leads a resting story from its decisive step to its first one. */
+  async begin(): Promise<void> {
+    await this.button("Next").click();
+    await expect(this.player).toHaveAttribute("data-step", "0");
+  }
+
   /** Chooses an item in the menu of a node, a link or a message. */
   async touch(thing: string | RegExp, item: string | RegExp): Promise<void> {
     await this.button(thing).click();

@@ -5,6 +5,7 @@ import { barriersInBothPalettes } from "./barriers.ts";
 import { expect } from "./course.ts";
 import { button } from "./notebook/notebook.ts";
 import { test } from "./real-course.ts";
+import { Scene } from "./scene.ts";
 
 const read = (file: string) =>
   readFileSync(join(import.meta.dirname, "../../../content/labs/shop", file), "utf8");
@@ -20,14 +21,13 @@ test("a student watches a ticket, charges twice, and then sees the repaired run"
     await button(page, /^Check/).click();
     await expect(page.locator(".lc-lab-status > p")).toHaveText(verdict);
   }
-  const ticket = page.getByRole("group", { name: "What went wrong" });
+  const story = new Scene(page.getByRole("group", { name: "What went wrong" }));
   const result = page.locator(".lc-pane-result");
   const repaired = read("stages/01-reliable/reference.ts");
 
   await course.open("labs/shop/");
-  await expect(ticket).toContainText("Ann wants a lamp.");
-  await ticket.locator("[data-step] [data-do=next]").click();
-  await expect(ticket.locator("[data-step]")).toHaveAttribute("data-step", "1");
+  await story.begin();
+  await expect(story.caption).toContainText("Ann wants a lamp.");
   expect(await barriersInBothPalettes(page)).toEqual([]);
 
   const hasty = repaired.replace('"Idempotency-Key": order,', "").replace("await sleep(50", "sleep(50");
@@ -47,7 +47,9 @@ test("a student watches a ticket, charges twice, and then sees the repaired run"
     "Nothing fails in this run.",
   );
   await button(page, "Go to stage 2").click();
-  await expect(ticket).toContainText("Bob has picked eight things.");
+  await expect(page.getByLabel("Stage", { exact: true })).toHaveValue("latency");
+  await story.begin();
+  await expect(story.caption).toContainText("Bob has picked eight things.");
 
   await page.getByLabel("Stage", { exact: true }).selectOption("partition");
   await check(read("solution.ts"), "All stages pass. The lab is complete.");

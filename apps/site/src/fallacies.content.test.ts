@@ -7,7 +7,7 @@ import { executeChain } from "@lightcone/runtime";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { runInNewContext } from "node:vm";
-import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { afterAll, describe, expect, test, vi } from "vitest";
 import { realLesson } from "./fixtures/real-course.ts";
 
 const lesson = await realLesson("fallacies");
@@ -43,11 +43,10 @@ function resultAfter(scene: string, cell: string, edit: Edit, inputs = {}) {
   return executeChain({ chain, seed, budget }, { library, realm: runInNewContext("globalThis") });
 }
 
-function sceneAfter(scene: string, cell: string, edit: Edit, inputs = {}) {
+function verdictAfter(scene: string, cell: string, edit: Edit, inputs = {}) {
   const { error, outputs } = resultAfter(scene, cell, edit, inputs);
   expect(error).toBeNull();
-  const { opening, narration } = outputs[0].shown.data.appearance;
-  return { opening, verdict: narration.at(-1).text };
+  return outputs[0].shown.data.appearance.narration.at(-1).text;
 }
 
 const settled = /^✓ The complaint is settled\./;
@@ -370,18 +369,10 @@ const withoutSpaces = (code: string) => code.replaceAll(/\s/g, "");
 describe.each(Object.entries(tickets))(
   "%s",
   (fallacy, { cell, scene, head, answer, hinted, hintWords, right, wrong }) => {
-    let original;
-    beforeAll(() => void (original = sceneAfter(scene, cell, [])));
-
-    function verdictOn(edit: Edit) {
-      const { opening, verdict } = sceneAfter(scene, cell, edit);
-      // After a new opening, the page would return to the first step instead of showing the verdict.
-      expect(opening).toBe(original.opening);
-      return verdict;
-    }
+    const verdictOn = (edit: Edit) => verdictAfter(scene, cell, edit);
     const beginningWith = (code: string): Edit => [[head, `${head} ${code}`]];
 
-    test("the lesson's code earns the complaint", () => expect(original.verdict).toMatch(holds));
+    test("the lesson's code earns the complaint", () => expect(verdictOn([])).toMatch(holds));
 
     test("the hint's repair settles it", () => {
       const section = text.split("\n## ").find((one) => one.toLowerCase().startsWith(fallacy));
@@ -412,24 +403,30 @@ test.each([
   ["bandwidth is infinite", { chairCount: 10 }],
 ])("%s: the laptop's conditions are no repair", (fallacy, inputs) => {
   const { scene, cell, hinted } = tickets[fallacy];
-  expect(sceneAfter(scene, cell, [], inputs).verdict).toMatch(/^These conditions hide the mistake/);
-  expect(sceneAfter(scene, cell, hinted, inputs).verdict).toMatch(settled);
+  expect(verdictAfter(scene, cell, [], inputs)).toMatch(/^These conditions hide the mistake/);
+  expect(verdictAfter(scene, cell, hinted, inputs)).toMatch(settled);
 });
 
 test.each<[string, Edit, string[], string[], string]>([
-  ["latency is zero", [["size=10", "size=1000"]], ["Ann"], ["delay", "calls"], "size must be 1 to 100"],
+  [
+    "latency is zero",
+    [["size=10", "size=1000"]],
+    ["Ann"],
+    ["waits for", "round trip"],
+    "size must be 1 to 100",
+  ],
   [
     "topology doesn't change",
     [[beforeCount, "await self.start();"]],
     ["Ann"],
-    ["tells Ann", "lamps are at", "lamps"],
+    ["waits for", "lamps are at", "has"],
     "any lamps?",
   ],
   [
     "the network is secure",
     [[afterSignature, spend.replace("const response", "response")]],
     ["Ann", "Mallory"],
-    ["waits for", "sent", "spent"],
+    ["waits for", "spent"],
     "voucher 7",
   ],
 ])("%s: a run that throws keeps its clients, cards and labels", (fallacy, edit, people, fields, label) => {

@@ -17,6 +17,8 @@ const run = {
   })),
 };
 
+const story = { ...run, appearance: { opening: "Nobody has greeted yet." } };
+
 const box = (kind: string, text: string) => (
   <div className={`lc-box statement statement-${kind.toLowerCase()}`}>
     <p className="lc-box-title">
@@ -43,6 +45,10 @@ showPage("lecture", (slug) => (
       <Notebook lesson={{ slug, cells: [] }} urls={{ sandbox: "/sandbox", entryPoints: "/doors.json" }}>
         <Slides />
         <div className="prose">
+          <h2 id="story">Story</h2>
+          <div>
+            <Scene execution={story} />
+          </div>
           <h2 id="run">Run</h2>
           <div>
             <Scene execution={run} />

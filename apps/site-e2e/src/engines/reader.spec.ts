@@ -189,6 +189,8 @@ test("a reader steps through a scene, and loses a message in it", async ({ tab }
   const caption = () => tab.text(`${cell} .lc-scene-caption`);
   await tab.open("lessons/scenes/");
   await tab.press("relay", "Next");
+  await caption().toBe("The run begins with A, B and C.");
+  await tab.press("relay", "Next");
   await caption().toBe("A tells B.");
   await tab.click(`${cell} [data-kind=message]`);
   await tab.click(["[role=menuitem]", "Lose it"]);

@@ -31,6 +31,7 @@ test("a service is a scene that takes a fault, and an event leads to its await",
   await expect(scene.newValues).toContainText("front: name Guest");
 
   await scene.button("Start again").click();
+  await scene.begin();
   await scene.button("Next").click();
   await scene.button("Next").click();
   await scene.inspect();

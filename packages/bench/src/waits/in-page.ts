@@ -60,7 +60,7 @@ export const stopwatch = {
     const before = look();
     time(() => isComplete(output) && look() !== before);
   },
-  /** An edited cell shows its new output. It may look the same, because a scene opens at its first step. */
+  /** An edited cell shows its new output. It may look the same, because a game opens at its first step. */
   expectRun(cell: Element) {
     const status = () => cell.querySelector<HTMLElement>(".lc-status")!.dataset["status"];
     if (status() !== "edited") throw new Error("The edit has not reached the cell.");

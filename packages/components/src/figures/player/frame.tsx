@@ -77,10 +77,6 @@ export const OnPaper = ({ panels, story }: OnPaperProps) => (
   </div>
 );
 
-/** Whether a resting scene shows an ending that a slide must hold back. */
-export const showsEnding = ({ opening }: SharedStory, isPoster: boolean): true | undefined =>
-  (isPoster && opening === 0) || undefined;
-
 /** The number of steps at which Present stops. It plays a long run and an unplayed game without any stop. */
 export function stopsOf({ steps, opening }: SharedStory, isUnplayedGame: boolean): number {
   if (isUnplayedGame && steps.length > 1) return 0;

@@ -30,7 +30,7 @@ import { startSearch, usePlayInView } from "../opponent/in-view.ts";
 import { Achieved, OpponentRow, RoundTask } from "../opponent/opponent-row.tsx";
 import { ShownMoves } from "../opponent/shown-moves.tsx";
 import { Bar, type Control } from "./bar.tsx";
-import { Caption, captionNodes, showsEnding, stopsOf } from "./frame.tsx";
+import { Caption, captionNodes, stopsOf } from "./frame.tsx";
 import { Notes } from "./notes.tsx";
 import { otherRunKey, weakeningWords } from "./notice.ts";
 import { mainViewOf, Panels } from "./panel.tsx";
@@ -104,7 +104,6 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
     if (loaded !== "failed") player.dispatch({ type: "toggled", part: "isInspecting" });
   }
 
-  const isOnSlide = useIsPresenting();
   const focus = (selector: string) =>
     figure.current!.querySelector<HTMLElement>(selector)?.focus({ preventScroll: true });
   function press(pressed: Press) {
@@ -121,7 +120,6 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
     else if (isAuthorsButton(control)) press({ kind: "button", index: Number(control.split(" ")[1]) });
     else press({ kind: control });
     if (control === "reset") focus(".lc-scene-bar button");
-    if (control === "reset" && isOnSlide && !scene.isGame) press({ kind: "step", step: 0 });
   }
   const [earlyPoint, setEarlyPoint] = useState<EarlyUse["point"]>();
   useCues(figure, play, press, function catchUp() {
@@ -155,7 +153,7 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
   const authoring = useContext(AuthoringContext);
   const keptFocus = useKeptFocus(figure);
   // Slides copy their sheets of paper from the page at the moment when printing begins.
-  const isOnPaper = isOnSlide || isPrinting;
+  const isOnPaper = useIsPresenting() || isPrinting;
   return (
     <>
       {game && play.cell.isSecondRound && <RoundTask game={game} />}
@@ -165,7 +163,6 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
         lang={language.lang}
         data-stops={stopsOf(story, scene.isGame && changes === null)}
         data-step={destinationOf(cursor)}
-        data-shows-ending={showsEnding(story, isPoster(cursor))}
         data-playing={isPlaying(cursor) || undefined}
         data-shown={isWatching || undefined}
         data-moving={isMoving || undefined}

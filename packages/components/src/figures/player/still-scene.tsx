@@ -5,7 +5,7 @@ import type { Picture } from "../../session/play/play.ts";
 import { sceneOfPicture } from "../../session/play/scene.ts";
 import { nodeOf } from "../nodes.tsx";
 import { Bar } from "./bar.tsx";
-import { Caption, captionNodes, OnPaper, showsEnding, stopsOf } from "./frame.tsx";
+import { Caption, captionNodes, OnPaper, stopsOf } from "./frame.tsx";
 import { CannotDraw } from "../cannot-draw.tsx";
 
 export function StillScene({ picture }: { readonly picture: Picture }) {
@@ -25,7 +25,7 @@ export function StillScene({ picture }: { readonly picture: Picture }) {
         className="lc-scene-player"
         lang={panels[0]!.staging.t.mark().lang}
         data-stops={stopsOf(story, isGame)}
-        data-shows-ending={showsEnding(story, untouched > 0)}
+        data-shows-ending={untouched > story.opening || undefined}
         data-plays={runsOn || undefined}
       >
         <Caption story={story} isOpenEnded={isGame}>

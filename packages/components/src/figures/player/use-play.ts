@@ -9,6 +9,7 @@ import {
   useSyncExternalStore,
 } from "react";
 import { NotebookContext } from "../../ui/page/context.ts";
+import { useIsPresenting } from "../../ui/presenting.ts";
 import { type Game, gameOf } from "../../session/play/game.ts";
 import { searchRequestFor } from "../../session/play/games.ts";
 import type { Picture, Play } from "../../session/play/play.ts";
@@ -31,6 +32,13 @@ export function usePlay(picture: Picture, name: string | undefined) {
     player.show(picture);
     return player.attach();
   }, [player, picture]);
+
+  const isOnSlide = useIsPresenting();
+  useLayoutEffect(() => {
+    if (!isOnSlide) return undefined;
+    player.dispatch({ type: "presented", isOnSlide: true });
+    return () => player.dispatch({ type: "presented", isOnSlide: false });
+  }, [player, isOnSlide]);
 
   const link = useContext(WantedEventContext);
   const followLink = useEffectEvent(() => player.dispatch({ type: "linked", ...link! }));

@@ -145,6 +145,20 @@ describe("the served page", () => {
     expect(paper).toMatch(/<li>The run begins with A, B and C\..*<li>B got “Hello” from A/s);
   });
 
+  const prediction = { id: "guess", cell: "sum", kind: "choice", options: [] };
+  test.each([
+    [[], "C crashed."],
+    [[prediction], "A is about to greet."],
+  ])("has a story at its decisive step, unless the reader predicts it: %j", (questions, caption) => {
+    const data = { ...greeting, appearance: { opening: "A is about to greet." } };
+    const html = renderToString(
+      <Notebook lesson={{ slug: "lesson", cells, questions }} urls={urls}>
+        <Cell id="sum" recorded={resultOf("sum", { ...scene, shown: { type: "execution", data } })} />
+      </Notebook>,
+    );
+    expect(html.match(/<p aria-live[^>]*>([^<]*)/)[1]).toContain(caption);
+  });
+
   test("shows console lines in order, with their levels and the number of omitted lines", () => {
     const line = (level: "log" | "warn", text: string): Output => ({ kind: "console", level, text });
     const html = withOutputs(line("log", "one"), line("warn", "two"), { kind: "omitted", lines: 1234 });

@@ -47,9 +47,16 @@ test("a slide has only its own footnotes, with their numbers, also on paper", as
   ]);
 });
 
+test("a story that is too long for stops also begins at its start", async () => {
+  const player = (await present("story")).locator(".lc-scene-player:visible");
+  await see(player).toHaveAttribute("data-stops", "0");
+  await see(player).toHaveAttribute("data-step", "0");
+  await see(player).toContainText("Nobody has greeted yet.");
+});
+
 test("a clicker plays a long scene, jumps to its end and goes on, while the presenter sees it and the time", async () => {
   const page = await present("run");
-  const player = page.locator(".lc-scene-player");
+  const player = page.locator(".lc-scene-player:visible");
   await see(player).toHaveAttribute("data-stops", "0");
   const opened = page.waitForEvent("popup");
   await page.keyboard.press("p");

@@ -2,18 +2,8 @@ import { type Cue, stepEvent } from "../../figures/player/context.ts";
 
 /** A live scene replaces the player of the served picture, so we look it up each time. */
 function stateOf(scene: Element) {
-  const {
-    stops,
-    step = 0,
-    playing,
-    showsEnding,
-  } = scene.querySelector<HTMLElement>(".lc-scene-player")!.dataset;
-  return {
-    stops: Number(stops),
-    step: Number(step),
-    isPlaying: playing !== undefined,
-    showsEnding: showsEnding !== undefined,
-  };
+  const { stops, step = 0, playing } = scene.querySelector<HTMLElement>(".lc-scene-player")!.dataset;
+  return { stops: Number(stops), step: Number(step), isPlaying: playing !== undefined };
 }
 
 /** Steps through the scenes on the screen, or plays those without stops. A cue waits until its scene is live. */
@@ -46,10 +36,9 @@ export function sceneSteps(body: Element) {
       waiting.clear();
       played = new Set(at === "first" ? [] : scenes());
       for (const scene of scenes()) {
-        const { stops, isPlaying, showsEnding } = stateOf(scene);
+        const { stops, isPlaying } = stateOf(scene);
         if (stops > 0) waiting.set(scene, at === "first" ? 0 : stops - 1);
         else if (isPlaying) waiting.set(scene, Infinity);
-        else if (showsEnding && at === "first") waiting.set(scene, 0);
       }
       deliver();
     },

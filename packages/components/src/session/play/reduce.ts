@@ -31,6 +31,8 @@ export type Action =
   /** A link leads to an event, by its number in the run with this fingerprint. */
   | { readonly type: "linked"; readonly fingerprint: string; readonly event: number }
   | { readonly type: "toggled"; readonly part: keyof View }
+  /** The page has begun or ceased to show slides, which hold back the ending of a story. */
+  | { readonly type: "presented"; readonly isOnSlide: boolean }
   | { readonly type: "restored"; readonly kept: Faults }
   | { readonly type: "cell changed"; readonly cell: CellStatus }
   | ({ readonly type: "searched" } & Pick<Play, "search" | "result">)
@@ -74,6 +76,11 @@ function applyAction(play: Play, action: Action): Play {
       return followLink(play, action.fingerprint, action.event);
     case "toggled":
       return { ...play, view: { ...play.view, [action.part]: !play.view[action.part] } };
+    case "presented": {
+      const { story, untouched } = sceneOf(play);
+      const step = action.isOnSlide ? story.opening : untouched;
+      return cursor.isResting && step !== cursor.step ? { ...play, cursor: restingAt(story, step) } : play;
+    }
     case "restored":
       return requestKept({ ...play, kept: action.kept }, "repeat");
     case "cell changed": {

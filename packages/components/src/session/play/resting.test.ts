@@ -70,6 +70,14 @@ test("a story rests again after a new result, and after Start again", () => {
   expect(after(begun, { kind: "reset" }).cursor).toEqual(resting.cursor);
 });
 
+test("slides hold back the ending, and a story that nobody has begun rests again after them", () => {
+  const presented = (play, isOnSlide) => reduce(play, { type: "presented", isOnSlide });
+  const onSlide = presented(open("told()"), true);
+  expect(captionIn(onSlide)).toBe("A is at 0.");
+  expect(captionIn(presented(onSlide, false))).toBe("Bob adds 1.");
+  expect(captionIn(presented(after(onSlide, { kind: "step", step: 1 }), false))).toBe("Ann adds 1.");
+});
+
 test("a fault in a resting story strikes at the start, and otherwise at the reader's step", () => {
   const timeOf = (play, name) =>
     after(play, { kind: "menu", panel: 0, target: { kind: "node", node: 0 }, name }).request.now.micros;
