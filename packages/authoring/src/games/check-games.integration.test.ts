@@ -87,6 +87,7 @@ async function warningsAfter(edits: Edits, quick = false): Promise<string[]> {
 
 test.each<[string, Edits]>([
   ["a sound game", {}],
+  ["a sequence diagram that fits", { "  narrate:": '  as: "sequence", narrate:' }],
   ["a game that only the search wins", { [solution]: "" }],
   [
     "a solution with an input",
@@ -109,6 +110,16 @@ test.each<[string, Edits, RegExp]>([
     "a solution that is too short",
     { [solution]: 'solution: ["Tell"],' },
     /:32:5 .*does not win\n.*It ends with: .*\n.*This play wins: \["Tell", "Tell"\]/,
+  ],
+  [
+    "a sequence diagram that does not fit",
+    {
+      "show(game)": 'show(simulate(news, { nodes: 2, model, workload: many }).drawn({ as: "sequence" }))',
+      "const model":
+        'const many = scripted([..."CDEFGHIJ"].map((client) => ({ client, atMs: 0, at: "A", operation: {} }))); const model',
+      "simulate, steady": "scripted, simulate, steady",
+    },
+    /:39:\d+ .*does not fit into a sequence diagram/,
   ],
   ["an impossible step", { [solution]: 'solution: ["Tel"],' }, /“Tel” is impossible. Step 1 offers Tell;/],
   [

@@ -13,6 +13,7 @@ import { type Finding, placed } from "../cells/finding.ts";
 import { gamesIn } from "./game.ts";
 import { lessonNameFindings } from "./names.ts";
 import { playGame } from "./play-game.ts";
+import { sequenceFindings } from "./sequence-findings.ts";
 
 /** The quick tests of our own course search nothing, so they would not play such a game at all. */
 const unsolved: Finding = {
@@ -29,7 +30,8 @@ export async function checkGames(
   const problems: Problem[] = [];
   const endings: string[] = [];
   const scenes = results.filter(
-    ({ outputs }) => gamesIn(outputs).length + failedOptionsIn(outputs).length > 0,
+    ({ outputs }) =>
+      gamesIn(outputs).length + failedOptionsIn(outputs).length + sequenceFindings(outputs).length > 0,
   );
   if (scenes.length === 0) return { problems, endings };
   const requests = cellRequests(lesson, notebook(piecesOf(lesson)));
@@ -49,6 +51,7 @@ export async function checkGames(
       message,
       hint: `Correct \`${option}\`.`,
     }));
+    findings.push(...sequenceFindings(outputs));
     for (const picture of gamesIn(outputs)) {
       const game = {
         ...picture,

@@ -40,8 +40,9 @@ export type AnswerVerdict = {
 /** What one scene shows and offers. Pass it to `run.drawn`, or set it as the `picture` of a protocol. */
 export type PictureOptions<State = Fields, Message = Tagged, Operation = Fields> = {
   /**
-   * The main view. By default it follows from the protocol's `view`. With many nodes, cards lose their fields and then
-   * become discs. In a cluster of more than three, a scene without moves or a goal leaves out nodes to which nothing happens.
+   * The main view. By default it follows from the protocol's `view`, and services and failed checks get "sequence" in place
+   * of cards. A run that does not fit into a sequence diagram gets the layout that its `view` suggests. With many nodes,
+   * cards lose their fields and then become discs. A story leaves out nodes that have no part in it and no state to show.
    */
   readonly as?: MainView;
   /**
@@ -58,7 +59,10 @@ export type PictureOptions<State = Fields, Message = Tagged, Operation = Fields>
    * parenthesis or number.
    */
   readonly mustLabel?: readonly (string | MessageTest)[];
-  /** The decisive moment, which a still scene shows; null for no states. Default: the first violation, or the end. */
+  /**
+   * The decisive moment, at which an untouched scene rests. 0 hides the ending, and null shows no states. Default: the first
+   * violation, or the end.
+   */
   readonly stateAtMs?: number | null;
   /** Nodes that stand for users. They are drawn as clients, and readers cannot crash them. */
   readonly clients?: readonly string[];

@@ -93,7 +93,7 @@ function comesBetween({ execution, layout, servers }: Staging, envelope: number,
   if (beat.cut !== null || (beat.mark !== null && (beat.node === from || beat.node === to))) return true;
   if (beat.news.some(({ node }) => node === from)) return true;
   // A copy of a broadcast that the sender gets itself is part of the same step.
-  if (beat.node === from) return other === undefined ? beat.sent.length > 0 : other.sentBy !== sentBy;
+  if (beat.node === from) return beat.sent.length > 0 || (other !== undefined && other.sentBy !== sentBy);
   if (other === undefined) return false;
   // Whether a request began before another client had its answer decides what it may read.
   if (!servers.includes(from) && !servers.includes(other.to)) return true;

@@ -8,7 +8,7 @@ import { type Diagram, layOutRows } from "./layout.ts";
 import { type Row, rowsOf } from "./rows.ts";
 
 /** More events would take too long to fold, and more beats could not fit any frame. */
-const MOST = { events: 25_000, beats: 120, actors: 8 };
+const MOST = { events: 10_000, beats: 120, actors: 8 };
 
 /** The height of the note about omitted messages. */
 const NOTE = 14;

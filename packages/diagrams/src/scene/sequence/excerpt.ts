@@ -65,18 +65,25 @@ function needlessMessages(
   return new Set(open.filter((one) => !focus.messages.has(one) && !isAwaited(one)));
 }
 
-/** Only the events and the messages that explain a failure, and the faults. */
-export function causesOnly(staging: Staging, { messages, steps }: Focus): Excerpt {
+/** Only the events and the messages that explain a failure, the messages that prompted those, and the faults. */
+export function causesOnly(staging: Staging, { messages: causes, steps }: Focus): Excerpt {
+  const { envelopes, events } = staging.execution;
   const { first, beats } = knownBeats(staging);
-  const senders = new Set([...messages].map((envelope) => staging.execution.envelopes[envelope]!.sentBy));
-  const isCause = ({ event, arrival, mark, cut }: Beat) =>
-    cut !== null ||
-    (arrival !== null && messages.has(arrival)) ||
-    (event !== null && (steps.includes(event) || senders.has(event))) ||
-    ["crash", "restart", "pause"].includes(mark?.kind ?? "");
-  const kept = beats.filter(isCause).map((beat) => ({
-    ...beat,
-    sent: beat.sent.filter((envelope) => messages.has(envelope)),
-  }));
+  const prompts = [...causes].flatMap((envelope) => events[envelopes[envelope]!.sentBy]!.envelope ?? []);
+  const messages = new Set<number | null>([...causes, ...prompts]);
+  const kept = beats
+    .map((beat) => ({
+      ...beat,
+      arrival: messages.has(beat.arrival) ? beat.arrival : null,
+      sent: beat.sent.filter((envelope) => messages.has(envelope)),
+    }))
+    .filter(
+      ({ event, arrival, sent, mark, cut }) =>
+        cut !== null ||
+        arrival !== null ||
+        sent.length > 0 ||
+        (event !== null && steps.includes(event)) ||
+        ["crash", "restart", "pause"].includes(mark?.kind ?? ""),
+    );
   return { first, beats: kept, omitted: countIn(beats) - countIn(kept) };
 }

@@ -13,7 +13,9 @@ export function rowWords(staging: Staging, row: Row): string[] {
     case "departure":
       return row.arrows.map((arrow) => `${arrowWords(staging, arrow)}.`);
     case "arrival":
-      return [`${t("arrivesNow", { message: nameOf(staging, row.arrow) })}.`];
+      return [
+        `${t(row.arrow.end === "vain" ? "isLost" : "arrivesNow", { message: nameOf(staging, row.arrow) })}.`,
+      ];
     case "state": {
       const state = row.texts.join("; ");
       return about(row.node, row.tone === "harm" ? t("whichIsWrong", { answer: state }) : state);
@@ -38,7 +40,7 @@ function arrowWords(staging: Staging, arrow: Arrow): string {
   const { t } = staging;
   const { end, remark, isLevel, isWrong } = arrow;
   const message = nameOf(staging, arrow);
-  if (end === "lost" || end === "vain") return t("isLost", { message });
+  if (end === "lost" || (end === "vain" && isLevel)) return t("isLost", { message });
   if (end === "open") return t("isOnItsWay", { message });
   const told = isLevel ? message : t("isOnItsWay", { message });
   const whole = remark === "" ? told : `${told} (${remark})`;

@@ -1,0 +1,228 @@
+import {
+  asynchronous,
+  constant,
+  crash,
+  crashRecovery,
+  defineProtocol,
+  delay,
+  drop,
+  effects,
+  executionOf,
+  links,
+  partition,
+  pause,
+  scripted,
+  simulate,
+  systemModel,
+} from "@lightcone/simulation";
+import { describe, expect, test } from "vitest";
+import { eager } from "../../../test/scenes.ts";
+import {
+  floorOf,
+  focusedOn,
+  futureAt,
+  momentAt,
+  sharedStory,
+  sizeOf,
+  stagingOf,
+  storyOf,
+} from "../../scene.ts";
+import { textsIn } from "../floor/marks.ts";
+import { sequenceOf } from "./diagram.ts";
+
+const { send, setTimer } = effects();
+const model = systemModel({
+  timing: asynchronous(),
+  links: links({ latency: constant({ ms: 10 }), loss: 0 }),
+  failures: crashRecovery({ f: 1 }),
+});
+
+/** A asks B for one page after the other, and asks again if an answer takes 100 ms. */
+function paging(pages, { faults = [], page = "x", untilMs = 1e9, ...picture } = {}) {
+  const ask = (number) => [send("B", { type: "Get", number }), setTimer("timeout", { afterMs: 100 })];
+  const protocol = defineProtocol({
+    name: "paging",
+    init: ({ self }) => (self === "A" ? [0, ...ask(1)] : [0]),
+    onMessage: {
+      Get: (served, { number }) => [served + 1, send("A", { type: "Page", number, page })],
+      Page: (_, { number }) => [number, ...(number < pages ? ask(number + 1) : [])],
+    },
+    onTimer: { timeout: (got) => [got, ...(got < pages ? ask(got + 1) : [])] },
+    view: (count, { self }) => (self === "B" ? { served: count > pages ? `✗ ${count}` : count } : {}),
+    label: ({ type, number }) => `${type} ${number}`,
+  });
+  const run = simulate(protocol, { nodes: 2, model, faults, until: { timeMs: untilMs } });
+  return stagingOf(executionOf(run.drawn({ as: "sequence", ...picture })));
+}
+
+function writing(options = {}, nodes = 4) {
+  const workload = scripted([{ client: "Ann", atMs: 0, at: "A", operation: { f: "write", value: 7 } }]);
+  return stagingOf(executionOf(simulate(eager, { nodes, model, workload }).drawn(options)));
+}
+
+function drawn(staging, { width = 820, step = -1, future = "shown" } = {}) {
+  const floor = floorOf(staging, sizeOf([staging], width));
+  const moment = momentAt(staging, storyOf(staging).steps.at(step), { since: null, subject: null }, future);
+  const drawing = floor.back(moment);
+  const texts = textsIn(drawing).map(({ text }) => text);
+  return { drawing, texts, words: floor.words(moment), targets: floor.front(moment).targets };
+}
+
+const arrowsIn = (staging) => sequenceOf(staging, 820, 780).arrows;
+const isSequence = (staging, width = 820) => sizeOf([staging], width).isSequence === true;
+const failureOf = (staging) => focusedOn({ event: staging.execution.events.length - 1 }, staging);
+
+describe("the choice of the view", () => {
+  test("a protocol gets a sequence diagram if its author asks, or in a failed check", () => {
+    expect(isSequence(writing())).toBe(false);
+    expect(isSequence(writing({ as: "sequence" }))).toBe(true);
+    expect(isSequence(failureOf(writing()))).toBe(true);
+  });
+
+  test.each([
+    ["cards", { as: "cards" }],
+    ["a space-time diagram", { mustLabel: ["Copy"] }],
+    ["logs", { view: (value) => ({ log: { entries: [value] } }) }],
+  ])("a failed check keeps %s", (_, options) => {
+    expect(isSequence(failureOf(writing(options)))).toBe(false);
+  });
+
+  test("too many actors for a phone get cards there, and the sequence diagram on a desktop", () => {
+    const staging = writing({ as: "sequence" }, 6);
+    expect([326, 820].map((width) => isSequence(staging, width))).toEqual([false, true]);
+  });
+
+  test("a changed run makes the diagram higher, and gets cards if it is far too high", () => {
+    const game = { goal: { text: "Win.", atEnd: () => false } };
+    const sizeAfter = (pages) => sizeOf([paging(2, game)], 820, false, [paging(pages, game)]);
+    expect(sizeAfter(1).height).toBe(sizeAfter(2).height);
+    expect(sizeAfter(5).height).toBeGreaterThan(sizeAfter(2).height);
+    expect(sizeAfter(40).isSequence).toBeUndefined();
+  });
+
+  test("a slide shrinks the diagram to its height", () => {
+    const { height, magnification, isSequence } = sizeOf(
+      [paging(3, { faults: [drop("B", "A", { nth: 1 })] })],
+      724,
+      true,
+    );
+    expect([isSequence, height <= 290, magnification < 1]).toEqual([true, true, true]);
+  });
+});
+
+describe("arrows", () => {
+  test("a message is level unless another overtakes it, and a slow one says how long it takes", () => {
+    expect(arrowsIn(paging(2)).map(({ from, to }) => to.y - from.y)).toEqual([0, 0, 0, 0]);
+    const late = paging(1, { faults: [delay("A", "B", { nth: 1, forMs: 300 })] });
+    expect(arrowsIn(late).map(({ from, to }) => to.y > from.y)).toEqual([true, false, false, false]);
+    expect(drawn(late).texts).toEqual(expect.arrayContaining(["Get 1 (takes 300 ms)", "✗ served 2"]));
+  });
+
+  test("the copies of a broadcast share one label", () => {
+    const staging = writing({ as: "sequence" });
+    expect(arrowsIn(staging).filter(({ arrow }) => arrow.label === "Copy(7)")).toHaveLength(3);
+    expect(drawn(staging).texts.filter((text) => text === "Copy(7)")).toHaveLength(1);
+  });
+
+  test("a large message is thick", () => {
+    const weights = arrowsIn(paging(1, { page: "x".repeat(60_000) })).map(({ arrow }) => arrow.weight);
+    expect(weights).toEqual([0, 3]);
+  });
+
+  test("clients of the same server stand on the same side", () => {
+    const operation = { f: "read" };
+    const workload = scripted(["Ann", "Bob"].map((client) => ({ client, atMs: 0, at: "A", operation })));
+    const staging = stagingOf(executionOf(simulate(eager, { nodes: 3, model, workload })));
+    const { columns } = sequenceOf(staging, 820, 780);
+    expect(columns.all.map(({ name }) => name[0])).toEqual(["Ann", "Bob", "A", "B", "C"]);
+  });
+});
+
+describe("the words for a screen reader tell the whole run", () => {
+  const told = (options) => drawn(paging(1, options)).words.replace("Sequence diagram of A and B. ", "");
+
+  test("with a loss and a timeout", () => {
+    expect(told({ faults: [drop("B", "A", { nth: 1 })] })).toBe(
+      "“Get 1” from A to B. B: served 1. “Page 1” from B to A is lost. A: timeout after 100 ms. " +
+        "“Get 1” from A to B. B: served 2, which is wrong. “Page 1” from B to A.",
+    );
+  });
+
+  test.each([
+    [
+      "a crash",
+      { faults: [crash("B", { atMs: 5 })], untilMs: 50 },
+      "B: crashed. “Get 1” from A to B is lost.",
+    ],
+    ["a pause", { faults: [pause("B", { atMs: 5, forMs: 50 })] }, "B: paused for 50 ms."],
+    ["a pending message", { untilMs: 15 }, "“Page 1” from B to A is on its way."],
+    [
+      "a partition",
+      { faults: [partition({ groups: [["A"], ["B"]] }, { atMs: 5, forMs: 50 })] },
+      "A cannot reach B.",
+    ],
+  ])("with %s", (_, options, sentence) => {
+    expect(told(options)).toContain(sentence);
+  });
+});
+
+describe("repetition", () => {
+  test.each([4, 900])("of %i calls, the first and the last remain", (pages) => {
+    const { texts } = drawn(paging(pages));
+    expect(texts.filter((text) => /^Get|more/.test(text))).toEqual([
+      "Get 1",
+      `⋮ ${pages - 2} more calls like this`,
+      `Get ${pages}`,
+    ]);
+  });
+
+  test("a run that is too long to be stored whole gets cards", () => {
+    expect(isSequence(paging(5_000))).toBe(false);
+  });
+
+  test("a fault is never folded", () => {
+    const staging = paging(20, { faults: [drop("A", "B", { nth: 10 })] });
+    expect(drawn(staging).words).toContain("“Get 10” from A to B is lost.");
+    expect(drawn(staging).texts.filter((text) => text.includes("more"))).toHaveLength(2);
+  });
+
+  test("a harm that passes is never folded", () => {
+    const view = (count, { self }) => (self === "B" ? { load: count === 10 ? "✗ 10" : count } : {});
+    expect(drawn(paging(20, { view })).texts).toContain("✗ load 10");
+  });
+
+  test("every message of a game has a target of its own, also before it is sent", () => {
+    const staging = paging(6, { goal: { text: "Win.", atEnd: () => false } });
+    const { targets } = drawn(staging, { step: 0, width: 326 });
+    const messages = targets.filter(({ thing }) => thing.kind === "message");
+    expect(messages.map(({ thing }) => thing.envelope)).toEqual([...staging.execution.envelopes.keys()]);
+    for (const [place, { box }] of messages.slice(1).entries())
+      expect(box.y - messages[place].box.y).toBeGreaterThanOrEqual(24);
+  });
+});
+
+describe("the future", () => {
+  function futures(staging, isResting) {
+    const story = sharedStory([{ name: "", staging, story: storyOf(staging) }], null);
+    return [0, 1, story.steps.length - 1].map((step) => futureAt(story, { step, isResting }, staging));
+  }
+
+  test("is shown at rest, dimmed by stepping, and hidden by an earlier decisive moment", () => {
+    expect(futures(paging(2), true)).toEqual(["dimmed", "shown", "shown"]);
+    expect(futures(paging(2), false)).toEqual(["dimmed", "dimmed", "shown"]);
+    expect(futures(paging(2, { stateAtMs: 0 }), true)).toEqual(["hidden", "hidden", "shown"]);
+    expect(futures(paging(2, { goal: { text: "Win.", atEnd: () => false } }), true)[0]).toBe("shown");
+  });
+
+  test("a dimmed future is drawn but not told, and a hidden one is neither", () => {
+    const dimmed = drawn(paging(2), { step: 0, future: "dimmed" });
+    const faint = dimmed.drawing.children.filter(({ attributes }) => attributes.class === "lc-sq-future");
+    expect(faint.flatMap(textsIn).map(({ text }) => text)).toEqual(
+      expect.arrayContaining(["Page 2", "served 2"]),
+    );
+    expect(dimmed.words).not.toContain("Page 2");
+    const hidden = drawn(paging(2), { step: 0, future: "hidden" });
+    expect(hidden.texts).toEqual(["A", "B", "Get 1", "10 ms"]);
+    expect(hidden.targets.filter(({ thing }) => thing.kind === "message")).toHaveLength(1);
+  });
+});

@@ -1,0 +1,76 @@
+/** What must hold for the sequence diagram of any run, also of one that fails a check. */
+import { deep } from "@lightcone/config/covered";
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { executionsAndEvents } from "../../../test/arbitrary.ts";
+import { floorOf, focusedOn, momentAt, stagingOf } from "../../scene.ts";
+import { contains, overlaps, textsIn } from "../floor/marks.ts";
+import { sequenceOf } from "./diagram.ts";
+
+const cases = fc.record({
+  run: executionsAndEvents,
+  fails: fc.boolean(),
+  width: fc.constantFrom(326, 576, 820),
+});
+
+function forAllDiagrams(check) {
+  let arrows = 0;
+  const property = fc.property(cases, ({ run: { execution, event }, fails, width }) => {
+    const staging = fails ? focusedOn({ event }, stagingOf(execution)) : stagingOf(execution);
+    const diagram = sequenceOf(staging, width, 780);
+    if (diagram === null) return;
+    arrows += diagram.arrows.length;
+    check(staging, diagram, width);
+  });
+  fc.assert(property, { numRuns: deep(60, 1_000) });
+  expect(arrows).toBeGreaterThan(50);
+}
+
+test("no text overlaps another or leaves the frame", () => {
+  forAllDiagrams((staging, { height }, width) => {
+    const floor = floorOf(
+      staging,
+      { width, height, isUpright: false, magnification: 1, isSequence: true },
+      "cards",
+    );
+    const texts = textsIn(
+      floor.back(momentAt(staging, { event: 0, micros: 0 }, { since: null, subject: null }, "shown")),
+    );
+    expect(texts.filter((box) => !contains({ x: 0, y: 0, width, height }, box))).toEqual([]);
+    expect(texts.filter((box, place) => texts.slice(0, place).some((other) => overlaps(box, other)))).toEqual(
+      [],
+    );
+  });
+});
+
+test("each actor sends and receives in the order of the run, and no arrow points up", () => {
+  forAllDiagrams(({ execution, layout }, { arrows }) => {
+    const { ranks } = layout.timetable;
+    // An event receives its message before it sends any.
+    const ends = arrows.flatMap(({ arrow, from, to }) => {
+      const { sentBy, deliveredBy } = execution.envelopes[arrow.envelope];
+      const departure = { node: arrow.from, rank: ranks[sentBy] + 0.5, y: from.y };
+      const arrival = { node: arrow.to, rank: ranks[deliveredBy], y: to.y };
+      return arrow.from === arrow.to ? [] : arrow.end === "delivered" ? [departure, arrival] : [departure];
+    });
+    const isOutOfOrder = (one) =>
+      ends.some(({ node, rank, y }) => node === one.node && rank < one.rank && y >= one.y);
+    expect(ends.filter(isOutOfOrder)).toEqual([]);
+    expect(arrows.filter(({ from, to }) => to.y < from.y)).toEqual([]);
+  });
+});
+
+test("every message is drawn once, counted in a fold, or counted as left out", () => {
+  forAllDiagrams(({ execution, layout, focus }, { arrows, rows, omitted }) => {
+    const { ranks } = layout.timetable;
+    const sent = execution.envelopes.filter(
+      ({ sentBy }) => focus === null || ranks[sentBy] <= ranks[focus.event],
+    );
+    const folded = rows
+      .filter(({ row }) => row.kind === "fold")
+      .map(({ row }) => Number.parseInt(row.text) * (row.text.includes("call") ? 2 : 1));
+    const drawn = new Set(arrows.map(({ arrow }) => arrow.envelope));
+    expect(drawn.size).toBe(arrows.length);
+    expect(folded.reduce((sum, count) => sum + count, drawn.size + omitted)).toBe(sent.length);
+  });
+});
