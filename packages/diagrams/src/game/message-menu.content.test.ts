@@ -3,8 +3,12 @@ import { deep } from "@lightcone/config/covered";
 import { expect, test } from "vitest";
 import { checkTaps } from "../../test/taps.ts";
 import { readExecution } from "../executions.ts";
-import { stagingOf } from "../scene.ts";
+import { effectsOf } from "../opponent/name-move.ts";
+import { floorOf, momentAt, sizeOf, stagingOf } from "../scene.ts";
+import { messageMenu } from "./message-menu.ts";
+import { buttonsAt, menuAt } from "./offers.ts";
 import { startOf } from "./position.ts";
+import { offersAt } from "./step-offers.ts";
 
 const content = new URL("../../../../content/", import.meta.url);
 
@@ -33,4 +37,30 @@ test("in our games, the messages offer the opponent's moves, whichever step the 
     }
   });
   expect(compared.length).toBeGreaterThan(deep(1, 20));
+});
+
+/** The names of the moves that neither a button nor a target of the drawing has. */
+function untouchableIn(start, floor) {
+  const { staging, story } = start;
+  return story.steps.flatMap((now, step) => {
+    const { targets } = floor.front(momentAt(staging, now, { since: null, subject: null }));
+    const menus = targets.flatMap(({ thing }) =>
+      thing.kind === "message" ? messageMenu(start, now, thing.envelope) : menuAt(start, now, thing),
+    );
+    const touchable = new Set([...buttonsAt(start, now), ...menus].map(effectsOf));
+    return offersAt(start, step)
+      .filter((offer) => offer.reason === null && !touchable.has(effectsOf(offer)))
+      .map(({ name }) => name);
+  });
+}
+
+test.each([326, 820])("a sequence diagram of %i pixels has a target for each move of its game", (width) => {
+  const drawn = games
+    .map((game) => ({ ...game, size: sizeOf([game.start.staging], width) }))
+    .filter(({ size }) => size.isSequence);
+  const missing = drawn.flatMap(({ path, start, size }) =>
+    untouchableIn(start, floorOf(start.staging, size)).map((name) => `${path}: ${name}`),
+  );
+  expect([...new Set(missing)]).toEqual([]);
+  expect(drawn.length).toBeGreaterThan(0);
 });

@@ -1,5 +1,5 @@
 /** Everything that a scene draws at one instant. */
-import { inOneLanguage } from "@lightcone/base";
+import { inOneLanguage, once } from "@lightcone/base";
 import type { Execution, StateView } from "@lightcone/simulation";
 import { type Instant, spanOf } from "../cluster/clock.ts";
 import { type Flight, type Link, type Member, sceneAt } from "../cluster/scene.ts";
@@ -8,8 +8,10 @@ import { latestBy } from "../space-time/moment.ts";
 import { isClock } from "../state/gauges.ts";
 import { roleLabelOf } from "../state/role-label.ts";
 import { viewAt } from "../state/view-at.ts";
+import { numbered } from "../words/wording.ts";
 import { labelOf, partWords } from "./part-words.ts";
 import { partIn } from "../state/rows.ts";
+import { arrowLabel } from "./sequence/messages.ts";
 import { type Speech, speechOf, isOfClient } from "./speech.ts";
 import type { Staging } from "./staging.ts";
 
@@ -223,7 +225,7 @@ function describeMoment(staging: Staging, { members, flights, links }: Moment): 
 export const targetWords = (staging: Staging, moment: Moment, thing: Thing): string =>
   inOneLanguage(() => describeTarget(staging, moment, thing));
 
-function describeTarget(staging: Staging, { members, flights, links }: Moment, thing: Thing): string {
+function describeTarget(staging: Staging, { members, links }: Moment, thing: Thing): string {
   const { t } = staging;
   if (thing.kind === "node") return t("nodeTarget", { node: memberWords(staging, members[thing.node]!) });
   const name = (node: number) => members[node]!.name;
@@ -232,6 +234,17 @@ function describeTarget(staging: Staging, { members, flights, links }: Moment, t
     return t(isCut ? "cutLinkTarget" : "linkTarget", { nodes: [name(thing.a), name(thing.b)] });
   }
   const { from, to } = staging.execution.envelopes[thing.envelope]!;
-  const label = flights.find(({ envelope }) => envelope === thing.envelope)?.label ?? "";
-  return t("messageTarget", { label, from: name(from), to: name(to) });
+  const label = arrowLabel(staging, thing.envelope);
+  const words = t("messageTarget", { label, from: name(from), to: name(to) });
+  return numbered(words, messageNumbers(staging)[thing.envelope]!, t);
 }
+
+/** For each envelope, its number among those with the same label, sender and receiver. */
+const messageNumbers = once((staging: Staging): number[] => {
+  const counts = new Map<string, number>();
+  return staging.execution.envelopes.map(({ from, to, isCopy }, envelope) => {
+    const key = `${from} ${to} ${arrowLabel(staging, envelope)}`;
+    counts.set(key, (counts.get(key) ?? 0) + Number(!isCopy));
+    return counts.get(key)!;
+  });
+});

@@ -1,9 +1,17 @@
 import { languageMarkOf } from "@lightcone/base";
 import type { Offer, Thing } from "@lightcone/diagrams/game";
-import { type Moment, type Size, type Staging, type Target, targetWords } from "@lightcone/diagrams/scene";
+import {
+  type Floor,
+  type Moment,
+  type Size,
+  type Staging,
+  type Target,
+  targetWords,
+} from "@lightcone/diagrams/scene";
 import {
   type FocusEvent,
   type KeyboardEvent,
+  memo,
   type PointerEvent,
   useEffect,
   useEffectEvent,
@@ -18,7 +26,7 @@ export type TargetsProps = {
   readonly staging: Staging;
   readonly moment: Moment;
   readonly targets: readonly Target[];
-  readonly size: Size;
+  readonly size: Floor;
   readonly isMoving: boolean;
   /** A click into the served picture, which this one carries out. */
   readonly early: EarlyUse["point"];
@@ -30,13 +38,23 @@ export type TargetsProps = {
 
 const keyOf = (thing: Thing) => Object.values(thing).join(" ");
 
+const showsWholeRun = ({ words }: Floor) => words !== undefined;
+
 /** The least size of a target, and how far beside a message a finger may land. */
 const LEAST = 28;
 const REACH = 12;
-const MENU = { width: 220, item: 44 };
+const MENU = { width: 220, item: 44, reason: 48 };
 
 /** Buttons over the nodes, links and messages of a drawing, and the menu of one of them. Arrow keys move between them. */
-export function Targets({
+export const Targets = memo(TargetButtons, looksTheSame);
+
+/** The arrows of a sequence diagram stay in place, so their buttons need not be rendered for every frame. */
+function looksTheSame(a: TargetsProps, b: TargetsProps): boolean {
+  const isPlaying = ({ size, isMoving }: TargetsProps) => isMoving && showsWholeRun(size);
+  return isPlaying(a) && isPlaying(b) && a.size === b.size && a.moment.now.event === b.moment.now.event;
+}
+
+function TargetButtons({
   staging,
   moment,
   targets,
@@ -50,29 +68,33 @@ export function Targets({
   const root = useRef<HTMLDivElement>(null);
   const id = useId();
   const [open, setOpen] = useState<Target | null>(null);
-  const [stop, setStop] = useState("");
+  const [stop, setStop] = useState<Thing | null>(null);
   const show = (target: Target | null) => {
     setOpen(target);
     onMenu(target !== null);
   };
   const hasMenu = ({ thing }: Target) => menuOf(thing).length > 0;
+  const hasArrows = showsWholeRun(size);
   // Buttons that move in every frame would be costly, and hard to hit. A moving message is found by `targetAt`.
-  const listed = isMoving ? targets.filter(({ thing }) => thing.kind !== "message") : targets.filter(hasMenu);
-  const stopKey = listed.some(({ thing }) => keyOf(thing) === stop)
-    ? stop
-    : listed[0] && keyOf(listed[0].thing);
+  const listed =
+    isMoving && !hasArrows
+      ? targets.filter(({ thing }) => thing.kind !== "message")
+      : targets.filter(hasMenu);
+  const tabStop = placeOfStop(listed, stop);
 
   function targetAt({ x, y }: { readonly x: number; readonly y: number }, among: readonly Target[]) {
     const { left, top, width } = root.current!.getBoundingClientRect();
     const scale = size.width / width;
     const away = ({ box }: Target) =>
       Math.max(
+        0,
         Math.abs((x - left) * scale - box.x - box.width / 2) - box.width / 2,
         Math.abs((y - top) * scale - box.y - box.height / 2) - box.height / 2,
       );
-    return among.findLast(
-      (target) => away(target) <= (target.thing.kind === "message" ? REACH : 0) && hasMenu(target),
-    );
+    const near = among.filter((target) => away(target) <= (target.thing.kind === "message" ? REACH : 0));
+    // A tap on an arrow without a menu must not strike its neighbor.
+    const nearest = (hasArrows ? near : near.filter(hasMenu)).sort((a, b) => away(b) - away(a)).at(-1);
+    return nearest && hasMenu(nearest) ? nearest : undefined;
   }
   const openEarly = useEffectEvent(() => {
     const target = early && targetAt(early, targets);
@@ -86,29 +108,36 @@ export function Targets({
   const caught = useRef<Target | undefined>(undefined);
   const onPointerDown = ({ clientX, clientY, target }: PointerEvent) => {
     const isInMenu = (target as Element).closest("[role=menu]") !== null;
+    const isBeside = hasArrows ? target === root.current : isMoving && !isInMenu;
     const messages = targets.filter(({ thing }) => thing.kind === "message");
-    caught.current = isMoving && !isInMenu ? targetAt({ x: clientX, y: clientY }, messages) : undefined;
+    caught.current = isBeside ? targetAt({ x: clientX, y: clientY }, messages) : undefined;
   };
-  const buttonFor = (key: string | undefined) =>
-    root.current!.querySelector<HTMLElement>(`[data-thing="${key}"]`);
+  const buttonFor = (thing: Thing) =>
+    root.current!.querySelector<HTMLElement>(`[data-thing="${keyOf(thing)}"]`);
   const close = () => {
-    // A message may be gone after the choice, so the focus goes to the node that sent it.
+    // A message that moves may be gone after the choice, so the focus goes to the node that sent it.
     const { thing } = open!;
-    const sender =
-      thing.kind === "message" ? `node ${staging.execution.envelopes[thing.envelope]!.from}` : keyOf(thing);
-    (buttonFor(sender) ?? root.current!.querySelector("button"))?.focus({ preventScroll: true });
+    const lasting: Thing =
+      thing.kind === "message" && !hasArrows
+        ? { kind: "node", node: staging.execution.envelopes[thing.envelope]!.from }
+        : thing;
+    (buttonFor(lasting) ?? root.current!.querySelector("button"))?.focus({ preventScroll: true });
     show(null);
   };
   const onKeyDown = (press: KeyboardEvent) => {
-    const by = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }[press.key];
+    const next = tabStop + 1;
+    const previous = tabStop - 1;
+    const place = {
+      ArrowRight: next,
+      ArrowDown: next,
+      ArrowLeft: previous,
+      ArrowUp: previous,
+      Home: 0,
+      End: -1,
+    }[press.key];
     if (press.key === "Escape" && open !== null) close();
-    else if (by === undefined || open !== null) return;
-    else
-      buttonFor(
-        keyOf(
-          listed.at((listed.findIndex(({ thing }) => keyOf(thing) === stopKey) + by) % listed.length)!.thing,
-        ),
-      )?.focus();
+    else if (place === undefined || open !== null) return;
+    else buttonFor(listed.at(place % listed.length)!.thing)?.focus();
     press.preventDefault();
     press.stopPropagation();
   };
@@ -117,6 +146,8 @@ export function Targets({
   };
   const { t } = staging;
   const labelOf = (text: string) => ({ "aria-label": text, lang: languageMarkOf(t, text).lang });
+  const { goal, moves } = staging.execution.appearance ?? {};
+  const isGame = (goal ?? moves) !== undefined;
   const touches = open === null ? [] : menuOf(open.thing);
   return (
     <div
@@ -132,19 +163,24 @@ export function Targets({
       onKeyDown={onKeyDown}
       onBlur={onBlur}
     >
-      {listed.map((target) => {
+      {listed.map((target, place) => {
         const { thing, box } = target;
         const key = keyOf(thing);
         const isOpen = open !== null && keyOf(open.thing) === key;
+        const isArrow = hasArrows && thing.kind === "message";
+        const isInPlay = isArrow && isGame && menuOf(thing).some(({ reason }) => reason === null);
         const width = Math.max(LEAST, box.width);
-        const height = Math.max(LEAST, box.height);
+        // A higher button would cover the arrow in the next row.
+        const height = isArrow ? box.height : Math.max(LEAST, box.height);
         return (
           <button
             key={key}
             type="button"
             data-thing={key}
             data-kind={thing.kind}
-            tabIndex={key === stopKey ? 0 : -1}
+            data-is-arrow={isArrow || undefined}
+            data-is-in-play={isInPlay || undefined}
+            tabIndex={place === tabStop ? 0 : -1}
             {...labelOf(targetWords(staging, moment, thing))}
             aria-haspopup="menu"
             aria-expanded={isOpen}
@@ -154,7 +190,7 @@ export function Targets({
               width,
               height,
             }}
-            onFocus={() => setStop(key)}
+            onFocus={() => setStop(thing)}
             onClick={() => show(isOpen || !hasMenu(target) ? null : target)}
           />
         );
@@ -164,7 +200,7 @@ export function Targets({
           key={keyOf(open.thing)}
           className="lc-menu lc-scene-menu"
           lang={languageMarkOf(t, targetWords(staging, moment, open.thing)).lang}
-          style={placeBeside(open, touches.length, size)}
+          style={placeBeside(open, touches, size)}
         >
           <MenuList
             id={id}
@@ -186,10 +222,23 @@ export function Targets({
   );
 }
 
+/** The target that Tab leads to: the last one that had the focus. A lost message leaves its place to the next one. */
+function placeOfStop(listed: readonly Target[], stop: Thing | null): number {
+  if (stop === null) return 0;
+  const place = listed.findIndex(({ thing }) =>
+    thing.kind === "message" && stop.kind === "message"
+      ? thing.envelope >= stop.envelope
+      : keyOf(thing) === keyOf(stop),
+  );
+  return place === -1 && stop.kind === "message" ? listed.length - 1 : Math.max(0, place);
+}
+
 /** Below the target if the menu fits there, and otherwise above it. */
-function placeBeside({ box }: Target, items: number, { width, height }: Size) {
+function placeBeside({ box }: Target, items: readonly Offer[], { width, height }: Size) {
+  const needed =
+    items.length * MENU.item + items.filter(({ reason }) => reason !== null).length * MENU.reason;
   const left = Math.max(4, Math.min(width - MENU.width - 4, box.x + box.width / 2 - MENU.width / 2));
   const below = box.y + box.height + 4;
-  const fitsBelow = below + items * MENU.item <= height + 48 || box.y < items * MENU.item - 48;
+  const fitsBelow = below + needed <= height + 48 || box.y < needed - 48;
   return { left, width: MENU.width, ...(fitsBelow ? { top: below } : { bottom: height - box.y + 4 }) };
 }
