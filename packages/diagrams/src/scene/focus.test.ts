@@ -8,9 +8,9 @@ const { broadcast, reply, send, setTimer } = effects();
 
 const textsOf = (mark) => (typeof mark === "string" ? [mark] : mark.children.flatMap(textsOf));
 
-/** What the scene of a failure shows when it opens. */
+/** What the cards of a failure show when its scene opens. */
 function opened(run, failure = {}) {
-  const execution = executionOf(run);
+  const execution = executionOf(run.drawn({ as: "cards" }));
   const event = execution.violations[0]?.event ?? execution.events.length - 1;
   const staging = focusedOn({ event, ...failure }, stagingOf(execution));
   const step = storyOf(staging, { focus: staging.focus }).steps.at(-1);
