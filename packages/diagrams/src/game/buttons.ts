@@ -3,7 +3,7 @@ import type { StoredAction, StoredMove } from "@lightcone/simulation/parts";
 import { guest } from "../cluster/actions.ts";
 import type { ForkEdit } from "../fork/edits.ts";
 import type { Moment } from "../scene/moment.ts";
-import type { Staging } from "../scene/staging.ts";
+import { clusterOf, type Staging } from "../scene/staging.ts";
 import { type Attempt, handOf } from "./hand.ts";
 import { isTargetOf } from "./struck.ts";
 
@@ -24,7 +24,7 @@ export function pressed(
   if (actions.length === 1 && only!.kind === "isolate") {
     const node = nodeCalled(staging, moment, only!.targets[0]!)!;
     const { isCut } = handOf(staging, moment);
-    if (staging.servers.every((other) => other === node || isCut(node, other)))
+    if (clusterOf(staging).every((other) => other === node || isCut(node, other)))
       return staging.t("alreadyIsolated", { node: moment.members[node]!.name });
   }
   return edits.length > 0 ? edits : staging.t("noCut");
@@ -80,13 +80,10 @@ export const roleOf = ({ condition, view }: Moment["members"][number]): string |
   condition === "crashed" ? "crashed" : view.role?.split(/[ ,]/)[0];
 
 /** The node with a name, or else with a role. Of two leaders, the one with the later term is meant. */
-function nodeCalled(
-  { execution, servers }: Staging,
-  { members }: Moment,
-  target: string,
-): number | undefined {
+function nodeCalled(staging: Staging, { members }: Moment, target: string): number | undefined {
+  const servers = clusterOf(staging);
   const termOf = (node: number) => Number(/\d+/.exec(String(members[node]!.view.term))?.[0] ?? 0);
   const fits = (node: number) => roleOf(members[node]!) === target;
-  const named = servers.find((node) => execution.nodes[node] === target);
+  const named = servers.find((node) => staging.execution.nodes[node] === target);
   return named ?? servers.filter(fits).sort((a, b) => termOf(b) - termOf(a))[0];
 }

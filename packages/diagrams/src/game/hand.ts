@@ -6,7 +6,7 @@ import { type Action, editFor } from "../cluster/actions.ts";
 import type { Instant } from "../cluster/clock.ts";
 import { describeFault, type ForkEdit, onMessage } from "../fork/edits.ts";
 import type { Moment } from "../scene/moment.ts";
-import type { Staging } from "../scene/staging.ts";
+import { clusterOf, type Staging } from "../scene/staging.ts";
 import { heldUntil } from "../space-time/held.ts";
 
 /** The edits of an action, or the reason against it. */
@@ -18,7 +18,7 @@ export type Hand = ReturnType<typeof handOf>;
 const anything: Allowed = { crash: true, restart: true, lose: true, delayMs: null };
 
 export function handOf(staging: Staging, moment: Moment) {
-  const { execution, servers, t } = staging;
+  const { execution, t } = staging;
   const { now, links, members } = moment;
   const { nodes, envelopes, appearance } = execution;
   const allowed = appearance?.allowed ?? anything;
@@ -65,7 +65,9 @@ export function handOf(staging: Staging, moment: Moment) {
         : t("alreadyLate");
     },
     isolate(node: number) {
-      const others = servers.filter((other) => other !== node).map((other) => nodes[other]!);
+      const others = clusterOf(staging)
+        .filter((other) => other !== node)
+        .map((other) => nodes[other]!);
       return told(partition({ groups: [[nodes[node]!], others] }, on));
     },
     request: (client: string, node: number, operation: Value) =>

@@ -7,7 +7,7 @@ import { drawnServers, isLinkDrawn, undrawnFlights } from "../scene/drawn.ts";
 import type { Moment } from "../scene/moment.ts";
 import { operationWords } from "../scene/part-words.ts";
 import { isOfClient } from "../scene/speech.ts";
-import type { Staging } from "../scene/staging.ts";
+import { clusterOf, type Staging } from "../scene/staging.ts";
 import { messageName, messageWords } from "../scene/story/event-words.ts";
 import { isRecord } from "../words/inspect.ts";
 import { messageType, nodeName } from "../words/message.ts";
@@ -134,7 +134,7 @@ function nodeItems(staging: Staging, moment: Moment, hand: Hand, node: number): 
   const named = (key: "crashNode" | "restartNode" | "isolateNode" | "reconnectNode", attempt: Attempt) =>
     item(() => staging.t(key, { node: name }), attempt, notate(key, { node: name }));
   const isUp = condition !== "crashed";
-  const others = staging.servers.filter((other) => other !== node);
+  const others = clusterOf(staging).filter((other) => other !== node);
   const cut = others.filter((other) => hand.isCut(node, other));
   const items: Item[] = [];
   if (isUp && hand.allowed.crash && may("crash")) items.push(named("crashNode", hand.crash(node)));

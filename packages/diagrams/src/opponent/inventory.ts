@@ -5,6 +5,7 @@ import { buttonsAt, type Offer } from "../game/offers.ts";
 import { outcomeOf, type Position } from "../game/position.ts";
 import { firstOpenStep, keepsModel } from "../game/timing.ts";
 import { momentAt } from "../scene/moment.ts";
+import { clusterOf } from "../scene/staging.ts";
 import { messageType } from "../words/message.ts";
 import type { Table } from "./table.ts";
 
@@ -53,7 +54,7 @@ export function openInventory(run: Run, table: Table) {
       }
     },
     close: (): Inventory => ({
-      nodes: staging.servers.map((node) => execution.nodes[node]!),
+      nodes: clusterOf(staging).map((node) => execution.nodes[node]!),
       roles: [...roles],
       messages: [...messages],
       buttons: [...reasons].map(([name, reason]) => ({ name, reason: leavesModel ? null : reason })),

@@ -14,7 +14,8 @@ import { sizeOf, stillWidths } from "./floor/floors.ts";
 import { circle, group, path, pointIn, write } from "./floor/marks.ts";
 import { timelineOf } from "./floor/timeline-layout.ts";
 import { captionList, type ListedStep, listedSteps, stepPanels, stepPicture } from "./picture.ts";
-import { idleNodes, type Staging } from "./staging.ts";
+import { idleNodes } from "./seats.ts";
+import type { Staging } from "./staging.ts";
 import type { Panel, SharedStory } from "./story/shared-story.ts";
 import { isTranslated } from "../words/wording.ts";
 

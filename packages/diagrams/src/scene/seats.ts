@@ -19,13 +19,20 @@ export function seatsOf(execution: Execution, everyServer: readonly number[], is
   // If a node acts alone, the point of the run is that the others hear nothing.
   const isConversation = busy.length > 0 && nodes.length - idle.size > 1;
   const offstage =
-    isSmall && isConversation && !isRing && !isGame
+    isSmall && isConversation && !isRing && !mayStrikeServers(appearance)
       ? cluster.filter((node) => idle.has(node) && isBlank(execution, node))
       : [];
   const servers = cluster.filter((node) => !offstage.includes(node));
   // Before the first move, the nodes are only waiting for the reader.
   const hasBystanders = busy.length > 0 && appearance.moves === undefined;
   return { servers, idle: hasBystanders ? servers.filter((node) => idle.has(node)) : [], offstage };
+}
+
+/** Whether a game has buttons, or menus with faults on servers or links. Otherwise its reader can only strike messages. */
+function mayStrikeServers({ goal, moves }: NonNullable<Execution["appearance"]>): boolean {
+  if (goal === undefined || moves !== undefined) return moves !== undefined;
+  const { faults } = goal;
+  return faults === undefined || [faults.crash, faults.restart, faults.cut].some(Boolean);
 }
 
 /** The nodes that take no part in a run. They only start: no message, cut or violation involves them, and their views never change. */

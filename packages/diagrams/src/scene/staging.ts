@@ -10,8 +10,6 @@ import { brief } from "../words/visible.ts";
 import { english, type Wording } from "../words/wording.ts";
 import { seatsOf } from "./seats.ts";
 
-export { idleNodes } from "./seats.ts";
-
 export type Client = {
   readonly name: string;
   /** Null until a move brings the client into the run. */

@@ -9,9 +9,11 @@ import {
   panelAt,
   type SharedStory,
   sharedStory,
+  type Staging,
   stagingOf,
   type Step,
   storyOf,
+  withSameCast,
   wordedIn,
   wordingFor,
 } from "@lightcone/diagrams/scene";
@@ -44,22 +46,23 @@ function readScene(
 ): Scene | null {
   const runs = Array.isArray(data) ? data.slice(0, MAX_RUNS) : [{ name: "", execution: data }];
   const event = failingEvent === undefined || part === undefined ? failingEvent : part.failure?.event;
-  const panels: Panel[] = [];
-  let failing: number | null = null;
+  const wholes: Staging[] = [];
   for (const [panel, run] of runs.entries()) {
     const execution = executionIn(part?.panel === panel ? part.execution : Object(run?.execution));
     if (execution === null || execution.events.length === 0) return null;
-    if (panel === 0 && event !== undefined) failing = indexIn(execution, event);
-    const whole = wordedIn(wordingFor(translation), stagingOf(execution));
+    wholes.push(wordedIn(wordingFor(translation), stagingOf(execution)));
+  }
+  if (wholes.length === 0) return null;
+  const failing = event === undefined ? null : indexIn(wholes[0]!.execution, event);
+  const panels = withSameCast(wholes).map((whole, panel): Panel => {
     const verdict = part?.of ? undefined : historyVerdict;
     const staging =
       failing === null
         ? whole
         : focusedOn({ event: failing, isChosen, headline, historyVerdict: verdict }, whole);
     const story = storyOf(staging, { title: runs.length === 1 ? caption : null, focus: staging.focus });
-    panels.push({ name: String(run.name), staging, story });
-  }
-  if (panels.length === 0) return null;
+    return { name: String(runs[panel].name), staging, story };
+  });
   const appearances = panels.map(({ staging }) => staging.execution.appearance ?? {});
   const story = sharedStory(panels, caption ?? null);
   const isGame = failingEvent === undefined && appearances.some(({ goal, moves }) => goal ?? moves);

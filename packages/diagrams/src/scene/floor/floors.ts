@@ -154,10 +154,12 @@ function neededMagnification(staging: Staging, size: FloorSize): number {
 }
 
 function heightOf(staging: Staging, isUpright: boolean): number {
-  const { view, servers, clients, execution } = staging;
+  const { view, servers, offstage, clients, execution } = staging;
   const count = servers.length;
   if (view === "space-time")
-    return isUpright ? 460 : Math.min(380, Math.max(230, 90 + 64 * (execution.nodes.length - 1)));
+    return isUpright
+      ? 460
+      : Math.min(380, Math.max(230, 90 + 64 * (execution.nodes.length - offstage.length - 1)));
   const bands = bandsOf(staging);
   if (count === 1 && view === "cards" && clients.length <= 2) return isUpright ? 150 + bands : 190;
   const isSmall = count <= 2 && (view === "cards" || view === "logs");

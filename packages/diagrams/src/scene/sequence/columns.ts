@@ -3,19 +3,17 @@ import { nodeName } from "../../words/message.ts";
 import { clamp, fitsOn, type Size, widthOf, wrapped } from "../floor/marks.ts";
 import { httpText } from "@lightcone/simulation/parts";
 import type { Staging } from "../staging.ts";
-import { counts } from "../../game/menus.ts";
 import { isGame } from "./messages.ts";
 import { actorsIn, type Row } from "./rows.ts";
 
-/** Up to this many actors, the diagram also has the servers of the scene that do nothing. */
+/** Up to this many actors, the diagram also has the servers of the scene that do nothing. A game has them in any case. */
 const FEW_ACTORS = 5;
 
 /** Servers keep their order. Each caller stands on the side where its arrows cross fewer lines. */
 export function actorsOf(staging: Staging, rows: readonly Row[]): number[] {
   const active = new Set(rows.flatMap(actorsIn));
-  const needed = new Set([...active, ...staging.servers.filter((node) => canBeStruck(staging, node))]);
-  const all = new Set([...needed, ...(isGame(staging) ? [] : staging.servers)]);
-  const cast = [...(all.size <= FEW_ACTORS ? all : needed)].sort((a, b) => a - b);
+  const all = new Set([...active, ...staging.servers]);
+  const cast = [...(all.size <= FEW_ACTORS || isGame(staging) ? all : active)].sort((a, b) => a - b);
   const links = rows.flatMap((row) => ("arrows" in row ? row.arrows : []));
   const callers = cast.filter((node) => !staging.servers.includes(node) || onlyCalls(staging, node));
   const servers = cast.filter((node) => !callers.includes(node));
@@ -33,13 +31,6 @@ export function actorsOf(staging: Staging, rows: readonly Row[]): number[] {
   }
   return [...left, ...servers, ...right];
 }
-
-/** Whether a game has moves in the menu of a server. */
-const canBeStruck = (staging: Staging, node: number): boolean =>
-  isGame(staging) &&
-  (["crash", "restart", "cut"] as const).some((kind) =>
-    counts(staging, kind, staging.execution.nodes[node]!),
-  );
 
 /** Whether a node calls services, and is never called itself. */
 function onlyCalls({ execution: { envelopes, messages } }: Staging, node: number): boolean {
