@@ -1,6 +1,7 @@
 /** The actors of a sequence diagram, from left to right. */
 import { nodeName } from "../../words/message.ts";
 import { clamp, fitsOn, type Size, widthOf, wrapped } from "../floor/marks.ts";
+import type { Value } from "@lightcone/simulation";
 import { httpText } from "@lightcone/simulation/parts";
 import type { Staging } from "../staging.ts";
 import { isGame } from "./messages.ts";
@@ -32,12 +33,13 @@ export function actorsOf(staging: Staging, rows: readonly Row[]): number[] {
   return [...left, ...servers, ...right];
 }
 
-/** Whether a node calls services, and is never called itself. */
-function onlyCalls({ execution: { envelopes, messages } }: Staging, node: number): boolean {
-  const isCall = (message: number) =>
-    httpText(messages[message]) !== null && "request" in Object(messages[message]);
-  const own = envelopes.filter(({ from }) => from === node);
-  return own.length > 0 && own.every(({ message }) => isCall(message));
+/** In a run without clients, a service that calls others and is never called itself has their part. */
+function onlyCalls({ execution: { envelopes, messages }, clients }: Staging, node: number): boolean {
+  const isCall = (message: Value) => httpText(message) !== null && "request" in Object(message);
+  const calls = envelopes.filter(({ message }) => isCall(messages[message]!));
+  return (
+    clients.length === 0 && calls.some(({ from }) => from === node) && calls.every(({ to }) => to !== node)
+  );
 }
 
 export type Column = { readonly node: number; readonly x: number; readonly name: readonly string[] };
