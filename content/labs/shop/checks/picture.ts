@@ -31,52 +31,75 @@ export const pictureOf = (day: Day, opening: string): PictureOptions<ServiceStat
   },
 });
 
-/** Each node shows one line, which also fits on a phone. A customer has a speech bubble instead. */
+/** A node shows only facts that its messages lack. A service without any is drawn only if the shop calls it. */
 export const viewOf =
   (day: Day) =>
-  (state: ServiceState, { self }: { readonly self: string }): StateView => ({
-    role: lineOf(day, self, state),
-  });
+  (state: ServiceState, { self }: { readonly self: string }): StateView => {
+    if (isCatalog(self) && day.mostCatalogCalls !== undefined) return billOf(day, state);
+    const role = lineOf(day, self, state);
+    if (self === "shop") return { role, "waits for": state.waitsFor[0] ?? "nobody" };
+    return role === null ? {} : { role };
+  };
 
-function lineOf(
-  { products, payments, mostCatalogCalls }: Day,
-  node: string,
-  state: ServiceState,
-): string | null {
-  const { waitsFor, taken, reserved = 0, shipped = 0, billed = 0 } = state;
-  if (node === "shop") return waitsFor.length > 0 ? "waiting" : "open";
-  if (node === "directory") return "addresses";
-  if (node === "stock")
-    return shipped > 0 || products.length === 0 ? `${shipped} shipped` : `${reserved} reserved`;
-  if (node === "bank")
-    return payments && !taken ? counted(payments.length, "transfer") : `took ${taken ?? "$0"}`;
-  if (!isCatalog(node)) return null;
-  if (node !== firstCatalog && !state.hasTakenOver) return "spare";
-  if (mostCatalogCalls !== undefined) return `${counted(billed, "call")} billed`;
-  if (products.length !== 1) return counted(products.length, "product");
-  const { id, cents } = products[0]!;
-  return `${productName(id)}: ${state[productName(id)] ?? dollars(cents)}`;
+const billOf = ({ products, mostCatalogCalls = Infinity }: Day, { billed = 0 }: ServiceState): StateView => ({
+  role: `only ${counted(products.length, "product")}`,
+  "calls billed": billed > mostCatalogCalls ? `✗ ${billed}` : billed,
+  budget: counted(mostCatalogCalls, "call"),
+});
+
+function lineOf(day: Day, node: string, state: ServiceState): string | null {
+  if (node === "shop") return timeLimitOf(day);
+  if (node === "stock") return state.shipped > 0 ? `${counted(state.shipped, "order")} shipped` : null;
+  if (node === "bank") return state.taken ? `took ${state.taken}` : transfersOf(day);
+  return isCatalog(node) ? catalogLine(day, node, state) : null;
+}
+
+/** The time in which the shop must answer, if it is the same for all customers. */
+function timeLimitOf({ visits }: Day): string | null {
+  const [limitMs, ...others] = new Set(
+    visits.map((one) => (one.kind === "notice" ? undefined : one.withinMs)),
+  );
+  return limitMs === undefined || others.length > 0 ? null : `must answer in ${duration(limitMs)}`;
+}
+
+function transfersOf({ payments }: Day): string | null {
+  if (payments === undefined) return null;
+  const [only, ...others] = payments;
+  return only && others.length === 0 ? `1 transfer, for ${only.order}` : counted(payments.length, "transfer");
+}
+
+function catalogLine({ products }: Day, node: string, state: ServiceState): string | null {
+  if (node !== firstCatalog && !state.hasTakenOver) return null;
+  const name = products.map(({ id }) => productName(id)).find((each) => state[each] !== undefined);
+  if (name !== undefined) return `${name}: ${state[name]}`;
+  if (state.hasTakenOver) return "is the catalog now";
+  const [only, ...others] = products;
+  return only?.record && others.length === 0 ? `${productName(only.id)}: ${dollars(only.cents)}` : null;
 }
 
 const requestLabels: Readonly<Record<string, string>> = {
   "/cart": "my total?",
   "/checkout": "I'll buy",
-  "/paid": "it's paid",
   "/reservations": "reserve",
-  "/shipments": "ship",
   "/payments": "paid?",
   "/catalog": "where?",
 };
 
 const isLarge = (body: string) => body.length > 1_000;
 
-function label({ request, status = 0, body = "" }: Message): string | undefined {
+function label({ request, status = 0, headers, body = "" }: Message): string | undefined {
   const fields = fieldsIn(body);
   if (request?.startsWith("GET /items/")) return `${productName(request)}?`;
   if (request === "POST /charges") return `charge ${dollars(fields.amount)}`;
+  if (request === "POST /paid") return `${fields.order} is paid`;
+  if (request === "POST /shipments") return `ship ${fields.order}`;
   if (request !== undefined) return requestLabels[/\/\w*/.exec(request)![0]];
-  if (isLarge(body)) return kilobytes(body.length);
-  if ("price" in fields) return quoted(fields.price);
+  if (isLarge(body)) return `${kilobytes(body.length)} record`;
+  if ("price" in fields)
+    return fields.version === 1
+      ? `${fields.price} cents`
+      : `version ${fields.version}: ${quoted(fields.price)}`;
+  if (status === 429 && headers?.["retry-after"]) return `busy, retry in ${headers["retry-after"]} s`;
   const word = fields.host ?? fields.status ?? ["reserved", "shipped"].find((name) => name in fields);
   return typeof word === "string" ? word : screenText(status, fields);
 }
