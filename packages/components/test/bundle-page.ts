@@ -31,6 +31,7 @@ const pages = [
   "grammar.tsx",
   "slides-page.tsx",
   "assignment-page.tsx",
+  "game-page.tsx",
 ];
 
 let bundledPages: ReturnType<typeof bundlePages> | null = null;

@@ -43,7 +43,8 @@ const showsWholeRun = ({ words }: Floor) => words !== undefined;
 /** The least size of a target, and how far beside a message a finger may land. */
 const LEAST = 28;
 const REACH = 12;
-const MENU = { width: 220, item: 44, reason: 48 };
+/** A menu may reach over the caption or the bar by `overhang`. */
+const MENU = { width: 220, item: 44, reason: 60, overhang: 48 };
 
 /** Buttons over the nodes, links and messages of a drawing, and the menu of one of them. Arrow keys move between them. */
 export const Targets = memo(TargetButtons, looksTheSame);
@@ -233,12 +234,16 @@ function placeOfStop(listed: readonly Target[], stop: Thing | null): number {
   return place === -1 && stop.kind === "message" ? listed.length - 1 : Math.max(0, place);
 }
 
-/** Below the target if the menu fits there, and otherwise above it. */
+/** Below the target if the menu fits there, or else above it, or else over it. A menu that is too long for the frame hangs below. */
 function placeBeside({ box }: Target, items: readonly Offer[], { width, height }: Size) {
   const needed =
     items.length * MENU.item + items.filter(({ reason }) => reason !== null).length * MENU.reason;
   const left = Math.max(4, Math.min(width - MENU.width - 4, box.x + box.width / 2 - MENU.width / 2));
   const below = box.y + box.height + 4;
-  const fitsBelow = below + needed <= height + 48 || box.y < needed - 48;
-  return { left, width: MENU.width, ...(fitsBelow ? { top: below } : { bottom: height - box.y + 4 }) };
+  const across = { left, width: MENU.width };
+  if (below + needed <= height + MENU.overhang) return { ...across, top: below };
+  if (needed <= box.y + MENU.overhang) return { ...across, bottom: height - box.y + 4 };
+  return needed <= height + 2 * MENU.overhang
+    ? { ...across, bottom: -MENU.overhang }
+    : { ...across, top: below };
 }

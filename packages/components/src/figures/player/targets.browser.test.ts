@@ -1,0 +1,148 @@
+/** A reader plays a game in a sequence diagram, without Back and Next: by mouse, by keyboard, and on a phone. */
+import { library } from "@lightcone/cell-library";
+import { executeChain } from "@lightcone/runtime";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { barriers } from "../../../test/barriers.ts";
+import { cellOf } from "../../../test/examples/lesson.ts";
+import { setStage, type Stage, theme } from "../../../test/stage.ts";
+
+/** A asks B three times. */
+const cellWith = (options) => `
+import { effects, simulate, steady } from "@lightcone/simulation";
+const { send } = effects();
+const asking = {
+  name: "asking",
+  init: ({ self }) => (self === "A" ? [0, send("B", { type: "Ask" })] : [0]),
+  onTimer: {},
+  onMessage: {
+    Ask: (count) => [count + 1, send("A", { type: "Answer" })],
+    Answer: (count) => (count < 2 ? [count + 1, send("B", { type: "Ask" })] : [3]),
+  },
+};
+simulate(asking, { nodes: 2, model: steady({ latencyMs: 10, loss: 0 }) }).drawn({
+  as: "sequence",
+  view: () => ({}),
+  narrate: ({ received }) => received && received.type + " arrives.",
+  ${options}
+});`;
+
+const game = cellWith(`goal: {
+  text: "Let B answer twice, and A hear it once.",
+  moves: 2,
+  faults: { lose: ["Answer"], delay: ["Answer"] },
+  atEnd: ({ states }) => states.A === 1 && states.B === 2,
+}`);
+
+let stage: Stage;
+beforeAll(async () => {
+  await library.load(["@lightcone/simulation"]);
+  stage = await setStage(theme, "game-page.tsx");
+});
+afterAll(() => stage.close());
+
+async function open(source, device = {}) {
+  const page = await (await stage.reader(device)).newPage();
+  await page.exposeFunction("runCell", (question) => {
+    const request = { chain: [cellOf("game", source)], seed: 1, budget: 100_000 };
+    const asked = { ...request, ...(question && { ask: { shown: 0, question } }) };
+    return executeChain(asked, { library, realm: globalThis }).outputs[0].shown;
+  });
+  await page.goto("/");
+  const arrow = (name) => page.getByRole("button", { name: `Message ${name}`, exact: true });
+  await arrow(second).waitFor();
+  return {
+    page,
+    arrow,
+    item: (name) => page.getByRole("menuitem", { name }),
+    told: (text) => page.locator(".lc-scene-caption [aria-live]", { hasText: text }).waitFor(),
+    focused: () => page.locator(":focus").getAttribute("aria-label"),
+  };
+}
+
+const first = "Answer from B to A";
+const second = `${first} (number 2)`;
+const third = `${first} (number 3)`;
+
+test("a click on an arrow that is still to come wins, and only the arrows in play are marked", async () => {
+  const { page, arrow, item, told } = await open(game);
+  const marked = await page
+    .locator("[data-is-in-play]")
+    .evaluateAll((all) => all.map((one) => one.ariaLabel));
+  expect(marked).toEqual([first, second, third].map((name) => `Message ${name}`));
+  expect(await barriers(page)).toEqual([]);
+  // The arrow in the next row has no menu.
+  const { x, y, width, height } = await arrow(second).boundingBox();
+  await page.mouse.click(x + width / 2, y + height + 8);
+  expect(await page.getByRole("menu").count()).toBe(0);
+  await arrow(second).click();
+  await item("Lose it").click();
+  await told("You win.");
+});
+
+test("the keyboard reaches each arrow, and the focus stays among the arrows", async () => {
+  const { page, arrow, told, focused } = await open(game);
+  const press = async (...keys) => {
+    for (const key of keys) await page.keyboard.press(key);
+  };
+  await press("Tab");
+  expect(await focused()).toBe(`Message ${first}`);
+  await press("End", "Enter", "Escape");
+  expect(await focused()).toBe(`Message ${third}`);
+  await press("Enter", "Enter");
+  await arrow(third).waitFor({ state: "detached" });
+  await expect.poll(focused).toBe(`Message ${second}`);
+
+  await page.getByRole("button", { name: "Undo" }).press("Enter");
+  await arrow(third).waitFor();
+  await arrow(first).focus();
+  await press("ArrowDown", "Enter", "Enter");
+  await told("You win.");
+});
+
+test("on a phone, the nearest arrow gets a tap, and its menu is inside the frame", async () => {
+  const { page, arrow, item, told } = await open(game, {
+    viewport: { width: 360, height: 740 },
+    hasTouch: true,
+  });
+  const expectMenuInFrame = async () => {
+    const frame = await page.locator(".lc-scene").boundingBox();
+    const menu = await page.getByRole("menu").boundingBox();
+    expect(Math.min(menu.x - frame.x, menu.y - frame.y)).toBeGreaterThanOrEqual(0);
+    expect(menu.x + menu.width).toBeLessThanOrEqual(frame.x + frame.width);
+    expect(menu.y + menu.height).toBeLessThanOrEqual(frame.y + frame.height);
+  };
+  const { x, y, height } = await arrow(second).boundingBox();
+  await page.touchscreen.tap(x - 8, y + height / 2);
+  expect(await page.getByRole("menu").getAttribute("aria-label")).toBe(`Message ${second}`);
+  await expectMenuInFrame();
+  await page.keyboard.press("Escape");
+
+  await arrow(third).tap();
+  await item("Lose it").tap();
+  await arrow(third).waitFor({ state: "detached" });
+  for (const name of [first, second]) {
+    await arrow(name).tap();
+    await item(/^Lose it This message was sent before your last move/).waitFor();
+    await expectMenuInFrame();
+    await page.keyboard.press("Escape");
+  }
+  await page.getByRole("button", { name: "Undo" }).tap();
+  await arrow(third).waitFor();
+  await arrow(second).tap();
+  await item("Lose it").tap();
+  await told("You win.");
+});
+
+test("in a story, a past arrow can be struck, also while the run plays", async () => {
+  const { page, arrow, item } = await open(cellWith(""), { reducedMotion: "no-preference" });
+  expect(await page.locator("[data-is-in-play]").count()).toBe(0);
+  // Without frames, the consequences of a move play forever.
+  await page.evaluate(() => void (globalThis.requestAnimationFrame = () => 0));
+  await arrow(third).click();
+  await item("Delay it").click();
+  await page.locator("[data-moving] [data-is-arrow]").first().waitFor();
+  await arrow(first).click();
+  await item("Lose it").click();
+  await arrow(first).waitFor({ state: "detached" });
+  expect(await page.locator("[data-is-arrow]").count()).toBe(1);
+});
