@@ -83,7 +83,18 @@ export function arrowsOf(staging: Staging, excerpt: Excerpt): Map<number, Arrow>
     };
   }
   const drawn = new Set([...departures.keys(), ...arrivals.keys()]);
-  return new Map([...drawn].map((envelope) => [envelope, arrowOf(envelope)]));
+  const arrows = [...drawn].map(arrowOf);
+  // Messages that leave together and are equally quick look alike, so that they do not cross.
+  const timeOf = ({ envelope }: Arrow) => envelopes[envelope]!.sentAt;
+  const slanting = new Set(arrows.filter(({ isLevel, isSlow }) => !isLevel && !isSlow).map(timeOf));
+  const slantsToo = (arrow: Arrow) =>
+    slanting.has(timeOf(arrow)) &&
+    arrow.from !== arrow.to &&
+    departures.has(arrow.envelope) &&
+    arrivals.has(arrow.envelope);
+  return new Map(
+    arrows.map((arrow) => [arrow.envelope, slantsToo(arrow) ? { ...arrow, isLevel: false } : arrow]),
+  );
 }
 
 /** Whether a beat during the journey of a message must be drawn below its departure. */

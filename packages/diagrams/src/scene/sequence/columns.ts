@@ -1,8 +1,6 @@
 /** The actors of a sequence diagram, from left to right. */
 import { nodeName } from "../../words/message.ts";
 import { clamp, fitsOn, type Size, widthOf, wrapped } from "../floor/marks.ts";
-import type { Value } from "@lightcone/simulation";
-import { httpText } from "@lightcone/simulation/parts";
 import type { Staging } from "../staging.ts";
 import { isGame } from "./messages.ts";
 import { actorsIn, type Row } from "./rows.ts";
@@ -10,36 +8,27 @@ import { actorsIn, type Row } from "./rows.ts";
 /** Up to this many actors, the diagram also has the servers of the scene that do nothing. A game has them in any case. */
 const FEW_ACTORS = 5;
 
-/** Servers keep their order. Each caller stands on the side where its arrows cross fewer lines. */
+/** Servers keep their order. Each client stands on the side where its arrows cross fewer lines. */
 export function actorsOf(staging: Staging, rows: readonly Row[]): number[] {
   const active = new Set(rows.flatMap(actorsIn));
   const all = new Set([...active, ...staging.servers]);
   const cast = [...(all.size <= FEW_ACTORS || isGame(staging) ? all : active)].sort((a, b) => a - b);
   const links = rows.flatMap((row) => ("arrows" in row ? row.arrows : []));
-  const callers = cast.filter((node) => !staging.servers.includes(node) || onlyCalls(staging, node));
-  const servers = cast.filter((node) => !callers.includes(node));
+  const clients = cast.filter((node) => !staging.servers.includes(node));
+  const servers = cast.filter((node) => !clients.includes(node));
   const left: number[] = [];
   const right: number[] = [];
-  for (const caller of callers) {
+  for (const client of clients) {
     const peers = links
-      .flatMap(({ from, to }) => (from === caller ? to : to === caller ? from : []))
+      .flatMap(({ from, to }) => (from === client ? to : to === client ? from : []))
       .filter((peer) => servers.includes(peer));
-    // It is less confusing to pass another caller than a server.
+    // It is less confusing to pass another client than a server.
     const cost = (side: readonly number[], passed: (place: number) => number) =>
       peers.reduce((sum, peer) => sum + passed(servers.indexOf(peer)) + side.length / 2, 0);
     const isRight = cost(right, (place) => servers.length - 1 - place) < cost(left, (place) => place);
-    (isRight ? right : left).push(caller);
+    (isRight ? right : left).push(client);
   }
   return [...left, ...servers, ...right];
-}
-
-/** In a run without clients, a service that calls others and is never called itself has their part. */
-function onlyCalls({ execution: { envelopes, messages }, clients }: Staging, node: number): boolean {
-  const isCall = (message: Value) => httpText(message) !== null && "request" in Object(message);
-  const calls = envelopes.filter(({ message }) => isCall(messages[message]!));
-  return (
-    clients.length === 0 && calls.some(({ from }) => from === node) && calls.every(({ to }) => to !== node)
-  );
 }
 
 export type Column = { readonly node: number; readonly x: number; readonly name: readonly string[] };

@@ -42,8 +42,12 @@ export function drawActor(staging: Staging, diagram: Diagram, column: Column, bo
 }
 
 export function drawLink({ columns: { xOf } }: Diagram, { a, b, handle }: PlacedLink): SvgElement {
-  const way = line({ ...handle, x: xOf(a) }, { ...handle, x: xOf(b) }, "lc-sq-life");
-  return group("", [way, circle(handle, 5, "lc-sc-handle")]);
+  const ends = [a, b].map((node) => ({ ...handle, x: xOf(node) }));
+  return group("", [
+    line(ends[0]!, ends[1]!, "lc-sq-life"),
+    ...ends.map((end) => circle(end, 3.5, "lc-sc-person")),
+    circle(handle, 5, "lc-sc-handle"),
+  ]);
 }
 
 /** The stretch that a row begins: an outage on its actor's line, or a wall between two lines. */

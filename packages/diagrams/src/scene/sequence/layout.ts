@@ -107,13 +107,15 @@ function clearance(taken: readonly Box[], { x, y, width }: Box): number {
 
 export type Setting = Pick<Diagram, "columns" | "size" | "walls"> & { readonly staging: Staging };
 
-/** The arrows of a row as level ones, from 0 down. Those that go to different sides can share their height. */
+/** The arrows of a row as level ones, from 0 down. Those that slant, or that go to different sides, can share their height. */
 function waysOf(setting: Setting, arrows: readonly Arrow[]): PlacedArrow[] {
   const { xOf } = setting.columns;
   const sideOf = ({ from, to }: Arrow) => xOf(from) <= xOf(to);
   const isBroadcast = arrows.every(({ from }) => from === arrows[0]!.from);
   return arrows.map((arrow, place) => {
-    const earlier = arrows.slice(0, place).filter((other) => !isBroadcast || sideOf(other) === sideOf(arrow));
+    const earlier = arrows
+      .slice(0, place)
+      .filter((other) => other.isLevel && (!isBroadcast || sideOf(other) === sideOf(arrow)));
     const y = earlier.reduce((sum, { from, to }) => sum + APART.bundled + (from === to ? LOOP.height : 0), 0);
     const drop = arrow.from === arrow.to ? LOOP.height : 0;
     return { arrow, from: { x: xOf(arrow.from), y }, to: { x: tipOf(setting, arrow), y: y + drop } };

@@ -95,13 +95,17 @@ function arrivalRows({ arrival }: Beat, arrows: ReadonlyMap<number, Arrow>): Con
   return [arrow.isLevel ? { kind: "arrows", arrows: [arrow] } : { kind: "arrival", arrow }];
 }
 
-/** The arrows that slant, and those that never arrive. */
-const sendingRows = ({ sent }: Beat, arrows: ReadonlyMap<number, Arrow>): Content[] =>
-  sent.flatMap((envelope): Content[] => {
-    const arrow = arrows.get(envelope)!;
-    if (!arrow.isLevel) return [{ kind: "departure", arrows: [arrow] }];
-    return arrow.end === "lost" || arrow.end === "open" ? [{ kind: "arrows", arrows: [arrow] }] : [];
-  });
+/** The arrows that never arrive, and below them those that slant. */
+function sendingRows({ sent }: Beat, arrows: ReadonlyMap<number, Arrow>): Content[] {
+  const own = sent.map((envelope) => arrows.get(envelope)!);
+  const unfinished = own.filter(({ end }) => end === "lost" || end === "open");
+  return [
+    ...unfinished.map((arrow): Content => ({ kind: "arrows", arrows: [arrow] })),
+    ...own
+      .filter(({ isLevel }) => !isLevel)
+      .map((arrow): Content => ({ kind: "departure", arrows: [arrow] })),
+  ];
+}
 
 function markRows({ node, mark, cut }: Beat): Content[] {
   if (cut !== null) return [{ kind: "cut", cut: cut.of, isEnd: cut.isEnd }];
