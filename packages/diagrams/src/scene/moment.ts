@@ -9,7 +9,7 @@ import { isClock } from "../state/gauges.ts";
 import { roleLabelOf } from "../state/role-label.ts";
 import { viewAt } from "../state/view-at.ts";
 import { numbered } from "../words/wording.ts";
-import { labelOf, partWords } from "./part-words.ts";
+import { labelOf, operationWords, partWords } from "./part-words.ts";
 import { partIn } from "../state/rows.ts";
 import { arrowLabel } from "./sequence/messages.ts";
 import { type Speech, speechOf, isOfClient } from "./speech.ts";
@@ -234,16 +234,26 @@ function describeTarget(staging: Staging, { members, links }: Moment, thing: Thi
     return t(isCut ? "cutLinkTarget" : "linkTarget", { nodes: [name(thing.a), name(thing.b)] });
   }
   const { from, to } = staging.execution.envelopes[thing.envelope]!;
-  const label = arrowLabel(staging, thing.envelope);
+  const label = targetLabel(staging, thing.envelope);
   const words = t("messageTarget", { label, from: name(from), to: name(to) });
   return numbered(words, messageNumbers(staging)[thing.envelope]!, t);
+}
+
+/** The arrows of clients have stored translations, but a name may need its label in English. */
+function targetLabel(staging: Staging, envelope: number): string {
+  const { execution, t } = staging;
+  const { message } = execution.envelopes[envelope]!;
+  const content = execution.messages[message];
+  if (execution.appearance?.labels?.[message] || !isOfClient(content)) return arrowLabel(staging, envelope);
+  const { type, operation } = content as { type: string; operation?: never };
+  return type === "Request" ? operationWords(operation, t) : t("replyLabel");
 }
 
 /** For each envelope, its number among those with the same label, sender and receiver. */
 const messageNumbers = once((staging: Staging): number[] => {
   const counts = new Map<string, number>();
   return staging.execution.envelopes.map(({ from, to, isCopy }, envelope) => {
-    const key = `${from} ${to} ${arrowLabel(staging, envelope)}`;
+    const key = `${from} ${to} ${targetLabel(staging, envelope)}`;
     counts.set(key, (counts.get(key) ?? 0) + Number(!isCopy));
     return counts.get(key)!;
   });
