@@ -126,7 +126,7 @@ export function stagedFor(verdict: string, staging: Staging): Staging {
 }
 
 /** The role and the term are in the head of a card. */
-const isField = (name: string): boolean => name !== "role" && name !== "term";
+export const isField = (name: string): boolean => name !== "role" && name !== "term";
 
 /** The staging of a changed run. It keeps the view and the places of the original, so that nothing jumps. */
 export function restaged(original: Staging, execution: Execution): Staging {

@@ -33,6 +33,7 @@ const timelineRules = `
 .lc-floor .lc-sc-timeline :is(.lc-label, .lc-torn, .lc-opening) { stroke: var(--lc-ground); }
 .lc-floor .lc-sc-timeline .lc-message-label { fill: var(--lc-shade, var(--lc-ink)); }
 .lc-floor .lc-sc-timeline .lc-sc-role { fill: var(--lc-node); font-weight: 600; }
+.lc-floor .lc-sc-timeline .lc-sc-role.lc-sc-bad { fill: var(--lc-trouble); }
 .lc-floor .lc-horizontal .lc-sc-role { text-anchor: start; }
 .lc-sc-pointer { stroke: var(--lc-quiet); stroke-width: 0.8; stroke-dasharray: 1 3; }
 .lc-sc-numbered { fill: var(--lc-paper); stroke: var(--lc-quiet); }

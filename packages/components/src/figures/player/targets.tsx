@@ -38,8 +38,6 @@ export type TargetsProps = {
 
 const keyOf = (thing: Thing) => Object.values(thing).join(" ");
 
-const showsWholeRun = ({ words }: Floor) => words !== undefined;
-
 /** The least size of a target, and how far beside a message a finger may land. */
 const LEAST = 28;
 const REACH = 12;
@@ -51,7 +49,7 @@ export const Targets = memo(TargetButtons, looksTheSame);
 
 /** The arrows of a sequence diagram stay in place, so their buttons need not be rendered for every frame. */
 function looksTheSame(a: TargetsProps, b: TargetsProps): boolean {
-  const isPlaying = ({ size, isMoving }: TargetsProps) => isMoving && showsWholeRun(size);
+  const isPlaying = ({ size, isMoving }: TargetsProps) => isMoving && size.isSequence === true;
   return isPlaying(a) && isPlaying(b) && a.size === b.size && a.moment.now.event === b.moment.now.event;
 }
 
@@ -75,7 +73,7 @@ function TargetButtons({
     onMenu(target !== null);
   };
   const hasMenu = ({ thing }: Target) => menuOf(thing).length > 0;
-  const hasArrows = showsWholeRun(size);
+  const hasArrows = size.isSequence === true;
   // Buttons that move in every frame would be costly, and hard to hit. A moving message is found by `targetAt`.
   const listed =
     isMoving && !hasArrows

@@ -69,8 +69,9 @@ function applyMove(play: Play, press: Press, panel: number, findMove: () => Offe
   const scene = sceneOf(play);
   const position = scene.positions[panel]!;
   const { now } = move;
-  const isRewound =
-    move.edits.length > 0 && now.micros < instantOfStep(scene, panel, play.cursor.step).micros;
+  // The fate of a message does not depend on the step at which the reader strikes it.
+  const isTimed = move.edits.length > 0 && move.envelope === undefined;
+  const isRewound = isTimed && now.micros < instantOfStep(scene, panel, play.cursor.step).micros;
   const notice = switchNotice(play, panel) ?? (isRewound ? gameWording(play)("rewound") : null);
   const moves = movesOf(panel, turnsAfter(position, move));
   // A reliable link would only delay the messages across a cut.

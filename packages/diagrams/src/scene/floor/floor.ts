@@ -41,6 +41,8 @@ export type Floor = Size & {
   /** It changes only with the event, the emphasis and the cuts of the moment. */
   readonly back: (moment: Moment) => SvgElement;
   readonly front: (moment: Moment) => { readonly marks: SvgElement; readonly targets: readonly Target[] };
+  /** Whether all messages of the run have their places, so that their targets never move. */
+  readonly isSequence?: boolean;
   /** The text alternative of a drawing that shows more than the moment. */
   readonly words?: (moment: Moment) => string;
 };

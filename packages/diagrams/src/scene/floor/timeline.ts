@@ -13,6 +13,7 @@ import { sketchedArrows } from "../../svg/sketch.ts";
 import { nodeClass } from "../../svg/style-sheet.ts";
 import { sketchSvg } from "../../svg/svg.ts";
 import { textElement } from "../../svg/text.ts";
+import { isBadNews } from "../conflict.ts";
 import type { Moment } from "../moment.ts";
 import type { Staging } from "../staging.ts";
 import type { Floor, FloorSize, Target } from "./floor.ts";
@@ -222,7 +223,9 @@ function presentRoles({ frame, shows }: Layout, { members }: Moment, now: number
       const at = isDown
         ? { x: Math.min(lane, frame.width - textWidth(fitting, "label") / 2), y: now + TIP + 10 + 12 * row }
         : { x: now + TIP, y: lane + 10 - 6 * lines.length + 12 * row };
-      return textElement(fitting, at, { class: `lc-label lc-sc-role ${nodeClass(node)}` });
+      return textElement(fitting, at, {
+        class: `lc-label lc-sc-role ${isBadNews(text) ? "lc-sc-bad" : nodeClass(node)}`,
+      });
     });
   });
 }

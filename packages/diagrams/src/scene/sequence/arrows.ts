@@ -1,6 +1,7 @@
 /** The arrows of a sequence diagram. One is level, in the row of its arrival, unless that would show a wrong order. */
 import { spanOf } from "../../cluster/clock.ts";
 import { roughDuration } from "../../words/duration.ts";
+import { isBadNews } from "../conflict.ts";
 import type { Staging } from "../staging.ts";
 import type { Beat } from "./beats.ts";
 import { type Excerpt, isFold } from "./excerpt.ts";
@@ -56,6 +57,7 @@ export function arrowsOf(staging: Staging, excerpt: Excerpt): Map<number, Arrow>
     const arrival = arrivals.get(envelope);
     const end =
       arrival !== undefined ? (fate === "delivered" ? fate : "vain") : fate === "lost" ? fate : "open";
+    const label = arrowLabel(staging, envelope);
     const delay = (arrivesAt ?? sentAt) - sentAt;
     const isDelayed = isStruck(staging, envelope) && delay >= LONG.delayed * shortest;
     const isSlow = end === "delivered" && delay > 0 && (delay >= long || isDelayed);
@@ -73,12 +75,13 @@ export function arrowsOf(staging: Staging, excerpt: Excerpt): Map<number, Arrow>
       envelope,
       from,
       to,
-      label: arrowLabel(staging, envelope),
+      label: isBadNews(label) ? label.slice(2) : label,
       remark: remarks.filter(Boolean).join(", "),
       end,
       isLevel: from === to || !between.some((beat) => comesBetween(staging, envelope, beat)),
       isSlow,
-      isWrong: end === "delivered" && (deliveredBy === appearance?.wrongAnswer || isBlamed),
+      isWrong:
+        isBadNews(label) || (end === "delivered" && (deliveredBy === appearance?.wrongAnswer || isBlamed)),
       weight: weightOf(staging, envelope),
     };
   }

@@ -1,9 +1,9 @@
 /** Everything in a run that a sequence diagram could show, in the order of time. */
 import { groupBy, once } from "@lightcone/base";
-import { type ExecutionCut, linksOf } from "@lightcone/simulation";
+import { type ExecutionCut, linksOf, type StateView } from "@lightcone/simulation";
 import { spanOf } from "../../cluster/clock.ts";
 import { viewAt } from "../../state/view-at.ts";
-import type { Staging } from "../staging.ts";
+import { isField, type Staging } from "../staging.ts";
 import { type Fact, factsIn, freshFacts } from "./facts.ts";
 import { type Mark, markOf } from "./marks.ts";
 
@@ -19,13 +19,13 @@ export type Beat = {
   readonly sent: readonly number[];
   readonly mark: Mark | null;
   readonly cut: { readonly of: ExecutionCut; readonly isEnd: boolean } | null;
-  /** The facts of the servers that the event may have changed, and those that it did change. */
+  /** The facts of the actors that the event may have changed, and those that it did change. */
   readonly states: readonly NodeFacts[];
   readonly news: readonly NodeFacts[];
 };
 
 export type Beats = {
-  /** The facts of all servers at the start, and after the last beat. */
+  /** The facts of all actors at the start, and after the last beat. */
   readonly first: readonly NodeFacts[];
   readonly last: readonly NodeFacts[];
   readonly beats: readonly Beat[];
@@ -42,16 +42,28 @@ export const noBeat: Omit<Beat, "micros"> = {
   news: [],
 };
 
-/** The beats of a failure end with the failing event. */
+/** The event with which a diagram ends before its run does: a failure, or the win of a game. */
+export function finalEvent({ execution, focus }: Staging): number | null {
+  const { reached, isJudgedAtEnd } = execution.appearance?.goal ?? {};
+  return focus?.event ?? (isJudgedAtEnd ? null : (reached?.event ?? null));
+}
+
 export function beatsOf(staging: Staging): Beats {
-  const { execution, layout, servers, focus } = staging;
+  const { execution, layout, servers, clients, fields, t } = staging;
   const { events, appearance, carried = 0 } = execution;
   const { order, ranks } = layout.timetable;
   const { sent, byNode } = linksOf(execution);
   const { start } = spanOf(layout);
   const elsewhere = groupBy(appearance?.views?.elsewhere ?? [], ([event]) => event);
-  const factsOf = once((view: ReturnType<typeof viewAt>) => factsIn(staging, view));
   const isServer = new Set(servers);
+  const factsOfServer = once((view: StateView) => factsIn(fields, view, t));
+  const factsOfClient = once((view: StateView) => factsIn(Object.keys(view).filter(isField), view, t));
+  // The state of a client is machinery, unless it is a node for which the author has written a view.
+  const hasState = (node: number) =>
+    isServer.has(node) ||
+    (appearance?.views !== undefined &&
+      node < execution.nodes.length - execution.clients &&
+      clients.some((client) => client.node === node));
   const present = new Map<number, readonly Fact[]>();
   const first = new Map<number, readonly Fact[]>();
 
@@ -60,15 +72,18 @@ export function beatsOf(staging: Staging): Beats {
     const others = (elsewhere.get(event) ?? []).map(([, other]) => other!);
     // What a crash destroys shows at the restart.
     return [...(kind === "crash" ? [] : [node]), ...others]
-      .filter((each) => isServer.has(each) && byNode[each]!.length > 0)
+      .filter((each) => hasState(each) && byNode[each]!.length > 0)
       .map((each) => ({
         node: each,
-        facts: factsOf(viewAt(execution, each === node ? event : byNode[each]![0]!, event)),
+        facts: (isServer.has(each) ? factsOfServer : factsOfClient)(
+          viewAt(execution, each === node ? event : byNode[each]![0]!, event),
+        ),
       }));
   }
 
+  const final = finalEvent(staging);
   const beats: Beat[] = [];
-  for (const event of order.subarray(0, focus === null ? order.length : ranks[focus.event]! + 1)) {
+  for (const event of order.subarray(0, final === null ? order.length : ranks[final]! + 1)) {
     const { kind, at, node, envelope = null } = events[event]!;
     const states = statesAfter(event);
     const news = states
@@ -84,7 +99,7 @@ export function beatsOf(staging: Staging): Beats {
       beats.push({ ...beat, arrival: envelope, mark, states, news });
     }
   }
-  const end = focus === null ? execution.endedAt : events[focus.event]!.at;
+  const end = final === null ? execution.endedAt : events[final]!.at;
   const listed = (facts: typeof first) => [...facts].map(([node, own]) => ({ node, facts: own }));
   return {
     first: listed(first),

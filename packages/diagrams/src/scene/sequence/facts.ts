@@ -7,7 +7,6 @@ import { brief } from "../../words/visible.ts";
 import type { Wording } from "../../words/wording.ts";
 import { isBadNews } from "../conflict.ts";
 import { committedIn, partWords } from "../part-words.ts";
-import type { Staging } from "../staging.ts";
 
 export type Fact = {
   readonly field: string;
@@ -20,7 +19,7 @@ export type Fact = {
 /** The usual view of a service has this field, and the arrows already show it. */
 const WAITING = "waits for";
 
-export function factsIn({ fields, t }: Staging, view: StateView): Fact[] {
+export function factsIn(fields: readonly string[], view: StateView, t: Wording): Fact[] {
   const role = roleLabelOf(view, t)?.text;
   const drawn = fields.filter((field) => field !== WAITING && partIn(view, field) !== undefined);
   return [

@@ -3,7 +3,7 @@ import { inOneLanguage } from "@lightcone/base";
 import type { Instant } from "../../cluster/clock.ts";
 import type { SvgElement } from "../../svg/element.ts";
 import { actorClass } from "../floor/colors.ts";
-import { type Floor, type FloorSize, magnified, type Size, type Target } from "../floor/floor.ts";
+import { type Floor, type FloorSize, magnified, type Target } from "../floor/floor.ts";
 import { along, boxAround, circle, group, write } from "../floor/marks.ts";
 import type { Moment } from "../moment.ts";
 import type { Staging } from "../staging.ts";
@@ -19,10 +19,14 @@ export function sequenceFloor(staging: Staging, size: FloorSize): Floor {
   const width = Math.floor(size.width / size.magnification);
   const height = Math.round(size.height / size.magnification);
   const { words, ...floor } = floorFor(staging, sequenceOf(staging, width, height)!, height);
-  return { ...magnified(size, floor), words };
+  return { ...magnified(size, floor), words, isSequence: true };
 }
 
-function floorFor(staging: Staging, diagram: Sequence, height: number): Required<Omit<Floor, keyof Size>> {
+function floorFor(
+  staging: Staging,
+  diagram: Sequence,
+  height: number,
+): Required<Pick<Floor, "back" | "front" | "words">> {
   const { execution, layout, t } = staging;
   const { ranks } = layout.timetable;
   const { columns, rows, arrows, links, size, omitted } = diagram;

@@ -4,7 +4,7 @@ import { spanOf } from "../../cluster/clock.ts";
 import { roughDuration } from "../../words/duration.ts";
 import type { Staging } from "../staging.ts";
 import { type Arrow, arrowsOf, longTime } from "./arrows.ts";
-import type { Beat } from "./beats.ts";
+import { type Beat, finalEvent } from "./beats.ts";
 import { type Excerpt, isFold } from "./excerpt.ts";
 import type { Fold } from "./folds.ts";
 import { type Mark, unansweredClients } from "./marks.ts";
@@ -56,8 +56,8 @@ export function rowsOf(staging: Staging, excerpt: Excerpt): Row[] {
 
 /** A client that still waits when the diagram ends, and that never gets an answer. */
 function unansweredRows(staging: Staging): Row[] {
-  const { execution, layout, focus } = staging;
-  const event = focus?.event ?? layout.timetable.order.at(-1)!;
+  const { execution, layout } = staging;
+  const event = finalEvent(staging) ?? layout.timetable.order.at(-1)!;
   const micros = execution.events[event]!.at;
   return unansweredClients(staging, event).map(({ node, mark }) => ({
     kind: "mark",
@@ -68,25 +68,28 @@ function unansweredRows(staging: Staging): Row[] {
   }));
 }
 
-/** If a failure only recalls the latest box of a server, that box turns red instead. */
+/** A box is recent if it is among this many rows. */
+const RECENT = 4;
+
+/** Leaves out a wait that is as long as the previous one. If a failure only recalls a recent box, that box turns red instead. */
 function withoutEchoes(rows: readonly Row[]): Row[] {
   const kept: Row[] = [];
+  let lastWait = "";
   for (const row of rows) {
-    const place =
-      row.kind === "state" && row.isRecalled
-        ? kept.findLastIndex((one) => one.kind === "state" && one.node === row.node)
-        : -1;
-    const latest = kept[place];
-    if (
-      row.kind === "state" &&
-      latest?.kind === "state" &&
-      latest.tone !== "first" &&
-      latest.texts.includes(row.texts[0]!)
-    )
-      kept[place] = { ...latest, tone: "harm" };
-    else kept.push(row);
+    const recalled = row.kind === "state" && row.isRecalled ? placeOfRecalled(kept, row) : -1;
+    const earlier = kept[recalled];
+    if (earlier?.kind === "state") kept[recalled] = { ...earlier, tone: "harm" };
+    else if (row.kind !== "wait" || row.text !== lastWait) kept.push(row);
+    if (row.kind === "wait") lastWait = row.text;
   }
   return kept;
+}
+
+function placeOfRecalled(rows: readonly Row[], { node, texts }: State): number {
+  const place = rows.findLastIndex((row) => row.kind === "state" && row.node === node);
+  const latest = rows[place];
+  const isSame = latest?.kind === "state" && latest.tone !== "first" && latest.texts.includes(texts[0]!);
+  return isSame && place >= rows.length - RECENT ? place : -1;
 }
 
 function arrivalRows({ arrival }: Beat, arrows: ReadonlyMap<number, Arrow>): Content[] {
