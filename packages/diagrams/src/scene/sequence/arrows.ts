@@ -101,11 +101,13 @@ export function arrowsOf(staging: Staging, excerpt: Excerpt): Map<number, Arrow>
 }
 
 /** Whether a beat during the journey of a message must be drawn below its departure. */
-function comesBetween({ execution, layout, servers }: Staging, envelope: number, beat: Beat): boolean {
+function comesBetween({ execution, layout, servers, focus }: Staging, envelope: number, beat: Beat): boolean {
   const { from, to, sentAt, sentBy } = execution.envelopes[envelope]!;
   const other = execution.envelopes[beat.arrival ?? -1];
   if (beat.cut !== null || (beat.mark !== null && (beat.node === from || beat.node === to))) return true;
   if (beat.news.some(({ node }) => node === from)) return true;
+  // In a story, what reaches the sender in the same instant and changes nothing may as well have come first.
+  if (focus === null && beat.node === from && beat.micros === sentAt) return beat.sent.length > 0;
   // A copy of a broadcast that the sender gets itself is part of the same step.
   if (beat.node === from) return beat.sent.length > 0 || (other !== undefined && other.sentBy !== sentBy);
   if (other === undefined) return false;

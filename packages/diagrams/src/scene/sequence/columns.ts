@@ -1,9 +1,10 @@
 /** The actors of a sequence diagram, from left to right. */
 import { nodeName } from "../../words/message.ts";
-import { clamp, fitsOn, type Size, widthOf, wrapped } from "../floor/marks.ts";
+import { type Box, boxAround, clamp, fitsOn, type Size, widthOf, wrapped } from "../floor/marks.ts";
 import type { Staging } from "../staging.ts";
 import { isGame } from "./messages.ts";
 import { actorsIn, type Row } from "./rows.ts";
+import { lineHeight } from "./texts.ts";
 
 /** Up to this many actors, the diagram also has the servers of the scene that do nothing. A game has them in any case. */
 const FEW_ACTORS = 5;
@@ -31,7 +32,12 @@ export function actorsOf(staging: Staging, rows: readonly Row[]): number[] {
   return [...left, ...servers, ...right];
 }
 
-export type Column = { readonly node: number; readonly x: number; readonly name: readonly string[] };
+export type Column = {
+  readonly node: number;
+  readonly x: number;
+  readonly name: readonly string[];
+  readonly head: Box;
+};
 
 export type Columns = {
   readonly all: readonly Column[];
@@ -41,6 +47,8 @@ export type Columns = {
   readonly left: number;
   readonly width: number;
   readonly nameSize: Size;
+  /** The lower edge of the names. */
+  readonly top: number;
   readonly xOf: (node: number) => number;
 };
 
@@ -57,12 +65,22 @@ export function columnsOf({ execution }: Staging, actors: readonly number[], wid
   const gap = Math.min((width - left - 2 * margin) / Math.max(1, actors.length - 1), GAP.most);
   const room = Math.min(gap, 2 * margin) - 16;
   const nameSize = names.every((name) => fitsOn(1, name, room, "plain")) ? "plain" : "small";
-  const all = actors.map((node, place) => ({
-    node,
-    x: (left + width) / 2 + (place - (actors.length - 1) / 2) * gap,
-    name: wrapped(names[place]!, room + 4, nameSize),
-  }));
-  return { all, gap, left, width, nameSize, xOf: (node) => all[actors.indexOf(node)]!.x };
+  // Names that are too long to stand side by side take turns on two levels.
+  const levels = names.every((name) => fitsOn(2, name, room + 4)) ? 1 : 2;
+  const lines = names.map((name) => wrapped(name, levels === 1 ? room + 4 : 1.5 * gap - 8, nameSize));
+  const heightOf = ({ length }: readonly string[]) => 9 + length * lineHeight(nameSize);
+  const level = Math.max(...lines.map(heightOf)) + 3;
+  const top = 7 + levels * level;
+  const all = actors.map((node, place): Column => {
+    const x = (left + width) / 2 + (place - (actors.length - 1) / 2) * gap;
+    const name = lines[place]!;
+    const text = Math.max(...name.map((words) => widthOf(words, nameSize)));
+    const half = Math.max(15, text / 2 + (nameSize === "plain" ? 11 : 6));
+    const bottom = top - level * ((place + 1) % levels);
+    const middle = { x: clamp(x, half + 2, width - half - 2), y: bottom - heightOf(name) / 2 };
+    return { node, x, name, head: boxAround(middle, 2 * half, heightOf(name)) };
+  });
+  return { all, gap, left, width, nameSize, top, xOf: (node) => all[actors.indexOf(node)]!.x };
 }
 
 export const hasRoom = ({ gap }: Columns): boolean => gap >= GAP.least;

@@ -5,8 +5,6 @@ import { endOfPause } from "../../cluster/condition.ts";
 import { actorClass } from "../floor/colors.ts";
 import {
   along,
-  type Box,
-  boxAround,
   circle,
   distance,
   group,
@@ -16,28 +14,23 @@ import {
   pointIn,
   rectangle,
   type Size,
-  widthOf,
   writeLines,
 } from "../floor/marks.ts";
 import type { Staging } from "../staging.ts";
-import type { Column } from "./columns.ts";
+import type { Column, Columns } from "./columns.ts";
 import { type Diagram, LOOP, type PlacedArrow, type PlacedRow } from "./layout.ts";
 import type { PlacedLink } from "./links.ts";
-import { lineHeight } from "./texts.ts";
 
-export function headBox({ columns: { nameSize }, top }: Diagram, { x, name }: Column): Box {
-  const width = Math.max(...name.map((words) => widthOf(words, nameSize))) + (nameSize === "plain" ? 22 : 12);
-  const height = 9 + name.length * lineHeight(nameSize);
-  return boxAround({ x, y: top - height / 2 }, Math.max(width, 30), height);
-}
-
-export function drawActor(staging: Staging, diagram: Diagram, column: Column, bottom: number): SvgElement {
-  const { node, x, name } = column;
-  const box = headBox(diagram, column);
+export function drawActor(
+  staging: Staging,
+  { nameSize }: Columns,
+  { node, x, name, head }: Column,
+  bottom: number,
+): SvgElement {
   return group(actorClass(staging, node), [
-    line({ x, y: diagram.top }, { x, y: bottom }, "lc-sq-life"),
-    rectangle(box, "lc-sc-disc", staging.servers.includes(node) ? 6 : 13),
-    ...writeLines(name, middleOf(box), diagram.columns.nameSize, "lc-sc-initial"),
+    line({ x, y: head.y + head.height }, { x, y: bottom }, "lc-sq-life"),
+    rectangle(head, "lc-sc-disc", staging.servers.includes(node) ? 6 : 13),
+    ...writeLines(name, middleOf(head), nameSize, "lc-sc-initial"),
   ]);
 }
 

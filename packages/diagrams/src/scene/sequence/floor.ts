@@ -8,7 +8,7 @@ import { along, boxAround, circle, group, write } from "../floor/marks.ts";
 import type { Moment } from "../moment.ts";
 import type { Staging } from "../staging.ts";
 import { type Sequence, sequenceOf } from "./diagram.ts";
-import { drawActor, drawArrow, drawLink, drawStretch, drawText, headBox } from "./draw.ts";
+import { drawActor, drawArrow, drawLink, drawStretch, drawText } from "./draw.ts";
 import type { PlacedArrow, PlacedRow } from "./layout.ts";
 import type { Row } from "./rows.ts";
 import { arrowTarget } from "./targets.ts";
@@ -55,7 +55,7 @@ function floorFor(
       return [later.length > 0 && group("lc-sq-future", later.map(draw)), ...items.filter(isLit).map(draw)];
     };
     return group("lc-sq", [
-      ...columns.all.map((column) => drawActor(staging, diagram, column, bottom)),
+      ...columns.all.map((column) => drawActor(staging, columns, column, bottom)),
       ...layer(rows, hasHappened, (row) => drawStretch(staging, diagram, row, bottom)),
       ...(future === "shown" ? [] : haloAt(moment)),
       ...layer(arrows, hasLeft, (arrow) => drawArrow(staging, arrow)),
@@ -81,7 +81,7 @@ function floorFor(
       .filter(({ node }) => staging.servers.includes(node))
       .map((column): Target => ({
         thing: { kind: "node", node: column.node },
-        box: headBox(diagram, column),
+        box: column.head,
       })),
     ...links.map(({ a, b, handle }): Target => ({
       thing: { kind: "link", a, b },

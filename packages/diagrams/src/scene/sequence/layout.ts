@@ -10,7 +10,7 @@ import { wallOf } from "./cuts.ts";
 import { LINK_HEIGHT, linksBelow, type PlacedLink } from "./links.ts";
 import { isInPlay } from "./messages.ts";
 import type { Row } from "./rows.ts";
-import { lineHeight, type Text, textOf } from "./texts.ts";
+import { type Text, textOf } from "./texts.ts";
 import { withClearLabels } from "./clear-labels.ts";
 
 export type PlacedRow = { readonly row: Row; readonly y: number; readonly text: Text | null };
@@ -20,8 +20,6 @@ export type PlacedArrow = { readonly arrow: Arrow; readonly from: Point; readonl
 export type Diagram = {
   readonly columns: Columns;
   readonly size: Size;
-  /** The lower edge of the actors' names. */
-  readonly top: number;
   readonly height: number;
   readonly rows: readonly PlacedRow[];
   readonly arrows: readonly PlacedArrow[];
@@ -43,8 +41,7 @@ export function layOutRows(
   columns: Columns,
   { size, air }: Density,
 ): Diagram {
-  const nameLines = Math.max(...columns.all.map(({ name }) => name.length));
-  const top = 19 + nameLines * lineHeight(columns.nameSize);
+  const { top } = columns;
   const all = rows.flatMap((row) => ("arrows" in row ? row.arrows : []));
   const walls = new Map(staging.execution.cuts.map((cut) => [cut, wallOf(staging, columns, all, cut)]));
   const setting = { staging, columns, size, walls };
@@ -87,7 +84,7 @@ export function layOutRows(
   }
   const height = Math.ceil(Math.max(top + 30, ...taken.map((box) => box.y + box.height))) + 12 + air;
   arrows.sort((a, b) => a.arrow.envelope - b.arrow.envelope);
-  return { columns, size, top, height, rows: withClearLabels(placed, arrows), arrows, links, walls };
+  return { columns, size, height, rows: withClearLabels(placed, arrows), arrows, links, walls };
 }
 
 const isFirstState = (row: Row): row is Extract<Row, { kind: "state" }> =>

@@ -44,17 +44,27 @@ test("no text overlaps another or leaves the frame", () => {
 });
 
 test("each actor sends and receives in the order of the run, and no arrow points up", () => {
-  forAllDiagrams(({ execution, layout }, { arrows }) => {
+  forAllDiagrams(({ execution, layout, focus }, { arrows }) => {
     const { ranks } = layout.timetable;
     // An event receives its message before it sends any.
     const ends = arrows.flatMap(({ arrow, from, to }) => {
-      const { sentBy, deliveredBy } = execution.envelopes[arrow.envelope];
-      const departure = { node: arrow.from, rank: ranks[sentBy] + 0.5, y: from.y };
-      const arrival = { node: arrow.to, rank: ranks[deliveredBy], y: to.y };
+      const { sentBy, sentAt, deliveredBy } = execution.envelopes[arrow.envelope];
+      const departure = { node: arrow.from, rank: ranks[sentBy] + 0.5, y: from.y, sentAt };
+      const arrival = {
+        node: arrow.to,
+        rank: ranks[deliveredBy],
+        y: to.y,
+        receivedAt: execution.events[deliveredBy]?.at,
+      };
       return arrow.from === arrow.to ? [] : arrow.end === "delivered" ? [departure, arrival] : [departure];
     });
+    // A story may draw a message that arrives in the instant of a departure before it.
+    const areAtOnce = (a, b) => focus === null && a.sentAt !== undefined && a.sentAt === b.receivedAt;
     const isOutOfOrder = (one) =>
-      ends.some(({ node, rank, y }) => node === one.node && rank < one.rank && y >= one.y);
+      ends.some(
+        (other) =>
+          other.node === one.node && other.rank < one.rank && other.y >= one.y && !areAtOnce(other, one),
+      );
     expect(ends.filter(isOutOfOrder)).toEqual([]);
     expect(arrows.filter(({ from, to }) => to.y < from.y)).toEqual([]);
   });
