@@ -201,6 +201,7 @@ export const sceneMessages = {
     moreNodes: { one: "{count} more node", other: "{count} more nodes" },
     idleNodes: { one: "{count} idle node", other: "{count} idle nodes" },
     clients: { one: "{count} client", other: "{count} clients" },
+    nothingSent: "No message is sent in this run.",
     omittedMessages: {
       one: "The diagram leaves out {count} message.",
       other: "The diagram leaves out {count} messages.",

@@ -2,6 +2,7 @@
 import { once } from "@lightcone/base";
 import { cos, sin } from "@lightcone/simulation/arithmetic";
 import { element, type SvgElement } from "../../svg/element.ts";
+import { isCut } from "../../space-time/end-of-run.ts";
 import { nodeClass } from "../../svg/style-sheet.ts";
 import { drawnServers } from "../drawn.ts";
 import type { Moment } from "../moment.ts";
@@ -15,7 +16,7 @@ import { drawLink, linkAlong } from "./links.ts";
 import { logStrip } from "./log-strip.ts";
 import { loopAt } from "./loop.ts";
 import { type Box, boxAround, circle, contains, group, grown, path, pointIn, textsIn } from "./marks.ts";
-import { omittedNote } from "./omitted.ts";
+import { footnote, omittedNote } from "./omitted.ts";
 import { drawClient } from "./person.ts";
 import { ringSeating } from "./ring.ts";
 import { routeBetween, waysBetween } from "./route.ts";
@@ -66,7 +67,7 @@ export function seatingIn(staging: Staging, { width, height, isUpright, magnific
   const margin = width < 600 ? 12 : 18;
   const whole = { x: margin, y: 14, width: frame.width - 2 * margin, height: frame.height - 28 };
   const omitted = omittedOf(staging, sidesOf(staging, whole, isUpright).omitted);
-  const hasNote = Object.values(omitted).some((count) => count > 0);
+  const hasNote = isSilentFailure(staging) || Object.values(omitted).some((count) => count > 0);
   const room = { ...whole, height: whole.height - (hasNote ? NOTE : 0) };
   const sides = sidesOf(staging, room, isUpright);
   const seating = seatings[staging.stateView](staging, sides.inner, isUpright);
@@ -75,6 +76,14 @@ export function seatingIn(staging: Staging, { width, height, isUpright, magnific
 
 /** The room that the note about omitted nodes needs beyond the margin. */
 const NOTE = 12;
+
+/** Cards alone would not show that the nodes have never talked. */
+const isSilentFailure = ({ focus, execution }: Staging): boolean =>
+  focus !== null &&
+  execution.nodes.length > 1 &&
+  execution.envelopes.length === 0 &&
+  !execution.skipped &&
+  !isCut(execution);
 
 /** A failure leaves out only nodes that do not matter, so it does not count them. Servers that are offstage never count. */
 function omittedOf(staging: Staging, omittedClients: number) {
@@ -93,7 +102,9 @@ export function stateFloor(staging: Staging, size: FloorSize): Floor {
   const { frame, room, sides, seating, omitted } = seatingIn(staging, size);
   const { seats } = seating;
   const clients = seatClients(sides, room, seating);
-  const note = omittedNote(omitted, frame.height, staging.t);
+  const note = isSilentFailure(staging)
+    ? [footnote(staging.t("nothingSent"), frame.height)]
+    : omittedNote(omitted, frame.height, staging.t);
 
   /** The clients of a moment, with their lines. These depend on the sizes of the bubbles. */
   function clientsAt({ members }: Moment) {

@@ -6,6 +6,7 @@ import type { SvgElement } from "../../svg/element.ts";
 import { nodeClass } from "../../svg/style-sheet.ts";
 import { nodeName } from "../../words/message.ts";
 import { brief } from "../../words/visible.ts";
+import { isBadNews } from "../conflict.ts";
 import type { Present } from "../moment.ts";
 import type { Staging } from "../staging.ts";
 import {
@@ -94,7 +95,7 @@ export function headOf(
   const room = box.x + box.width - x - 5;
   const role: Line = {
     text: hidesRole ? "" : brief(view.role ?? "", 40),
-    look: roleLabel?.isLeading ? "lc-sc-bold" : "",
+    look: isBadNews(view.role ?? "") ? "lc-sc-bad" : roleLabel?.isLeading ? "lc-sc-bold" : "",
     isChanged: view.role !== before.role,
   };
   const term: Line = { text: termWords(view, t), look: "lc-sc-quiet", isChanged: view.term !== before.term };

@@ -18,12 +18,9 @@ export function omittedNote(
       idle > 0 && t("idleNodes", { count: idle }),
       clients > 0 && t("clients", { count: clients }),
     ].filter(Boolean);
-  return [
-    write(
-      inOneLanguage(() => t("notDrawn", { kinds: kinds().join(", ") })),
-      { x: 12, y: height - 7.5 },
-      "small",
-      "lc-sc-left lc-sc-quiet lc-sc-clear",
-    ),
-  ];
+  const words = inOneLanguage(() => t("notDrawn", { kinds: kinds().join(", ") }));
+  return [footnote(words, height)];
 }
+
+export const footnote = (words: string, height: number): SvgElement =>
+  write(words, { x: 12, y: height - 7.5 }, "small", "lc-sc-left lc-sc-quiet lc-sc-clear");

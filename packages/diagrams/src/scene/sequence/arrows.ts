@@ -27,7 +27,9 @@ const LONG = { delays: 4, share: 0.06, delayed: 3 };
 
 /** The time from which a wait or a delay is worth a remark, in microseconds. */
 export function longTime({ layout }: Staging, { beats }: Excerpt): number {
-  const last = beats.findLast((item): item is Beat => !isFold(item) && item.arrival !== null);
+  const last = beats.findLast(
+    (item): item is Beat => !isFold(item) && (item.arrival !== null || item.sent.length > 0),
+  );
   const { start } = spanOf(layout);
   return Math.max(
     1,

@@ -49,15 +49,15 @@ export function finalEvent({ execution, focus }: Staging): number | null {
 }
 
 export function beatsOf(staging: Staging): Beats {
-  const { execution, layout, servers, clients, fields, t } = staging;
+  const { execution, layout, servers, clients, fields } = staging;
   const { events, appearance, carried = 0 } = execution;
   const { order, ranks } = layout.timetable;
   const { sent, byNode } = linksOf(execution);
   const { start } = spanOf(layout);
   const elsewhere = groupBy(appearance?.views?.elsewhere ?? [], ([event]) => event);
   const isServer = new Set(servers);
-  const factsOfServer = once((view: StateView) => factsIn(fields, view, t));
-  const factsOfClient = once((view: StateView) => factsIn(Object.keys(view).filter(isField), view, t));
+  const factsOfServer = once((view: StateView) => factsIn(fields, view, staging));
+  const factsOfClient = once((view: StateView) => factsIn(Object.keys(view).filter(isField), view, staging));
   // The state of a client is machinery, unless it is a node for which the author has written a view.
   const hasState = (node: number) =>
     isServer.has(node) ||

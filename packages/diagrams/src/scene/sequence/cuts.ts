@@ -12,7 +12,7 @@ import type { Columns } from "./columns.ts";
 export const sidesOf = ({ all }: Columns, { from, to }: ExecutionCut): number[][] =>
   [from, to].map((side) => all.filter(({ node }) => side.includes(node)).map(({ x }) => x));
 
-/** The place of the wall that stands for a cut; null if any wall would also stand in the way of other messages. */
+/** The place of the wall that stands for a cut; null if an arrow would go through it. */
 export function wallOf(
   { execution }: Staging,
   columns: Columns,
@@ -24,10 +24,12 @@ export function wallOf(
   const next = Math.min(...right!);
   if (!cut.both || Math.abs(next - last - columns.gap) > 1) return null;
   const x = (last + next) / 2;
-  const passes = ({ envelope, from, to }: Arrow) => {
+  const passes = ({ envelope, from, to, end }: Arrow) => {
     const sent = execution.envelopes[envelope]!;
     const isDuring = sent.sentAt >= cut.since && sent.sentAt < (cut.until ?? Infinity);
-    return isDuring && !severs(cut, sent) && columns.xOf(from) < x !== columns.xOf(to) < x;
+    // A cut can hold a message back, and deliver it after the repair.
+    const isStopped = severs(cut, sent) && (end === "lost" || end === "open");
+    return isDuring && !isStopped && columns.xOf(from) < x !== columns.xOf(to) < x;
   };
   return arrows.some(passes) ? null : x;
 }

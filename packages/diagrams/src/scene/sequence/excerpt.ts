@@ -70,7 +70,7 @@ export function causesOnly(staging: Staging, { messages: causes, steps }: Focus)
   const { envelopes, events } = staging.execution;
   const { first, beats } = knownBeats(staging);
   const prompts = [...causes].flatMap((envelope) => events[envelopes[envelope]!.sentBy]!.envelope ?? []);
-  const messages = new Set<number | null>([...causes, ...prompts]);
+  const messages = new Set<number | null>([...causes, ...prompts, ...requestsBehind(staging, causes)]);
   const kept = beats
     .map((beat) => ({
       ...beat,
@@ -86,4 +86,15 @@ export function causesOnly(staging: Staging, { messages: causes, steps }: Focus)
         ["crash", "restart", "pause"].includes(mark?.kind ?? ""),
     );
   return { first, beats: kept, omitted: countIn(beats) - countIn(kept) };
+}
+
+/** An answer to a client means little without its request. */
+function requestsBehind({ execution, clients }: Staging, answers: ReadonlySet<number>): number[] {
+  const { envelopes, messages } = execution;
+  const callOf = (client: number, message: number) => `${client} ${Object(messages[message]).id}`;
+  const latest = new Map<string, number>();
+  return envelopes.flatMap(({ from, to, message }, envelope) => {
+    if (clients.some(({ node }) => node === from)) latest.set(callOf(from, message), envelope);
+    return answers.has(envelope) ? (latest.get(callOf(to, message)) ?? []) : [];
+  });
 }

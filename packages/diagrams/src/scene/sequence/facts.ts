@@ -7,6 +7,7 @@ import { brief } from "../../words/visible.ts";
 import type { Wording } from "../../words/wording.ts";
 import { isBadNews } from "../conflict.ts";
 import { committedIn, partWords } from "../part-words.ts";
+import type { Staging } from "../staging.ts";
 
 export type Fact = {
   readonly field: string;
@@ -19,12 +20,14 @@ export type Fact = {
 /** The usual view of a service has this field, and the arrows already show it. */
 const WAITING = "waits for";
 
-export function factsIn(fields: readonly string[], view: StateView, t: Wording): Fact[] {
+export function factsIn(fields: readonly string[], view: StateView, { focus, t }: Staging): Fact[] {
+  // An author words the fields of a story as phrases, such as "has 50 lamps". A failure can have any fields.
+  const colon = focus === null ? "" : ":";
   const role = roleLabelOf(view, t)?.text;
   const drawn = fields.filter((field) => field !== WAITING && partIn(view, field) !== undefined);
   return [
     ...(role === undefined ? [] : [factOf("role", "", role, t)]),
-    ...drawn.map((field) => factOf(field, brief(field, 24), partIn(view, field)!, t)),
+    ...drawn.map((field) => factOf(field, brief(field, 24) + colon, partIn(view, field)!, t)),
   ];
 }
 

@@ -4,7 +4,8 @@ import type { Instant } from "../../cluster/clock.ts";
 import type { SvgElement } from "../../svg/element.ts";
 import { actorClass } from "../floor/colors.ts";
 import { type Floor, type FloorSize, magnified, type Target } from "../floor/floor.ts";
-import { along, boxAround, circle, group, write } from "../floor/marks.ts";
+import { along, boxAround, circle, group } from "../floor/marks.ts";
+import { footnote } from "../floor/omitted.ts";
 import type { Moment } from "../moment.ts";
 import type { Staging } from "../staging.ts";
 import { type Sequence, sequenceOf } from "./diagram.ts";
@@ -62,7 +63,7 @@ function floorFor(
       ...layer(rows, hasHappened, (row) => drawText(staging, size, row)),
       ...layer(timed, hasHappened, (row) => drawTime(diagram, row)),
       ...links.map((link) => drawLink(diagram, link)),
-      omitted > 0 && write(note(), { x: 12, y: height - 9 }, "small", "lc-sc-left lc-sc-quiet"),
+      omitted > 0 && footnote(note(), height),
     ]);
   }
 

@@ -71,14 +71,14 @@ function unansweredRows(staging: Staging): Row[] {
 /** A box is recent if it is among this many rows. */
 const RECENT = 4;
 
-/** Leaves out a wait that is as long as the previous one. If a failure only recalls a recent box, that box turns red instead. */
+/** Leaves out a wait that is as long as the previous one. If a failure only recalls a recent box, it takes the place of that box. */
 function withoutEchoes(rows: readonly Row[]): Row[] {
   const kept: Row[] = [];
   let lastWait = "";
   for (const row of rows) {
     const recalled = row.kind === "state" && row.isRecalled ? placeOfRecalled(kept, row) : -1;
     const earlier = kept[recalled];
-    if (earlier?.kind === "state") kept[recalled] = { ...earlier, tone: "harm" };
+    if (earlier !== undefined) kept[recalled] = { ...row, micros: earlier.micros, event: earlier.event };
     else if (row.kind !== "wait" || row.text !== lastWait) kept.push(row);
     if (row.kind === "wait") lastWait = row.text;
   }
@@ -86,9 +86,10 @@ function withoutEchoes(rows: readonly Row[]): Row[] {
 }
 
 function placeOfRecalled(rows: readonly Row[], { node, texts }: State): number {
-  const place = rows.findLastIndex((row) => row.kind === "state" && row.node === node);
+  const place = rows.findLastIndex((row) => "node" in row && row.node === node);
   const latest = rows[place];
-  const isSame = latest?.kind === "state" && latest.tone !== "first" && latest.texts.includes(texts[0]!);
+  const isSame =
+    latest?.kind === "state" && latest.tone !== "first" && latest.texts.every((text) => texts.includes(text));
   return isSame && place >= rows.length - RECENT ? place : -1;
 }
 

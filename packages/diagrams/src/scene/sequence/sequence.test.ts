@@ -11,6 +11,7 @@ import {
   links,
   partition,
   pause,
+  restart,
   scripted,
   simulate,
   systemModel,
@@ -29,6 +30,7 @@ import {
 } from "../../scene.ts";
 import { textsIn } from "../floor/marks.ts";
 import { sequenceOf } from "./diagram.ts";
+import { causesOnly } from "./excerpt.ts";
 
 const { send, setTimer } = effects();
 const model = systemModel({
@@ -38,7 +40,7 @@ const model = systemModel({
 });
 
 /** A asks B for one page after the other, and asks again if an answer takes 100 ms. */
-function paging(pages, { faults = [], page = "x", untilMs = 1e9, ...picture } = {}) {
+function paging(pages, { faults = [], page = "x", untilMs = 1e9, network = model, ...picture } = {}) {
   const ask = (number) => [send("B", { type: "Get", number }), setTimer("timeout", { afterMs: 100 })];
   const protocol = defineProtocol({
     name: "paging",
@@ -51,7 +53,7 @@ function paging(pages, { faults = [], page = "x", untilMs = 1e9, ...picture } = 
     view: (count, { self }) => (self === "B" ? { served: count > pages ? `✗ ${count}` : count } : {}),
     label: ({ type, number }) => `${type} ${number}`,
   });
-  const run = simulate(protocol, { nodes: 2, model, faults, until: { timeMs: untilMs } });
+  const run = simulate(protocol, { nodes: 2, model: network, faults, until: { timeMs: untilMs } });
   return stagingOf(executionOf(run.drawn({ as: "sequence", ...picture })));
 }
 
@@ -65,7 +67,7 @@ function drawn(staging, { width = 820, step = -1, future = "shown" } = {}) {
   const moment = momentAt(staging, storyOf(staging).steps.at(step), { since: null, subject: null }, future);
   const drawing = floor.back(moment);
   const texts = textsIn(drawing).map(({ text }) => text);
-  return { drawing, texts, words: floor.words(moment), targets: floor.front(moment).targets };
+  return { drawing, texts, words: floor.words?.(moment), targets: floor.front(moment).targets };
 }
 
 const arrowsIn = (staging) => sequenceOf(staging, 820, 780).arrows;
@@ -154,6 +156,11 @@ describe("the words for a screen reader tell the whole run", () => {
       { faults: [crash("B", { atMs: 5 })], untilMs: 50 },
       "B: crashed. “Get 1” from A to B is lost.",
     ],
+    [
+      "the state after a restart",
+      { faults: [crash("B", { atMs: 30 }), restart("B", { atMs: 40 })], view: () => ({ disk: "intact" }) },
+      "B: restarted. B: disk intact.",
+    ],
     ["a pause", { faults: [pause("B", { atMs: 5, forMs: 50 })] }, "B: paused for 50 ms."],
     ["a pending message", { untilMs: 15 }, "“Page 1” from B to A is on its way."],
     [
@@ -164,6 +171,37 @@ describe("the words for a screen reader tell the whole run", () => {
   ])("with %s", (_, options, sentence) => {
     expect(told(options)).toContain(sentence);
   });
+});
+
+describe("a failed check", () => {
+  test("separates the names of fields from their values", () => {
+    expect(drawn(failureOf(paging(1))).texts).toContain("served: 1");
+  });
+
+  test("keeps the request of each answer that it draws", () => {
+    const staging = failureOf(writing());
+    const { envelopes, messages } = staging.execution;
+    const placeOf = (type) => envelopes.findIndex(({ message }) => messages[message].type === type);
+    // Another event than the arrival of the request sends the reply.
+    const later = envelopes.with(placeOf("Reply"), { ...envelopes[placeOf("Reply")], sentBy: 0 });
+    const changed = { ...staging, execution: { ...staging.execution, envelopes: later } };
+    const { beats } = causesOnly(changed, { messages: new Set([placeOf("Reply")]), steps: [] });
+    expect(beats.map(({ arrival }) => arrival)).toContain(placeOf("Request"));
+  });
+
+  test("says so if no message is sent", () => {
+    const silent = stagingOf(executionOf(simulate(eager, { nodes: 2, model })));
+    const note = "No message is sent in this run.";
+    expect(drawn(failureOf(silent)).texts).toContain(note);
+    expect(drawn(failureOf(writing({ as: "cards" }))).texts).not.toContain(note);
+  });
+});
+
+test("a partition is a wall only if no message gets through it", () => {
+  const faults = [partition({ groups: [["A"], ["B"]] }, { atMs: 5, forMs: 50 })];
+  const holding = systemModel({ timing: asynchronous(), links: links({ latency: constant({ ms: 10 }) }) });
+  expect(drawn(paging(1, { faults })).texts).toContain("partition");
+  expect(drawn(paging(1, { faults, network: holding })).texts).toContain("A cannot reach B.");
 });
 
 describe("repetition", () => {

@@ -18,8 +18,11 @@ const MOST_FACTS = 3;
 /** `at` takes the drawn beats in order. It compares a state with the last one that was drawn, so nothing is lost in a fold. */
 export function followStates(staging: Staging, first: readonly NodeFacts[]) {
   const shown = new Map(first.map(({ node, facts }) => [node, facts]));
-  function at({ event, states }: Beat): State[] {
+  function at({ event, states, mark, node: acting }: Beat): State[] {
     const fresh = new Map(states.map(({ node, facts }) => [node, freshFacts(shown.get(node) ?? [], facts)]));
+    // What survives a crash matters as much as what is lost.
+    for (const { node, facts } of states)
+      if (mark?.kind === "restart" && node === acting) fresh.set(node, newsFirst(fresh.get(node)!, facts));
     for (const { node, facts } of states) shown.set(node, facts);
     const blamed = event === null ? [] : blamedAt(staging, event);
     return [
@@ -40,9 +43,13 @@ function blamedAt(staging: Staging, event: number): readonly number[] {
   return blamed.filter((each) => servers.includes(each) && (each !== node || kind !== "crash"));
 }
 
-/** What has just changed comes first, and blank values last. */
+/** What has just changed, and then the other facts that are not blank. */
+const newsFirst = (fresh: readonly Fact[], all: readonly Fact[]): Fact[] => [
+  ...new Set([...fresh, ...all.filter(({ isBlank }) => !isBlank)]),
+];
+
 function evidenceOf(node: number, fresh: readonly Fact[], all: readonly Fact[]): State[] {
-  const filled = [...new Set([...fresh, ...all.filter(({ isBlank }) => !isBlank)])];
+  const filled = newsFirst(fresh, all);
   const harms = filled.filter(({ isHarm }) => isHarm);
   const boxes =
     harms.length > 0
