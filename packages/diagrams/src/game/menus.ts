@@ -18,9 +18,12 @@ import { numbered } from "../words/wording.ts";
 
 /** Something in the picture that has a menu. */
 export type Thing =
-  | { readonly kind: "node"; readonly node: number }
+  /** In a picture without links, the menu of a node also has the moves on its links. */
+  | { readonly kind: "node"; readonly node: number; readonly hasLinks?: boolean }
   | { readonly kind: "link"; readonly a: number; readonly b: number }
   | { readonly kind: "message"; readonly envelope: number };
+
+type NodeThing = Extract<Thing, { kind: "node" }>;
 
 /** `name` says the same as `label` to someone who does not see whose menu it is. Solutions and saved plays contain it, so it is notation. */
 export type Item = {
@@ -39,7 +42,7 @@ const item = (label: () => string, attempt: Attempt, name: string): Item => ({
 
 export function itemsOf(staging: Staging, moment: Moment, thing: Thing): Item[] {
   const hand = handOf(staging, moment);
-  if (thing.kind === "node") return nodeItems(staging, moment, hand, thing.node);
+  if (thing.kind === "node") return nodeItems(staging, moment, hand, thing);
   if (thing.kind === "link") return linkItems(staging, hand, thing.a, thing.b);
   return hand.canStrike(thing.envelope) ? messageItems(staging, hand, thing.envelope, true) : [];
 }
@@ -106,11 +109,11 @@ function linkItems(staging: Staging, hand: Hand, a: number, b: number): Item[] {
 }
 
 /** In a game, the menu of a server also has the links and messages that the picture may leave out. */
-function undrawnItems(staging: Staging, moment: Moment, hand: Hand, node: number): Item[] {
-  if (staging.execution.appearance?.goal === undefined) return [];
+function undrawnItems(staging: Staging, moment: Moment, hand: Hand, { node, hasLinks }: NodeThing): Item[] {
+  if (staging.execution.appearance?.goal === undefined && !hasLinks) return [];
   const servers = drawnServers(staging);
   const ofLinks = staging.pairs
-    .filter((pair) => (pair.a === node || pair.b === node) && !isLinkDrawn(staging, pair))
+    .filter((pair) => (pair.a === node || pair.b === node) && (hasLinks || !isLinkDrawn(staging, pair)))
     .flatMap(({ a, b }) => cutItems(staging, hand, a, b));
   const ofMessages = undrawnFlights(staging, moment)
     .filter(({ from, to }) => node === ([from, to].find((end) => servers.includes(end)) ?? servers[0]))
@@ -127,7 +130,8 @@ function undrawnItems(staging: Staging, moment: Moment, hand: Hand, node: number
   );
 }
 
-function nodeItems(staging: Staging, moment: Moment, hand: Hand, node: number): Item[] {
+function nodeItems(staging: Staging, moment: Moment, hand: Hand, thing: NodeThing): Item[] {
+  const { node } = thing;
   const { name, condition, isClient } = moment.members[node]!;
   if (isClient) return [];
   const may = (kind: keyof GoalFaults) => counts(staging, kind, staging.execution.nodes[node]!);
@@ -145,7 +149,7 @@ function nodeItems(staging: Staging, moment: Moment, hand: Hand, node: number): 
     const repairs = cut.flatMap((b) => hand.act({ kind: "heal", a: node, b }));
     items.push(named("reconnectNode", repairs));
   }
-  items.push(...undrawnItems(staging, moment, hand, node));
+  items.push(...undrawnItems(staging, moment, hand, thing));
   for (const operation of isUp ? usualOperations(staging) : []) {
     const label = () => staging.t("askNode", { node: name, operation: operationWords(operation, staging.t) });
     const notated = notate("askNode", { node: name, operation: operationWords(operation, notate) });

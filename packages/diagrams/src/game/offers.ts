@@ -1,4 +1,5 @@
 /** The moves that a reader can make in a position, and the reasons against the others. */
+import { once } from "@lightcone/base";
 import type { StoredMove } from "@lightcone/simulation/parts";
 import { type Instant, instantAt } from "../cluster/clock.ts";
 import { countdownsAt } from "../cluster/countdowns.ts";
@@ -60,8 +61,18 @@ export function waitingIn(position: Position): Offer | null {
 
 const authorsMoves = ({ original }: Position) => original.execution.appearance?.moves ?? [];
 
-const momentOf = ({ staging }: Position, now: Instant) =>
-  momentAt(staging, now, { since: null, subject: null });
+const recentMoments = once((_: Position): Moment[] => []);
+const MOST_RECENT = 4;
+
+/** Each target of a picture asks for its menu at the same few instants, and a moment can have thousands of messages. */
+function momentOf(position: Position, now: Instant): Moment {
+  const recent = recentMoments(position);
+  const known = recent.find((moment) => moment.now.event === now.event && moment.now.micros === now.micros);
+  if (known !== undefined) return known;
+  recent.unshift(momentAt(position.staging, now, { since: null, subject: null }));
+  recent.splice(MOST_RECENT);
+  return recent[0]!;
+}
 
 function buttonOf(position: Position, moment: Moment, move: StoredMove): Offer {
   const earlier = turnsBefore(position, moment.now).flatMap(({ edits }) => edits);

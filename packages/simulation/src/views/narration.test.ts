@@ -88,3 +88,11 @@ test("an appearance that names a missing event is not read", () => {
   const execution = executionOf(run);
   expect(readExecution({ ...execution, appearance: { narration: [{ event: 99, text: "" }] } })).toBeNull();
 });
+
+test("a run with too many captions keeps its last one", () => {
+  const requests = Array.from({ length: 800 }, (_, atMs) => ({ client: "Ann", atMs, at: "A", operation: 1 }));
+  const long = simulate(echo, { nodes: 1, model: run.options.model, workload: scripted(requests) });
+  const told = long.drawn({ narrate: ({ isLast }) => (isLast ? "The end." : "More.") });
+  const { narration } = executionOf(told, { limit: 100_000 }).appearance;
+  expect([narration.length, narration.at(-1).text]).toEqual([2_000, "The end."]);
+});

@@ -34,9 +34,10 @@ const throws = ({ violates }: SceneEvent<Fields>) => violates.includes(noExcepti
 export function narrationOf(seen: SceneEvents, narrate: (event: SceneEvent<Fields>) => unknown): Told[] {
   const told: Told[] = [];
   for (const [event, described] of seen) {
+    // The last caption is often the verdict, so it always has room.
+    if (told.length >= MOST.captions - 1 && !described.isLast) continue;
     const caption = !throws(described) && narrate(described);
     if (caption) told.push({ event, text: text(caption, "The caption").slice(0, MOST.characters) });
-    if (told.length === MOST.captions) break;
   }
   return told;
 }

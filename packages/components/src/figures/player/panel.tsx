@@ -39,12 +39,18 @@ export function Panels({ play, width, touching, onPress }: PanelsProps) {
   const scene = sceneOf(play);
   const originals = originalScene(play).panels.map(({ staging }) => staging);
   const shown = scene.panels.map(({ staging }) => staging);
-  const { columns, ...size } = sizeOf(originals, width, useIsPresenting(), shown);
+  const isOnSlide = useIsPresenting();
+  const { columns, ...size } = sizeOf(originals, width, isOnSlide, shown);
   return (
     <div className="lc-sc-panels" data-columns={columns}>
       {scene.panels.map(({ name, staging }, panel) => {
         const { now, emphasis } = panelAtCursor(scene, play.cursor, panel);
-        const moment = momentAt(staging, now, emphasis, futureAt(scene.story, play.cursor, staging));
+        const moment = momentAt(
+          staging,
+          now,
+          emphasis,
+          futureAt(scene.story, play.cursor, staging, isOnSlide),
+        );
         const cuts = moment.links.filter(({ isCut }) => isCut).map(({ a, b }) => `${a}-${b}`);
         return (
           <Panel

@@ -36,7 +36,8 @@ export type TargetsProps = {
   readonly onChoose: (thing: Thing, name: string) => void;
 };
 
-const keyOf = (thing: Thing) => Object.values(thing).join(" ");
+const keyOf = (thing: Thing) =>
+  thing.kind === "node" ? `node ${thing.node}` : Object.values(thing).join(" ");
 
 /** The least size of a target, and how far beside a message a finger may land. */
 const LEAST = 28;

@@ -161,9 +161,10 @@ function cursorAfter({ kind, panel, now }: MoveRequest, play: Play): Cursor {
   if (kind === "fault") return cursorNear(scene, panel, now);
   if (kind !== "undo") return atStep(story, story.decisive);
   const { selected, micros } = play.cursor;
-  return selected === null || scene.isGame
-    ? atStep(story, cursorNear(scene, panel, now).step)
-    : cursorNear(scene, selected.panel, { micros, event: selected.event });
+  if (selected !== null && !scene.isGame)
+    return cursorNear(scene, selected.panel, { micros, event: selected.event });
+  const { step } = cursorNear(scene, panel, now);
+  return step === 0 && scene.isGame ? restingAt(story, 0) : atStep(story, step);
 }
 
 /** Selects an instant of another run: the same event if it is still there, and otherwise the last one by that time. */

@@ -5,7 +5,6 @@ import { endOfPause } from "../../cluster/condition.ts";
 import { actorClass } from "../floor/colors.ts";
 import {
   along,
-  circle,
   distance,
   group,
   line,
@@ -19,7 +18,6 @@ import {
 import type { Staging } from "../staging.ts";
 import type { Column, Columns } from "./columns.ts";
 import { type Diagram, LOOP, type PlacedArrow, type PlacedRow } from "./layout.ts";
-import type { PlacedLink } from "./links.ts";
 
 export function drawActor(
   staging: Staging,
@@ -31,15 +29,6 @@ export function drawActor(
     line({ x, y: head.y + head.height }, { x, y: bottom }, "lc-sq-life"),
     rectangle(head, "lc-sc-disc", staging.servers.includes(node) ? 6 : 13),
     ...writeLines(name, middleOf(head), nameSize, "lc-sc-initial"),
-  ]);
-}
-
-export function drawLink({ columns: { xOf } }: Diagram, { a, b, handle }: PlacedLink): SvgElement {
-  const ends = [a, b].map((node) => ({ ...handle, x: xOf(node) }));
-  return group("", [
-    line(ends[0]!, ends[1]!, "lc-sq-life"),
-    ...ends.map((end) => circle(end, 3.5, "lc-sc-person")),
-    circle(handle, 5, "lc-sc-handle"),
   ]);
 }
 

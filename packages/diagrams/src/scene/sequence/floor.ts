@@ -4,13 +4,14 @@ import type { Instant } from "../../cluster/clock.ts";
 import type { SvgElement } from "../../svg/element.ts";
 import { actorClass } from "../floor/colors.ts";
 import { type Floor, type FloorSize, magnified, type Target } from "../floor/floor.ts";
-import { along, boxAround, circle, group } from "../floor/marks.ts";
+import { along, circle, group } from "../floor/marks.ts";
 import { footnote } from "../floor/omitted.ts";
 import type { Moment } from "../moment.ts";
 import type { Staging } from "../staging.ts";
 import { type Sequence, sequenceOf } from "./diagram.ts";
-import { drawActor, drawArrow, drawLink, drawStretch, drawText } from "./draw.ts";
+import { drawActor, drawArrow, drawStretch, drawText } from "./draw.ts";
 import type { PlacedArrow, PlacedRow } from "./layout.ts";
+import { isGame } from "./messages.ts";
 import type { Row } from "./rows.ts";
 import { arrowTarget } from "./targets.ts";
 import { drawTime, timedRows } from "./times.ts";
@@ -30,7 +31,7 @@ function floorFor(
 ): Required<Pick<Floor, "back" | "front" | "words">> {
   const { execution, layout, t } = staging;
   const { ranks } = layout.timetable;
-  const { columns, rows, arrows, links, size, omitted } = diagram;
+  const { columns, rows, arrows, size, omitted } = diagram;
   const bottom = height - (omitted > 0 ? 20 : 6);
   const timed = timedRows(diagram);
   const note = () => inOneLanguage(() => t("omittedMessages", { count: omitted }));
@@ -55,14 +56,13 @@ function floorFor(
       const later = future === "dimmed" ? items.filter((item) => !isLit(item)) : [];
       return [later.length > 0 && group("lc-sq-future", later.map(draw)), ...items.filter(isLit).map(draw)];
     };
-    return group("lc-sq", [
+    return group(isGame(staging) ? "lc-sq lc-sq-game" : "lc-sq", [
       ...columns.all.map((column) => drawActor(staging, columns, column, bottom)),
       ...layer(rows, hasHappened, (row) => drawStretch(staging, diagram, row, bottom)),
       ...(future === "shown" ? [] : haloAt(moment)),
       ...layer(arrows, hasLeft, (arrow) => drawArrow(staging, arrow)),
       ...layer(rows, hasHappened, (row) => drawText(staging, size, row)),
       ...layer(timed, hasHappened, (row) => drawTime(diagram, row)),
-      ...links.map((link) => drawLink(diagram, link)),
       omitted > 0 && footnote(note(), height),
     ]);
   }
@@ -77,18 +77,12 @@ function floorFor(
     return at === undefined ? [] : [circle(at, 10, `lc-sc-halo ${actorClass(staging, acting!.node)}`)];
   }
 
-  const fixed: Target[] = [
-    ...columns.all
-      .filter(({ node }) => staging.servers.includes(node))
-      .map((column): Target => ({
-        thing: { kind: "node", node: column.node },
-        box: column.head,
-      })),
-    ...links.map(({ a, b, handle }): Target => ({
-      thing: { kind: "link", a, b },
-      box: boxAround(handle, 36, 24),
-    })),
-  ];
+  const heads = columns.all
+    .filter(({ node }) => staging.servers.includes(node))
+    .map(({ node, head }): Target => ({
+      thing: { kind: "node", node, hasLinks: isGame(staging) },
+      box: head,
+    }));
 
   function front({ flights, now, future }: Moment): ReturnType<Floor["front"]> {
     const travelers = (future === "shown" ? [] : flights).flatMap(({ envelope, share, isLost }) => {
@@ -101,7 +95,7 @@ function floorFor(
     const visible = arrows.filter(({ arrow }) => future !== "hidden" || isSent(arrow.envelope, now));
     return {
       marks: group("", travelers),
-      targets: [...fixed, ...visible.map((one) => arrowTarget(diagram, one))],
+      targets: [...heads, ...visible.map((one) => arrowTarget(diagram, one))],
     };
   }
 

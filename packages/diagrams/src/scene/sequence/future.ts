@@ -11,9 +11,12 @@ export function futureAt(
   { steps }: SharedStory,
   { step, isResting }: { readonly step: number; readonly isResting: boolean },
   staging: Staging,
+  isOnSlide = false,
 ): Future {
   if (step === steps.length - 1) return "shown";
   if (isGame(staging)) return isResting ? "shown" : "dimmed";
   if (staging.focus === null && staging.execution.appearance?.stateAt != null) return "hidden";
-  return isResting && step > 0 ? "shown" : "dimmed";
+  if (isResting && step > 0) return "shown";
+  // An audience could read a dimmed ending.
+  return isOnSlide ? "hidden" : "dimmed";
 }

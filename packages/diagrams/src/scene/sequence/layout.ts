@@ -7,7 +7,6 @@ import type { Staging } from "../staging.ts";
 import type { Arrow } from "./arrows.ts";
 import type { Columns } from "./columns.ts";
 import { wallOf } from "./cuts.ts";
-import { LINK_HEIGHT, linksBelow, type PlacedLink } from "./links.ts";
 import { isInPlay } from "./messages.ts";
 import type { Row } from "./rows.ts";
 import { type Text, textOf } from "./texts.ts";
@@ -23,7 +22,6 @@ export type Diagram = {
   readonly height: number;
   readonly rows: readonly PlacedRow[];
   readonly arrows: readonly PlacedArrow[];
-  readonly links: readonly PlacedLink[];
   readonly walls: ReadonlyMap<ExecutionCut, number | null>;
 };
 
@@ -45,9 +43,7 @@ export function layOutRows(
   const all = rows.flatMap((row) => ("arrows" in row ? row.arrows : []));
   const walls = new Map(staging.execution.cuts.map((cut) => [cut, wallOf(staging, columns, all, cut)]));
   const setting = { staging, columns, size, walls };
-  const links = linksBelow(staging, columns, top);
-  const below = Math.max(top + 2, ...links.map(({ handle }) => handle.y + LINK_HEIGHT / 2));
-  const taken: Box[] = [{ x: 0, y: 0, width: columns.width, height: below }];
+  const taken: Box[] = [{ x: 0, y: 0, width: columns.width, height: top + 2 }];
   const departures = new Map<Arrow, Point>();
   const arrows: PlacedArrow[] = [];
   const placed: PlacedRow[] = [];
@@ -84,7 +80,7 @@ export function layOutRows(
   }
   const height = Math.ceil(Math.max(top + 30, ...taken.map((box) => box.y + box.height))) + 12 + air;
   arrows.sort((a, b) => a.arrow.envelope - b.arrow.envelope);
-  return { columns, size, height, rows: withClearLabels(placed, arrows), arrows, links, walls };
+  return { columns, size, height, rows: withClearLabels(placed, arrows), arrows, walls };
 }
 
 const isFirstState = (row: Row): row is Extract<Row, { kind: "state" }> =>

@@ -240,14 +240,17 @@ describe("repetition", () => {
 });
 
 describe("the future", () => {
-  function futures(staging, isResting) {
+  function futures(staging, isResting, isOnSlide) {
     const story = sharedStory([{ name: "", staging, story: storyOf(staging) }], null);
-    return [0, 1, story.steps.length - 1].map((step) => futureAt(story, { step, isResting }, staging));
+    return [0, 1, story.steps.length - 1].map((step) =>
+      futureAt(story, { step, isResting }, staging, isOnSlide),
+    );
   }
 
-  test("is shown at rest, dimmed by stepping, and hidden by an earlier decisive moment", () => {
+  test("is shown at rest, dimmed by stepping, and hidden on a slide or by an earlier decisive moment", () => {
     expect(futures(paging(2), true)).toEqual(["dimmed", "shown", "shown"]);
     expect(futures(paging(2), false)).toEqual(["dimmed", "dimmed", "shown"]);
+    expect(futures(paging(2), false, true)).toEqual(["hidden", "hidden", "shown"]);
     expect(futures(paging(2, { stateAtMs: 0 }), true)).toEqual(["hidden", "hidden", "shown"]);
     expect(futures(paging(2, { goal: { text: "Win.", atEnd: () => false } }), true)[0]).toBe("shown");
   });

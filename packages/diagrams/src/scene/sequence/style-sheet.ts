@@ -22,4 +22,5 @@ export const sequenceRules = `
 .lc-sq-aside > rect { fill: var(--lc-ground); }
 :where(.lc-floor) .lc-sq-aside > text { fill: var(--lc-quiet); font-style: italic; }
 .lc-sq-future { opacity: 0.25; }
+.lc-sq-game > .lc-sq-future { opacity: 0.6; }
 `;
