@@ -5,6 +5,7 @@ import { html, type Markup } from "../markup/markup.ts";
 import { element, type SvgElement } from "../svg/element.ts";
 import type { Floor } from "./floor/floor.ts";
 import { floorOf, sizeOf, stillWidths } from "./floor/floors.ts";
+import { rectangle } from "./floor/marks.ts";
 import { focusedOn } from "./focus.ts";
 import { type Moment, momentAt, momentWords } from "./moment.ts";
 import { futureAt } from "./sequence/future.ts";
@@ -29,25 +30,33 @@ export function pictureLabel(staging: Staging, moment: Moment, floor: Floor) {
   return { role: "img", "aria-label": words, ...(lang !== undefined && { lang }) };
 }
 
+type Shown = {
+  readonly step: number;
+  readonly isResting: boolean;
+  /** Whether a game offers a move on a message. A sequence diagram shades it, as the live scene will. */
+  readonly isInPlay?: (panel: number, envelope: number) => boolean;
+};
+
 /** The drawings of one step, for wide and for narrow frames. The style sheet shows the one that fits. */
 export function stepPicture(
   panels: readonly Panel[],
   story: SharedStory,
   step: number,
   isResting = true,
+  isInPlay: Shown["isInPlay"] = () => false,
 ): Markup {
   const kinds = ["wide", "narrow"] as const;
   return html(
     "div",
     "lc-sc-picture",
-    ...kinds.map((kind) => stepPanels(panels, story, { step, isResting }, kind)),
+    ...kinds.map((kind) => stepPanels(panels, story, { step, isResting, isInPlay }, kind)),
   );
 }
 
 export function stepPanels(
   panels: readonly Panel[],
   story: SharedStory,
-  { step, isResting }: { readonly step: number; readonly isResting: boolean },
+  { step, isResting, isInPlay }: Shown,
   kind: keyof typeof stillWidths,
 ): Markup {
   const size = sizeOf(
@@ -59,9 +68,14 @@ export function stepPanels(
     const moment = momentAt(staging, now, emphasis, futureAt(story, { step, isResting }, staging));
     const floor = floorOf(staging, size);
     const label = pictureLabel(staging, moment, floor);
+    const { marks, targets } = floor.front(moment);
+    const shaded = targets.filter(
+      ({ thing }) => floor.isSequence && thing.kind === "message" && isInPlay?.(panel, thing.envelope),
+    );
     const svg: SvgElement = element("svg", { ...floorAttributes(floor), ...label }, [
       floor.back(moment),
-      floor.front(moment).marks,
+      marks,
+      ...shaded.map(({ box }) => rectangle(box, "lc-sq-shade", 6)),
     ]);
     return html(
       "div",

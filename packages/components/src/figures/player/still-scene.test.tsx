@@ -1,4 +1,6 @@
+import { library } from "@lightcone/cell-library";
 import { longGreeting } from "@lightcone/notebook-files/test/greeting";
+import { executeChain } from "@lightcone/runtime";
 import { renderToString } from "react-dom/server";
 import { expect, test } from "vitest";
 import { StillScene } from "./still-scene.tsx";
@@ -22,4 +24,28 @@ test("a translated button keeps its language beside captions that are not transl
   );
   expect(html).toContain('class="lc-scene-player" lang="en"');
   expect(html).toContain('<span lang="fr" dir="ltr">Retour</span>');
+});
+
+const asking = `
+import { effects, simulate, steady } from "@lightcone/simulation";
+const { send } = effects();
+const asking = {
+  name: "asking",
+  init: ({ self }) => (self === "A" ? [0, send("B", { type: "Ask" })] : [0]),
+  onTimer: {},
+  onMessage: { Ask: () => [1, send("A", { type: "Answer" })], Answer: () => [1] },
+};
+simulate(asking, { nodes: 2, model: steady({ latencyMs: 10, loss: 0 }) })`;
+
+test("a served game already shades the arrows that the reader can strike", async () => {
+  await library.load(["@lightcone/simulation"]);
+  const shades = (options: object) => {
+    const source = `${asking}.drawn(${JSON.stringify({ as: "sequence", ...options })});`;
+    const request = { chain: [{ id: "game", source }], seed: 1, budget: 1_000 };
+    const { data } = executeChain(request, { library, realm: globalThis }).outputs[0].shown;
+    return renderToString(<StillScene picture={{ data, origin: "cell" }} />).split("lc-sq-shade").length - 1;
+  };
+  // The page has a wide drawing and a narrow one.
+  expect(shades({ goal: { text: "Lose the answer.", faults: { lose: ["Answer"] } } })).toBe(2);
+  expect(shades({})).toBe(0);
 });

@@ -1,5 +1,5 @@
 /** A scene in the served page: the step at which it rests, and what paper and pages without scripts show. */
-import { buttonsAt, startOf } from "@lightcone/diagrams/game";
+import { buttonsAt, messageMenu } from "@lightcone/diagrams/game";
 import { stepPicture } from "@lightcone/diagrams/scene";
 import type { Picture } from "../../session/play/play.ts";
 import { sceneOfPicture } from "../../session/play/scene.ts";
@@ -16,9 +16,14 @@ export function StillScene({ picture }: { readonly picture: Picture }) {
         <CannotDraw />
       </div>
     );
-  const { panels, story, failing, isGame, runsOn, untouched } = scene;
+  const { panels, positions, story, failing, isGame, runsOn, untouched } = scene;
   const { steps } = story;
-  const moves = panels.length === 1 ? buttonsAt(startOf(panels[0]!.staging), steps[untouched]!) : [];
+  const moves = panels.length === 1 ? buttonsAt(positions[0]!, steps[untouched]!) : [];
+  const isInPlay = (panel: number, envelope: number) => {
+    const position = positions[panel]!;
+    const offers = isGame ? messageMenu(position, position.story.steps[0]!, envelope) : [];
+    return offers.some(({ reason }) => reason === null);
+  };
   return (
     <div className="lc-scene-still">
       <div
@@ -31,7 +36,7 @@ export function StillScene({ picture }: { readonly picture: Picture }) {
         <Caption story={story} isOpenEnded={isGame}>
           {captionNodes(steps[untouched]!, panels[0]!.staging.t)}
         </Caption>
-        {nodeOf(stepPicture(panels, story, untouched))}
+        {nodeOf(stepPicture(panels, story, untouched, true, isInPlay))}
         <Bar
           step={untouched}
           isPoster={untouched > 0}

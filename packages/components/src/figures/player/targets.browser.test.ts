@@ -146,3 +146,24 @@ test("in a story, a past arrow can be struck, also while the run plays", async (
   await arrow(first).waitFor({ state: "detached" });
   expect(await page.locator("[data-is-arrow]").count()).toBe(1);
 });
+
+test("a slanting arrow takes a click far from its label", async () => {
+  const ask = 'send("B", { type: "Ask" })';
+  const { page, arrow, item } = await open(cellWith("").replace(`[0, ${ask}]`, `[0, ${ask}, ${ask}]`));
+  await arrow(first).click();
+  await item("Delay it").click();
+  // Where the arrow crosses a level one, that one gets the click.
+  const free = await page.waitForFunction(() => {
+    const line = [...document.querySelectorAll(".lc-sq-arrow")].find((one) => one.getBBox().height > 80);
+    if (line === undefined) return undefined;
+    return Array.from({ length: 60 }, (_, place) =>
+      line.getPointAtLength((line.getTotalLength() * (99 - place)) / 99),
+    )
+      .map((point) => point.matrixTransform(line.getScreenCTM()))
+      .map(({ x, y }) => ({ x: Math.round(x), y: Math.round(y) }))
+      .find(({ x, y }) => [-2, 2].every((by) => !document.elementFromPoint(x, y + by).closest("button")));
+  });
+  const { x, y } = await free.jsonValue();
+  await page.mouse.click(x, y);
+  expect(await page.getByRole("menu").getAttribute("aria-label")).toBe(`Message ${first}`);
+});

@@ -85,12 +85,13 @@ function TargetButtons({
   function targetAt({ x, y }: { readonly x: number; readonly y: number }, among: readonly Target[]) {
     const { left, top, width } = root.current!.getBoundingClientRect();
     const scale = size.width / width;
-    const away = ({ box }: Target) =>
+    const awayFrom = (box: Target["box"]) =>
       Math.max(
         0,
         Math.abs((x - left) * scale - box.x - box.width / 2) - box.width / 2,
         Math.abs((y - top) * scale - box.y - box.height / 2) - box.height / 2,
       );
+    const away = ({ box, trail = [] }: Target) => Math.min(...[box, ...trail].map(awayFrom));
     const near = among.filter((target) => away(target) <= (target.thing.kind === "message" ? REACH : 0));
     // A tap on an arrow without a menu must not strike its neighbor.
     const nearest = (hasArrows ? near : near.filter(hasMenu)).sort((a, b) => away(b) - away(a)).at(-1);

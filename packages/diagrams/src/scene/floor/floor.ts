@@ -36,7 +36,12 @@ export type FloorSize = Size & {
 };
 
 /** A place that opens a menu. */
-export type Target = { readonly thing: Thing; readonly box: Box };
+export type Target = {
+  readonly thing: Thing;
+  readonly box: Box;
+  /** Further places without a button of their own, such as the rest of a slanting arrow. */
+  readonly trail?: readonly Box[];
+};
 
 export type Floor = Size & {
   /** It changes only with the event, the emphasis and the cuts of the moment. */
@@ -198,9 +203,16 @@ export function magnified(
 ): Floor {
   if (by === 1) return { width, height, back, front };
   const scaled = (marks: SvgElement) => element("g", { transform: `scale(${by})` }, [marks]);
-  const onScreen = ({ thing, box }: Target): Target => ({
+  const scaledBox = (box: Box) => ({
+    x: by * box.x,
+    y: by * box.y,
+    width: by * box.width,
+    height: by * box.height,
+  });
+  const onScreen = ({ thing, box, trail = [] }: Target): Target => ({
     thing,
-    box: { x: by * box.x, y: by * box.y, width: by * box.width, height: by * box.height },
+    box: scaledBox(box),
+    trail: trail.map(scaledBox),
   });
   return {
     width,
