@@ -66,6 +66,7 @@ export async function exerciseData(
     position,
     ...(exercise.imports && { imports: exercise.imports }),
     ...(exercise.forbids && { forbids: exercise.forbids }),
+    ...(exercise.scene && { scene: exercise.scene }),
     start: start.text,
     test: test.text,
     testWordings: recorded?.test?.wordings ?? [],

@@ -30,25 +30,35 @@ export const names: readonly string[] = [
   "@lightcone/services",
 ];
 
+const opponent = "@lightcone/diagrams/opponent";
+
 /** The loaded modules, by name. */
 type Loaded = Readonly<Record<string, Module>>;
 
 /** The library with the loaded modules. Each run sees the modules that are loaded when it begins. */
 export const libraryOf = (loaded: Loaded) => ({
   names,
-  doors: (meter: Meter, divide: Divide): Readonly<Record<string, Module>> =>
-    Object.fromEntries(
+  namesForTests: [opponent],
+  doors: (meter: Meter, divide: Divide): Readonly<Record<string, Module>> => ({
+    ...Object.fromEntries(
       names
         .filter((name) => name in loaded)
         .map((name) => [name, { ...loaded[name], ...bindToMeter(name, loaded[name]!, meter, divide) }]),
     ),
+    ...(opponent in loaded && { [opponent]: sceneJudge(loaded[opponent]!, meter) }),
+  }),
   classes: sharedClasses,
   present,
   runEvents,
   answer: (value: unknown, question: unknown, meter: Meter, describer?: Describer) =>
     isForOpponent(question)
-      ? askOpponent(value, question, meter, loaded["@lightcone/diagrams/opponent"])
+      ? askOpponent(value, question, meter, loaded[opponent])
       : answer(value, question, meter, loaded["@lightcone/checkers"]?.["shrink"] as Shrink, describer),
+});
+
+/** The only function of the opponent that a test gets. */
+const sceneJudge = ({ judgeScene }: Module, meter: Meter): Module => ({
+  judgeScene: (scene: unknown) => (judgeScene as (scene: unknown, meter: Meter) => unknown)(scene, meter),
 });
 
 const loaded: Record<string, Module> = {};

@@ -33,7 +33,13 @@ export { outlineTests } from "@lightcone/notebook/labs";
 export { isError } from "./diagnostics/problem.ts";
 export { ownerOf, tasksOf, type Task } from "./assignments/tasks.ts";
 export { combinationsOf, type Combination } from "./text/choices.ts";
-export { exerciseTest, piecesOf, publishedCode, publishedSolution } from "./model/lesson-code.ts";
+export {
+  exerciseTest,
+  piecesOf,
+  piecesSeenBy,
+  publishedCode,
+  publishedSolution,
+} from "./model/lesson-code.ts";
 export { isIncluded, type Reuse } from "./model/reuse.ts";
 export { writtenProblemsOf } from "./course/written-problems.ts";
 

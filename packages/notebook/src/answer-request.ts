@@ -23,14 +23,17 @@ export type PublishedCode = {
 };
 
 export type AnswerRequest = {
-  readonly chain: readonly (CellText & Pick<ExerciseTest, "imports" | "forbids">)[];
+  readonly chain: readonly (CellText &
+    Pick<ExerciseTest, "imports" | "forbids"> & { readonly isNodeMemory?: true | undefined })[];
   readonly seed: number;
   readonly budget: number;
   readonly excusedChecks?: readonly string[] | undefined;
 };
 
 const withAnswer = (pieces: readonly Piece[], id: string, source: string): Piece[] =>
-  pieces.map((piece) => (piece.id === id ? { id, source, original: piece.original ?? piece.source } : piece));
+  pieces.map((piece) =>
+    piece.id === id ? { id, source, original: piece.original ?? piece.source, scene: piece.scene } : piece,
+  );
 
 /** The code of a lesson, with the answer in its place and the test after it. */
 export const answerNotebook = (
@@ -54,6 +57,7 @@ export function answerRequest(
       ...(privateNames.length > 0 && { privateNames }),
       ...(each === id && imports && { imports }),
       ...(each === id && forbids && { forbids }),
+      ...(pieces.some((piece) => piece.id === each && piece.scene) && { isNodeMemory: true as const }),
     };
   });
   return { chain, seed, budget, ...(excusedChecks && { excusedChecks }) };

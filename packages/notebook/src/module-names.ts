@@ -23,6 +23,9 @@ export const publicName = (module: string): string => module.replace(/^@lightcon
 
 export const servicesModule = "@lightcone/services";
 
+/** The opponent of games. Only the test of an exercise can import it, to judge a scene. */
+export const opponentModule = "@lightcone/diagrams/opponent";
+
 /** The names of a course's own modules begin with this: `modules/ring.ts` is `course/ring`. */
 export const coursePrefix = "course/";
 

@@ -36,6 +36,8 @@ export type Script = (
 export type Library = {
   /** The names of all modules, if `doors` returns only those that are loaded. */
   readonly names?: readonly string[];
+  /** @internal The names of further modules, which only the test of an exercise may import. */
+  readonly namesForTests?: readonly string[];
   /** The course's own modules, by name. They import the same modules as cells do. */
   readonly scripts?: Readonly<Record<string, Script>>;
   /** Classes that no module exports, but whose instances both an answer and its test get. They are frozen for the test. */

@@ -1,4 +1,4 @@
-import { forbiddenImport, notebook, servicesModule, type Import } from "@lightcone/notebook";
+import { exerciseOfTest, forbiddenImport, notebook, servicesModule, type Import } from "@lightcone/notebook";
 import { mayImport } from "@lightcone/notebook/module-names";
 import { compileCell, type CompiledChain } from "./compiled-chain.ts";
 import type { Library } from "./library.ts";
@@ -21,12 +21,15 @@ export type Prepared = {
 export function prepare(
   chain: readonly CellSource[],
   entryPoints: ReturnType<Library["doors"]>,
-  library: Pick<Library, "names" | "scripts">,
+  library: Pick<Library, "names" | "namesForTests" | "scripts">,
   compiled: CompiledChain | null = null,
 ):
   | { readonly cells: readonly Prepared[]; readonly bindings: Bindings | null }
   | { readonly error: CellError } {
-  const { names, scripts = {} } = library;
+  const { names, namesForTests = [], scripts = {} } = library;
+  const forCells = Object.fromEntries(
+    Object.entries(entryPoints).filter(([name]) => !namesForTests.includes(name)),
+  );
   const problem = notebook(chain).problems[0];
   if (problem !== undefined) {
     const { kind, ...rest } = problem;
@@ -43,7 +46,12 @@ export function prepare(
     if (forbidden) return { error: { kind: "name", cell: source.id, ...forbidden } };
     const ownImports = imports.filter(({ module }) => Object.hasOwn(scripts, module));
     const others = imports.filter((statement) => !ownImports.includes(statement));
-    const linked = link(source.id, others, entryPoints, names);
+    const linked = link(
+      source.id,
+      others,
+      exerciseOfTest(source.id) === null ? forCells : entryPoints,
+      names,
+    );
     if (!linked.ok) return { error: linked.error };
     const shares = (name: string) => source.privateNames?.includes(name) !== true;
     cells.push({

@@ -209,6 +209,7 @@ const cell = z.object({
   imports: z.optional(z.array(z.string())),
   forbids: z.optional(z.array(z.string())),
   privateNames: z.optional(z.array(z.string())),
+  isNodeMemory: z.optional(z.boolean()),
 }) satisfies z.ZodMiniType<CellSource>;
 
 const entryPoint = z.object({ name: z.string(), code: z.string() }) satisfies z.ZodMiniType<EntryPointCode>;

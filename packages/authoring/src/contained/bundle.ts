@@ -79,7 +79,7 @@ const processCode = async (): Promise<string> =>
 async function entryPointsOf(path: string): Promise<readonly string[]> {
   const { library } = (await import(pathToFileURL(path).href)) as { library?: Library };
   if (library === undefined) throw new Error("it does not export `library`");
-  return library.load === undefined ? [] : (library.names ?? []);
+  return library.load === undefined ? [] : [...(library.names ?? []), ...(library.namesForTests ?? [])];
 }
 
 /** The script for the realm of an answer: the runtime, the library, and some of its modules. */

@@ -1,12 +1,16 @@
 import { runInThisContext } from "node:vm";
+import { opponentModule } from "@lightcone/notebook/module-names";
 import type { Library, Script } from "@lightcone/runtime";
 import { mayUse, type FullRequest } from "./with-modules.ts";
 
 /** The modules of the library whose names occur in a request. A thread loads only these, so that it starts quickly. */
-export const entryPointsFor = ({ names = [] }: Library, request: FullRequest): readonly string[] => [
-  ...names.filter((name) => mayUse(request, name)),
+export const entryPointsFor = (
+  { names = [], namesForTests = [] }: Library,
+  request: FullRequest,
+): readonly string[] => [
+  ...[...names, ...namesForTests].filter((name) => mayUse(request, name)),
   // The only questions outside a page are those about games.
-  ...(request.ask ? ["@lightcone/diagrams/opponent"] : []),
+  ...(request.ask ? [opponentModule] : []),
 ];
 
 /** Loads the modules for a request. Returns the library with the course's own modules. */

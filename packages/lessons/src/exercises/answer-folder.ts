@@ -11,6 +11,11 @@ const kinds = {
     optional: ["final-test.ts", "accepted-mutants.txt"],
     aboutComment: "Readers who give this answer see its text.",
   },
+  "exercise with a scene": {
+    code: ["start.ts", "solution.ts"],
+    optional: ["final-test.ts", "accepted-mutants.txt"],
+    aboutComment: "Readers who give this answer see its text.",
+  },
   repair: {
     code: ["solution.ts"],
     optional: [] as string[],
@@ -23,10 +28,11 @@ type AnswerFolder = ReturnType<typeof openAnswerFolder>;
 /** `base` is the folder of the lesson, at which the paths of `files` begin. */
 export function openAnswerFolder(
   files: Readonly<Record<string, string>>,
-  noun: keyof typeof kinds,
+  kind: keyof typeof kinds,
   id: string,
   base: string,
 ) {
+  const noun = kind === "repair" ? kind : "exercise";
   const folder = `${noun}s/${id}/`;
   const own = Object.keys(files)
     .filter((path) => path.startsWith(folder))
@@ -36,8 +42,8 @@ export function openAnswerFolder(
     file: `${base}${folder}${name}`,
     text: files[`${folder}${name}`] ?? "",
   });
-  const known = [...kinds[noun].code, "hints.md", "explanation.md"];
-  return { ...kinds[noun], noun, id, own, known, sourceOf };
+  const known = [...kinds[kind].code, "hints.md", "explanation.md"];
+  return { ...kinds[kind], noun, id, own, known, sourceOf };
 }
 
 /** Reads the right and wrong answers, the hints and the explanation, and reports unknown files. */
@@ -111,6 +117,8 @@ export function meantBy(name: string, { own, known, optional }: AnswerFolder): s
 /** What to do with a file that its folder does not use. */
 function adviceFor(name: string, folder: AnswerFolder): string {
   if (/(?:\bcopy\b.*|\(\d+\)| \d)\.\w+$/i.test(name)) return "Remove this copy, or rename it.";
+  if (name === "test.ts" && folder.noun === "exercise")
+    return "The checks of its scene are its test. Move these checks there and remove the file, or remove `scene`.";
   const meant = meantBy(name, folder);
   return meant === null
     ? `Its files are ${folder.code.join(", ")}, right-NAME.ts, wrong-NAME.ts, hints.md and explanation.md.`

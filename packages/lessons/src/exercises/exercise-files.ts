@@ -1,8 +1,9 @@
+import { listed } from "@lightcone/base";
 import type { LessonProblem, Notation } from "../model/ir.ts";
 import { nearest } from "../diagnostics/nearest.ts";
 import { meantBy, openAnswerFolder, readAnswers } from "./answer-folder.ts";
 import { asideWarnings } from "./hint-problems.ts";
-import type { LessonExercise, ExerciseFiles } from "../model/exercises.ts";
+import type { LessonExercise, ExerciseFiles, ExerciseSource } from "../model/exercises.ts";
 
 type Texts = Pick<
   LessonExercise,
@@ -15,17 +16,26 @@ const needed = {
   test: "the test, whose last expression is `judge({ ... })`",
 } as const;
 
-/** Reads the folder of an exercise, and reports missing and unknown files. */
+/**
+ * Reads the folder of an exercise, and reports missing and unknown files. An exercise that names a scene has a `sceneTest` in place of
+ * test.ts, which is null after a mistake.
+ */
 export function readExerciseFolder(
   files: ExerciseFiles,
   id: string,
   { file, line, column }: { file: string; line: number; column: number },
   notation?: Notation,
+  sceneTest?: ExerciseSource | null,
 ): { readonly texts: Texts | null; readonly problems: readonly LessonProblem[] } {
   const folder = `exercises/${id}/`;
   const base = file.replace(/[^/]+$/, "");
   const problems: LessonProblem[] = [];
-  const opened = openAnswerFolder(files, "exercise", id, base);
+  const opened = openAnswerFolder(
+    files,
+    sceneTest === undefined ? "exercise" : "exercise with a scene",
+    id,
+    base,
+  );
   const { own, sourceOf } = opened;
   if (own.length === 0) {
     const similar = nearest(id, foldersOf(Object.keys(files)));
@@ -38,13 +48,13 @@ export function readExerciseFolder(
     const message = `there is no folder exercises/${id}`;
     const hint =
       similar === null
-        ? `Write the files start.ts, solution.ts and test.ts in ${base}${folder}.`
+        ? `Write the files ${listed(opened.code)} in ${base}${folder}.`
         : `Rename the folder exercises/${similar}, or write \`id="${similar}"\`.`;
     return { texts: null, problems: [{ file, line, column, message, hint }] };
   }
   const renamed = own.map((name) => meantBy(name, opened));
   for (const [name, what] of Object.entries(needed))
-    if (!own.includes(`${name}.ts`) && !renamed.includes(`${name}.ts`)) {
+    if (opened.code.includes(`${name}.ts`) && ![...own, ...renamed].includes(`${name}.ts`)) {
       const message = `the exercise \`${id}\` has no ${name}.ts`;
       problems.push({ file, line, column, message, hint: `Write ${base}${folder}${name}.ts: ${what}.` });
     }
@@ -55,13 +65,14 @@ export function readExerciseFolder(
   const find = (name: string) =>
     own.includes(name) ? name : misnamed.find((each) => meantBy(each, opened) === name);
   const start = find("start.ts");
-  const test = find("test.ts");
+  const testFile = find("test.ts");
+  const test = sceneTest === undefined ? testFile && sourceOf(testFile) : sceneTest;
   const solution = find("solution.ts");
   if (!start || !test || !solution) return { texts: null, problems };
   return {
     texts: {
       start: sourceOf(start),
-      test: sourceOf(test),
+      test,
       ...(own.includes("final-test.ts") && { finalTest: sourceOf("final-test.ts") }),
       solution: sourceOf(solution),
       ...answers,

@@ -10,6 +10,7 @@ import type { MdxElement } from "../text/elements.ts";
 import { idOf } from "../text/tree.ts";
 import type { Tree } from "../model/tree.ts";
 import { readExerciseFolder, strayFolders } from "./exercise-files.ts";
+import { readSceneTest, unusedAnswerProblems } from "./named-scenes.ts";
 import { type QuestionContext, readQuestion } from "./read-question.ts";
 import { exerciseSchema, readBySchema } from "./schemas.ts";
 import type { LessonExercise, LessonQuestion, ExerciseFiles } from "../model/exercises.ts";
@@ -77,8 +78,16 @@ export function readExercises(
       }
       for (const name of [sound.id, ...(sound.formerIds ?? [])]) take(name);
       claimed.push(sound.id);
-      const { texts, problems: inFolder } = readExerciseFolder(files, sound.id, at, lesson.notation);
-      problems.push(...inFolder);
+      const scene = sound.scene ? readSceneTest(sound.scene, at, { ...lesson, exercises }) : null;
+      const sceneTest = namesScene(node) ? (scene?.test ?? null) : undefined;
+      const { texts, problems: inFolder } = readExerciseFolder(
+        files,
+        sound.id,
+        at,
+        lesson.notation,
+        sceneTest,
+      );
+      problems.push(...(scene?.problems ?? []), ...inFolder);
       if (texts === null || (value === null && !canRun(node, sound))) return;
       const { graded, ...attributes } = value ?? exerciseSchema.parse({ title: sound.id, ...sound });
       const place = { section, position: { line, column } };
@@ -97,19 +106,30 @@ export function readExercises(
       questions.push(question);
     }
   });
+  const users = exercises.map(({ id }) => usersOf(id, cells, exercises));
   return {
-    exercises: exercises.map((one) => ({ ...one, usedBy: usersOf(one.id, cells, exercises) })),
+    exercises: exercises.map((one, place) => ({
+      ...one,
+      usedBy: users[place]!.filter((user) => user !== one.scene),
+    })),
     questions,
     drills,
     problems: [
       ...problems,
       ...(lesson.hasAllCells && isClear && claimed.length === exercises.length
-        ? unknownForbids(exercises, cells, file)
+        ? [
+            ...unknownForbids(exercises, cells, file),
+            ...exercises.flatMap((one, place) => unusedAnswerProblems(one, users[place]!, lesson)),
+          ]
         : []),
       ...(isClear ? strayFolders(files, claimed, file) : []),
     ],
   };
 }
+
+/** Whether an exercise has the attribute `scene`, even with a mistake. It then needs no test.ts. */
+const namesScene = ({ attributes }: MdxElement): boolean =>
+  attributes.some((one) => "name" in one && nearest(one.name, Object.keys(exerciseSchema.shape)) === "scene");
 
 /** A misspelled name in `forbids` would forbid nothing. */
 function unknownForbids(

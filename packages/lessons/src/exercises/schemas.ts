@@ -23,6 +23,7 @@ const forbidsHint = 'Write `forbids={["rules"]}`, the names of the lesson that a
 export const exerciseSchema = z.strictObject({
   id,
   title: text('Write `title="..."`, a name in a few words.'),
+  scene: text('Write `scene="..."`, the id of the cell whose checks judge the answer.').optional(),
   seed: whole("Write `seed={1}`, a whole number.", 0).default(1),
   budget: whole("Write `budget={1000000}`, the number of events that answer and test may use.", 1).default(
     1_000_000,

@@ -1,7 +1,12 @@
 import type { Position } from "./ir.ts";
 
 /** A file of an exercise. Its path begins at the root of the workspace. */
-export type ExerciseSource = { readonly file: string; readonly text: string };
+export type ExerciseSource = {
+  readonly file: string;
+  readonly text: string;
+  /** The line of the file at which the text begins; 1 if it is missing. */
+  readonly firstLine?: number;
+};
 
 /** A typical wrong answer, with feedback for readers who give it. */
 export type WrongAnswer = ExerciseSource & {
@@ -32,7 +37,10 @@ export type LessonExercise = {
   readonly imports?: readonly string[] | undefined;
   /** The names of the lesson that an answer may not use. */
   readonly forbids?: readonly string[] | undefined;
+  /** The id of the cell that runs the reader's current answer, and whose checks judge it. */
+  readonly scene?: string | undefined;
   readonly start: ExerciseSource;
+  /** With a `scene`, the test is made from that cell, and its file is the lesson. */
   readonly test: ExerciseSource;
   /** Whether the site leaves out the solution. */
   readonly isGraded?: boolean;
@@ -45,7 +53,7 @@ export type LessonExercise = {
   readonly wrong: readonly WrongAnswer[];
   /** Markdown. The first hint says least. */
   readonly hints: readonly string[];
-  /** The ids of the cells that use its answer. */
+  /** The ids of the cells that use its accepted answer. Its `scene` is not among them. */
   readonly usedBy: readonly string[];
   /** The id of the heading before it; null if there is none. */
   readonly section: string | null;

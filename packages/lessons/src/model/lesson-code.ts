@@ -9,8 +9,18 @@ export function piecesOf(
 ): Piece[] {
   const answers = exercises.map((exercise) => ({ ...exercise, source: solutionOf(exercise) }));
   const inText = [...cells, ...answers].sort((a, b) => a.position.line - b.position.line);
-  return [...inputs.map((input) => inputCell(input)), ...inText.map(({ id, source }) => ({ id, source }))];
+  return [...inputs.map((input) => inputCell(input)), ...inText.map(toPiece)];
 }
+
+const toPiece = ({ id, source, scene }: Piece): Piece => ({ id, source, ...(scene && { scene }) });
+
+/** The code of a lesson as the cell `id` sees it before a reader has answered: a scene has the starter of the exercise that names it. */
+export const piecesSeenBy = (
+  lesson: Pick<LessonIR, "inputs" | "cells" | "exercises">,
+  id: string,
+  solutionOf = ({ solution }: LessonExercise) => solution.text,
+): Piece[] =>
+  piecesOf(lesson, (exercise) => (exercise.scene === id ? exercise.start.text : solutionOf(exercise)));
 
 /** The site never has the solution of a graded exercise. Its starter takes that place. */
 export const publishedSolution = ({ isGraded, start, solution }: LessonExercise): string =>
@@ -21,7 +31,10 @@ export function ancestorsOf(
   lesson: Pick<LessonIR, "inputs" | "cells" | "exercises">,
   solutionOf?: (exercise: LessonExercise) => string,
 ): Readonly<Record<string, readonly string[]>> {
-  const { chainOf } = notebook(piecesOf(lesson, solutionOf));
+  const shared = notebook(piecesOf(lesson, solutionOf));
+  const isScene = (id: string) => lesson.exercises.some(({ scene }) => scene === id);
+  const chainOf = (id: string) =>
+    (isScene(id) ? notebook(piecesSeenBy(lesson, id, solutionOf)) : shared).chainOf(id);
   const ids = [...lesson.cells, ...lesson.exercises].map(({ id }) => id);
   return Object.fromEntries(ids.map((id) => [id, chainOf(id).filter((other) => other !== id)]));
 }
