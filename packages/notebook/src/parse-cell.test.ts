@@ -186,7 +186,7 @@ describe("code that a cell cannot contain", () => {
     ["f([1, 2);", 1, 8, "A `]` is missing before `)`.", /closes the `\[` on line 1/],
     ["const a =", 1, 10, "The cell ends too early.", /a value after `=`/],
     ["const f = () => { const a = ; };", 1, 29, "Unexpected `;`.", null],
-    ["const a = 1;\nconst b = ) 2", 2, 11, "Unexpected `)`.", null],
+    ["const a = 1;\nconst b = ) 2", 2, 11, "There is an extra parenthesis, `)`.", /Remove it/],
     ["f([\n  g(1)\n  g(2),\n]);", 3, 3, "Unexpected `g`.", /comma is probably missing/],
     ["try {\n  f();\n} except {\n}", 3, 3, "TypeScript has no `except`.", /catch \(error\)/],
     ["try {\n  f();\n}\nexcept:\n  g();", 4, 1, "TypeScript has no `except`.", /catch \(error\)/],

@@ -1,3 +1,4 @@
+import { extraBracketIn } from "./extra-bracket.ts";
 import { exported, type CellProblem, type Unit } from "./rules.ts";
 import { parseProgram, type Position } from "./syntax.ts";
 import { openBracketIn, openTemplateIn, outdentedBracketIn } from "./unclosed.ts";
@@ -39,6 +40,8 @@ export function problemOfError(error: unknown, source: string, unit: Unit): Cell
     };
   const template = openTemplateIn(source, pos);
   if (template !== null) return { ...template, message: "Unterminated template.", hint: endTemplate };
+  const extra = extraBracketIn(source);
+  if (extra !== null) return extra;
   const words = wordsOf(error, source.slice(pos), unit);
   const { message } = words;
   if (error.message.startsWith("Unexpected")) {

@@ -5,10 +5,10 @@ import type { Position } from "./syntax.ts";
 /** A bracket that is still open, with its line, and the bracket that closes it. */
 export type OpenBracket = { readonly text: string; readonly line: number; readonly closing: string };
 
-const closings: Readonly<Record<string, string>> = { "(": ")", "[": "]", "{": "}", "${": "}" };
+export const closings: Readonly<Record<string, string>> = { "(": ")", "[": "]", "{": "}", "${": "}" };
 
 /** The tokens of a text, up to the first that cannot be read. */
-function tokensOf(text: string): Token[] {
+export function tokensOf(text: string): Token[] {
   const tokens: Token[] = [];
   try {
     for (const token of tokenizer(text, { ecmaVersion: "latest", locations: true })) tokens.push(token);
