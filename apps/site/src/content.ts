@@ -144,12 +144,14 @@ export async function recorded(lesson: LessonIR): Promise<ReadonlyMap<string, Ce
   const results = await Promise.all(
     lesson.cells.map(({ id }) => recording<CellResult>(lesson, `${id}.json`)),
   );
-  // The prints of a secret solution could give it away.
-  const isPublic = (output: CellResult["outputs"][number]) =>
-    !lesson.exercises.some(({ id, isGraded }) => isGraded && "from" in output && output.from === id);
+  // The prints of a secret solution could give it away. A named scene has run the starter.
+  const isPublicIn = (cell: string) => (output: CellResult["outputs"][number]) =>
+    !lesson.exercises.some(
+      ({ id, isGraded, scene }) => isGraded && scene !== cell && "from" in output && output.from === id,
+    );
   return new Map(
     results.flatMap((result) =>
-      result ? [[result.cell, { ...result, outputs: result.outputs.filter(isPublic) }]] : [],
+      result ? [[result.cell, { ...result, outputs: result.outputs.filter(isPublicIn(result.cell)) }]] : [],
     ),
   );
 }

@@ -2,7 +2,7 @@
 import type { LessonIR } from "@lightcone/lessons";
 import type { CellResult, CaughtName } from "@lightcone/runtime";
 import { foldByCause, type Problem } from "../course/problem.ts";
-import { inPiece } from "./in-cell.ts";
+import { inPiece, lessonRunBy } from "./in-cell.ts";
 
 const lacks = { undefined: "does not exist here", notFunction: "is not a function here" } as const;
 
@@ -12,14 +12,16 @@ export const caughtNameText = ({ kind, name }: Pick<CaughtName, "kind" | "name">
 /** They are only warnings, because a lesson may catch such an error on purpose. */
 export function caughtNameWarnings(lesson: LessonIR, results: readonly CellResult[]): Problem[] {
   const hint = "Correct the name, or replace it with something that cells have.";
-  const warningOf = (missing: CaughtName) =>
+  const warningOf = (cell: string, missing: CaughtName) =>
     inPiece(
-      lesson,
+      lessonRunBy(lesson, cell),
       missing.cell,
       { line: missing.line, column: 1 },
       { severity: "warning", message: caughtNameText(missing), hint },
     ) ?? [];
-  return foldByCause(results.flatMap(({ caughtNames = [] }) => caughtNames.flatMap(warningOf)));
+  return foldByCause(
+    results.flatMap(({ cell, caughtNames = [] }) => caughtNames.flatMap((name) => warningOf(cell, name))),
+  );
 }
 
 /** The result as a recording has it. */

@@ -4,7 +4,7 @@ import type { CellError, CellResult } from "@lightcone/runtime";
 import { inputId, type Notebook } from "@lightcone/notebook";
 import type { Execution } from "@lightcone/simulation";
 import { placed } from "./finding.ts";
-import { inCell, inPiece, type Place } from "./in-cell.ts";
+import { inCell, inPiece, lessonRunBy, type Place } from "./in-cell.ts";
 import { drawnRuns, lostCaptions } from "./lost-captions.ts";
 import { adviceOnImport, isOurs } from "../types/import-advice.ts";
 import { foldByCause, type Problem } from "../course/problem.ts";
@@ -108,7 +108,9 @@ export function problemsByCell(
       ({ id, expectThrows }) => id === error.cell && expectThrows !== null,
     );
     const atOrigin =
-      isDeclaredThere || expected !== null ? null : failureAtOrigin(lesson, error, `cell \`${cell.id}\``);
+      isDeclaredThere || expected !== null
+        ? null
+        : failureAtOrigin(lessonRunBy(lesson, cell.id), error, `cell \`${cell.id}\``);
     if (atOrigin !== null) return [atOrigin];
     const message = `cell \`${error.cell}\`, which this one needs, fails: ${error.message}`;
     const hint = `Do not use its names here, or write \`expect-throws="..."\` on this fence too.`;

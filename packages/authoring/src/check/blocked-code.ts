@@ -36,7 +36,8 @@ export function trackBlockedCode({ cells }: Notebook, brokenModules: readonly st
   }
 
   const isJudgeable = (exercise: LessonExercise) =>
-    !blocked.has(exercise.id) && !sourcesOf(exercise).some(({ text }) => affects(text));
+    ![exercise.id, exercise.scene].some((id) => id !== undefined && blocked.has(id)) &&
+    !sourcesOf(exercise).some(({ text }) => affects(text));
 
   add([]);
   return {
@@ -53,8 +54,9 @@ export function trackBlockedCode({ cells }: Notebook, brokenModules: readonly st
   };
 }
 
+/** The files of an exercise. */
 export const sourcesOf = (exercise: LessonExercise) => [
   ...variantsOf(exercise),
-  exercise.test,
+  ...(exercise.scene ? [] : [exercise.test]),
   ...(exercise.finalTest ? [exercise.finalTest] : []),
 ];

@@ -1,9 +1,10 @@
 /** The author's answers to an exercise, and the verdicts that they must get. */
-import type { ExerciseSource, LessonExercise } from "@lightcone/lessons";
+import type { ExerciseSource, LessonExercise, LessonIR } from "@lightcone/lessons";
 import { feedbackOn } from "@lightcone/notebook/exercises";
 import type { CellResult } from "@lightcone/runtime";
 import type { Problem } from "../course/problem.ts";
 import { complaintsOf, judgmentIn } from "./judgment.ts";
+import { isJudgedByScene, placeInTest } from "./test-place.ts";
 
 export type Variant = ExerciseSource & {
   readonly role: "start" | "solution" | "right" | "wrong";
@@ -19,11 +20,14 @@ export const variantsOf = ({ start, solution, right, wrong }: LessonExercise): V
 
 /** The problem with the verdict on one answer, if there is one. `wrong` has the reasons that the feedback explains. */
 export function problemOf(
-  { id, test, finalTest, wrong: answers }: LessonExercise,
+  lesson: LessonIR,
+  exercise: LessonExercise,
   { role, name, file }: Variant,
   result: CellResult,
   wrong: Readonly<Record<string, string>> | null,
 ): Problem | null {
+  const { id, test, finalTest, wrong: answers } = exercise;
+  const judge = isJudgedByScene(exercise) ? "the scene's checks" : "the test";
   const judgment = judgmentIn(result);
   const isFinal = test === finalTest;
   const { error } = result;
@@ -37,12 +41,9 @@ export function problemOf(
   });
   if (error !== null) {
     if (role === "start" && error.cell === id) return null; // unfinished code may throw
-    const place = error.cell === id ? file : test.file;
-    return at(
-      place,
-      `${nouns[role]} of \`${id}\` cannot be judged: ${error.message}`,
-      error.hint ?? "Correct it.",
-    );
+    const message = `${nouns[role]} of \`${id}\` cannot be judged: ${error.message}`;
+    const problem = at(file, message, error.hint ?? "Correct it.");
+    return error.cell === id ? problem : { ...problem, ...placeInTest(lesson, exercise, error) };
   }
   if (judgment === null) {
     const hint = 'End it with `judge({ "a sentence that should be true": () => ... })`.';
@@ -54,12 +55,12 @@ export function problemOf(
       : at(
           file,
           `${nouns[role]} of \`${id}\` fails${isFinal ? " the final test" : ""}`,
-          "Correct it, or correct the test.",
+          `Correct it, or correct ${judge}.`,
           complaintsOf(judgment),
         );
   if (judgment.passes) {
     const hint =
-      role === "start" ? "Leave something to do, or make the test stricter." : "Make the test stricter.";
+      role === "start" ? `Leave something to do, or make ${judge} stricter.` : `Make ${judge} stricter.`;
     return at(file, `${nouns[role]} of \`${id}\` passes`, hint);
   }
   if (role === "start" || isFinal) return null; // the page has no feedback on these

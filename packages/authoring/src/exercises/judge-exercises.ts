@@ -11,6 +11,7 @@ import { withFinalTest } from "./final-test.ts";
 import { judgeRequest, judgingNotebook } from "./judge-request.ts";
 import { judgmentIn } from "./judgment.ts";
 import { missingNameWarnings } from "./missing-names.ts";
+import { isJudgedByScene, placeInTest } from "./test-place.ts";
 import { untestedProblem } from "./untested-problem.ts";
 import { errorOrigin, failureAtOrigin, unknownName } from "../cells/cell-problems.ts";
 
@@ -35,7 +36,8 @@ const finalTestId = ({ id }: LessonExercise): string => `${id}/final-test`;
 /** The code to type-check in addition to the cells: tests, and all answers except the solutions, which are cells already. */
 export const asidesOf = ({ exercises }: LessonIR): readonly Aside[] =>
   exercises.flatMap((exercise) => [
-    { id: testId(exercise.id), source: exercise.test.text },
+    // The test of a scene is a copy of its cell.
+    ...(exercise.scene ? [] : [{ id: testId(exercise.id), source: exercise.test.text }]),
     ...(exercise.finalTest ? [{ id: finalTestId(exercise), source: exercise.finalTest.text }] : []),
     ...variantsOf(exercise)
       .filter(({ role }) => role !== "solution")
@@ -46,7 +48,7 @@ export const asidesOf = ({ exercises }: LessonIR): readonly Aside[] =>
 export function exerciseSyntaxProblems(lesson: LessonIR): Problem[] {
   return lesson.exercises.flatMap((exercise) =>
     variantsOf(exercise).flatMap((variant) => {
-      const test = variant.role === "solution" ? exercise.test.file : null;
+      const test = variant.role === "solution" && !exercise.scene ? exercise.test.file : null;
       return judgingNotebook(lesson, exercise, variant.text).problems.flatMap((problem) => {
         const { kind, cell, line, column, message, hint } = problem;
         const file = cell === exercise.id ? variant.file : cell === testId(exercise.id) ? test : null;
@@ -145,7 +147,14 @@ export async function judgeExercises(
     const advice = `Until then, it costs no points. For the page to know that, run \`npx --no lightcone record --lesson ${lesson.slug}\`.`;
     const problem = untestedProblem(
       course,
-      { file: exercise.test.file, subject: `\`${exercise.id}\``, advice },
+      {
+        ...placeInTest(lesson, exercise, null),
+        subject: `\`${exercise.id}\``,
+        ...(isJudgedByScene(exercise) && {
+          remedy: "Allow fewer moves or faults in the goal, so that the opponent can finish its search.",
+        }),
+        advice,
+      },
       judgment,
     );
     if (problem === null) return all;
@@ -172,7 +181,7 @@ function verdictProblems(
     .filter((one) => isSolved || one === solution || failureOf(one) !== failureOf(solution))
     .flatMap(({ exercise, variant, result }) => {
       const { error } = result;
-      const problem = problemOf(exercise, variant, result, isSolved ? wrong : null);
+      const problem = problemOf(lesson, exercise, variant, result, isSolved ? wrong : null);
       if (problem === null || error === null || error.cell === exercise.id) return problem ?? [];
       return (
         failureAtOrigin(lesson, error, `the test of ${variant.file}`) ?? {

@@ -24,10 +24,10 @@ type Home = { readonly module: string; readonly path: string };
  */
 export function lessonNames(lesson: LessonIR, specifierOf: (file: string) => string): Map<string, string> {
   const sources = [
-    ...lesson.exercises.flatMap(({ start, solution, test, finalTest, right, wrong }) => [
+    ...lesson.exercises.flatMap(({ scene, start, solution, test, finalTest, right, wrong }) => [
       start,
       solution,
-      test,
+      scene === undefined ? test : [],
       finalTest ?? [],
       right,
       wrong,

@@ -11,7 +11,7 @@ export async function followMovedExercises(course: Course, folder: CourseFolder)
   async function presentName(name: string): Promise<string> {
     const id = name.slice(ownerOf(name).length + 1);
     for (const { slug, path } of findSuccessors(course, ownerOf(name)))
-      for (const file of [`../exercises/${id}/test.ts`, `../drills/${id}.ts`])
+      for (const file of [`../exercises/${id}/start.ts`, `../drills/${id}.ts`])
         if (await folder.hasFile(posix.join(path, file))) return `${slug}/${id}`;
     return name;
   }

@@ -104,7 +104,7 @@ describe("an exercise", () => {
   test("reports mistakes in its element at the attribute", () => {
     expect(problemsOf(['<Exercise id="Vote" titel="x" seed={-1}>', "", "Task", "", "</Exercise>"])).toEqual([
       'votes/lesson.mdx:7:11 the id of `Exercise` cannot be "Vote" — Write `id="..."` in lower-case words joined by hyphens. It is permanent, because saved work belongs to it.',
-      "votes/lesson.mdx:7:21 `Exercise` has no attribute `titel` — Did you mean `title`? Possible names are id, title, seed, budget, formerIds, imports, forbids and graded.",
+      "votes/lesson.mdx:7:21 `Exercise` has no attribute `titel` — Did you mean `title`? Possible names are id, title, scene, seed, budget, formerIds, imports, forbids and graded.",
       "votes/lesson.mdx:7:31 the seed of `Exercise` cannot be -1 — Write `seed={1}`, a whole number.",
     ]);
   });

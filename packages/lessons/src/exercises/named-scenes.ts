@@ -1,8 +1,9 @@
 /** Joins exercises with the scenes that they name. */
-import { parseCell } from "@lightcone/notebook";
+import { notebook, parseCell } from "@lightcone/notebook";
 import { didYouMean } from "../diagnostics/nearest.ts";
 import type { ExerciseSource, LessonExercise } from "../model/exercises.ts";
 import type { LessonCell, LessonProblem } from "../model/ir.ts";
+import { clashesOfStarter, usesOfUnstartedNames } from "./starter-names.ts";
 import { sceneTest } from "./scene-test.ts";
 
 type Place = Pick<LessonProblem, "file" | "line" | "column">;
@@ -43,29 +44,49 @@ export function readSceneTest(
       `the cell \`${scene}\` does not end in a scene`,
       "End it with the run that has the checks, as in `simulateServices(...).drawn({ checks })`, without `show`.",
     );
-  return { test: { file: at.file, text, firstLine: cell.position.line }, problems: [] };
+  return { test: { file: at.file, text }, problems: [] };
 }
 
-/** The problem of an exercise whose scene would be the same with every answer. `users` are the cells that use its solution. */
-export function unusedAnswerProblems(
-  { id, scene, solution, position }: LessonExercise,
-  users: readonly string[],
-  { file, cells }: { readonly file: string; readonly cells: readonly LessonCell[] },
-): LessonProblem[] {
-  if (scene === undefined || users.includes(scene)) return [];
+type Code = {
+  readonly file: string;
+  readonly cells: readonly LessonCell[];
+  readonly exercises: readonly LessonExercise[];
+};
+
+/** Finds the reasons why the scene of an exercise would not run the reader's answer, or not its starter. */
+export function namedSceneProblems(exercise: LessonExercise, code: Code): LessonProblem[] {
+  const { id, scene } = exercise;
+  const { file, cells, exercises } = code;
+  if (scene === undefined) return [];
+  const pieces = [...cells, ...exercises.map((each) => ({ id: each.id, source: each.solution.text }))];
+  const related = notebook(pieces);
+  // Such code has its own problems, and its dependencies are unknown.
+  if (related.problems.length > 0) return [];
+  const chain = related.chainOf(scene);
+  if (!chain.includes(id)) return [unusedAnswer(exercise, file)];
+
+  const clashes = clashesOfStarter(exercise, cells, exercises);
+  if (clashes.length > 0) return clashes;
+  const users = cells
+    .filter((cell) => chain.includes(cell.id))
+    .map(({ source, position }) => ({ file, text: source, firstLine: position.line }));
+  return usesOfUnstartedNames(exercise, users).map(({ name, ...place }) => ({
+    ...place,
+    message: `the scene \`${scene}\` first runs the starter of \`${id}\`, which does not define \`${name}\``,
+    hint: `Define it in start.ts too, or move it from solution.ts into a cell.`,
+  }));
+}
+
+function unusedAnswer({ id, scene, solution, position }: LessonExercise, file: string): LessonProblem {
   const parsed = parseCell(solution.text);
-  // Code with a syntax error seems to use and define nothing.
-  if (!parsed.ok || cells.some(({ source }) => !parseCell(source).ok)) return [];
-  const name = parsed.cell.declares.find(({ kind }) => kind !== "type")?.name;
-  return [
-    {
-      file,
-      ...position,
-      message: `the scene \`${scene}\` does not use the answer to \`${id}\``,
-      hint:
-        name === undefined
-          ? "Define a function in start.ts and solution.ts, with a name that does not begin with `_`, and use it in the scene."
-          : `Use \`${name}\` in that cell, or name another scene.`,
-    },
-  ];
+  const name = parsed.ok ? parsed.cell.declares.find(({ kind }) => kind !== "type")?.name : undefined;
+  return {
+    file,
+    ...position,
+    message: `the scene \`${scene}\` does not use the answer to \`${id}\``,
+    hint:
+      name === undefined
+        ? "Define a function in start.ts and solution.ts, with a name that does not begin with `_`, and use it in the scene."
+        : `Use \`${name}\` in that cell, or name another scene.`,
+  };
 }

@@ -10,7 +10,7 @@ import type { MdxElement } from "../text/elements.ts";
 import { idOf } from "../text/tree.ts";
 import type { Tree } from "../model/tree.ts";
 import { readExerciseFolder, strayFolders } from "./exercise-files.ts";
-import { readSceneTest, unusedAnswerProblems } from "./named-scenes.ts";
+import { namedSceneProblems, readSceneTest } from "./named-scenes.ts";
 import { type QuestionContext, readQuestion } from "./read-question.ts";
 import { exerciseSchema, readBySchema } from "./schemas.ts";
 import type { LessonExercise, LessonQuestion, ExerciseFiles } from "../model/exercises.ts";
@@ -106,11 +106,10 @@ export function readExercises(
       questions.push(question);
     }
   });
-  const users = exercises.map(({ id }) => usersOf(id, cells, exercises));
   return {
-    exercises: exercises.map((one, place) => ({
+    exercises: exercises.map((one) => ({
       ...one,
-      usedBy: users[place]!.filter((user) => user !== one.scene),
+      usedBy: usersOf(one.id, cells, exercises).filter((user) => user !== one.scene),
     })),
     questions,
     drills,
@@ -119,7 +118,7 @@ export function readExercises(
       ...(lesson.hasAllCells && isClear && claimed.length === exercises.length
         ? [
             ...unknownForbids(exercises, cells, file),
-            ...exercises.flatMap((one, place) => unusedAnswerProblems(one, users[place]!, lesson)),
+            ...exercises.flatMap((one) => namedSceneProblems(one, { file, cells, exercises })),
           ]
         : []),
       ...(isClear ? strayFolders(files, claimed, file) : []),

@@ -1,12 +1,7 @@
 import type { Position } from "./ir.ts";
 
 /** A file of an exercise. Its path begins at the root of the workspace. */
-export type ExerciseSource = {
-  readonly file: string;
-  readonly text: string;
-  /** The line of the file at which the text begins; 1 if it is missing. */
-  readonly firstLine?: number;
-};
+export type ExerciseSource = { readonly file: string; readonly text: string };
 
 /** A typical wrong answer, with feedback for readers who give it. */
 export type WrongAnswer = ExerciseSource & {

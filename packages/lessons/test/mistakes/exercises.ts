@@ -1,9 +1,11 @@
 import { graded } from "./graded.ts";
 import type { Mistake } from "./mistake.ts";
+import { namedScenes } from "./named-scenes.ts";
 import { exercise, head, lesson, task } from "./texts.ts";
 
 export const exercises: readonly Mistake[] = [
   ...graded,
+  ...namedScenes,
   {
     name: "an exercise without a folder",
     broken: task,
@@ -160,7 +162,7 @@ export const exercises: readonly Mistake[] = [
     broken: exercise({}, task.replace("title", "titel")),
     fixed: exercise({}),
     message:
-      "7:21 `Exercise` has no attribute `titel` — Did you mean `title`? Possible names are id, title, seed, budget, formerIds, imports, forbids and graded.",
+      "7:21 `Exercise` has no attribute `titel` — Did you mean `title`? Possible names are id, title, scene, seed, budget, formerIds, imports, forbids and graded.",
   },
   {
     name: "a forbidden name that the lesson lacks",
