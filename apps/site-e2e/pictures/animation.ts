@@ -53,7 +53,7 @@ async function repair(camera: Camera, checkout: Cell): Promise<void> {
   await camera.skipUntil(editor);
   await camera.retype(editor, "crypto.randomUUID() }, // a new key", "order }, // the same key");
   await camera.retype(editor, '"payment failed";', "checkout(order); // try again");
-  await camera.click(checkout.button("Attack my code"));
+  await camera.click(checkout.button("Check"));
 }
 
 async function watchReplay(camera: Camera, game: Cell): Promise<void> {

@@ -30,7 +30,7 @@ export async function opponent(course: Course): Promise<Buffer> {
   await cell.scene.item("Delay it").click();
   await expect(cell.scene.caption).toContainText("You win.");
   await applyEdit(cell, { before: "waitMs = 100", after: "waitMs = 1000" });
-  await button(cell.locator.locator(".lc-bar"), "Attack my code").click();
+  await button(cell.locator.locator(".lc-bar"), "Check").click();
   await expect(cell.scene.caption).toContainText("The opponent wins.");
   await expect(cell.locator).toContainText("Your code lost in one move.");
   return closeUp(cell.locator);

@@ -112,7 +112,7 @@ async function takeLesson(course: Course): Promise<void> {
     const editor = game.locator(".lc-light-input");
     await press(game, scene.button("Edit the code"), editor);
     await editor.fill(read(`${cap}/repairs/eager/wrong-two-copies.ts`));
-    await press(game, button(game.locator(".lc-bar"), "Attack my code"), game.getByText("Your code lost in"));
+    await press(game, button(game.locator(".lc-bar"), "Check"), game.getByText("Your code lost in"));
   });
 
   await test.step("inspect", () => press(game, scene.button("Inspect"), scene.moment));

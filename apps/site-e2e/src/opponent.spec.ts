@@ -25,8 +25,12 @@ async function edit(cell: Cell, before: string, after: string): Promise<void> {
   await editor.fill((await editor.inputValue()).replace(before, after));
 }
 
+/** After a win, the cell's one button is Check. */
 const pressAttack = (cell: Cell) =>
-  cell.locator.locator(".lc-bar").getByRole("button", { name: "Attack my code" }).click();
+  cell.locator
+    .locator(".lc-bar")
+    .getByRole("button", { name: /^(Attack my code|Check)$/ })
+    .click();
 
 async function attack(cell: Cell, before: string, after: string): Promise<void> {
   await edit(cell, before, after);
@@ -62,12 +66,13 @@ test("a hint, the solution, a win, two defeats and a repair @quick", async ({ co
   await expect(game.button("Hint")).toHaveCount(0);
   await expect(code.button("Run")).toHaveCount(0);
   await edit(code, "number = 1", "number = 2");
-  await expect(code.button("Attack my code")).toHaveCount(1);
+  await expect(code.button("Check")).toHaveCount(1);
+  await expect(code.button("Attack my code")).toHaveCount(0);
   await expect(code.button("Run")).toHaveCount(0);
   await page.keyboard.press("ControlOrMeta+Enter");
   await expect(rowOf(game)).toContainText("Your code lost in two moves.");
   await expect(game.caption).toContainText("The opponent wins.");
-  await expect(game.locator.locator(".lc-round-task")).toContainText("past two losses?");
+  await expect(code.locator.locator(".lc-repair-task")).toContainText("past two losses?");
   expect(await page.content()).not.toContain("one more copy");
   await game.button("Stuck?").click();
   await expect(helpOf(game)).toContainText("one more copy");

@@ -26,12 +26,14 @@ const pages = [
   "following-page.tsx",
   "folded-page.tsx",
   "exercise-page.tsx",
+  "listings-page.tsx",
   "lab-page.tsx",
   "pictures.tsx",
   "grammar.tsx",
   "slides-page.tsx",
   "assignment-page.tsx",
   "game-page.tsx",
+  "repair-page.tsx",
 ];
 
 let bundledPages: ReturnType<typeof bundlePages> | null = null;

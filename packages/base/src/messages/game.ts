@@ -64,6 +64,7 @@ export const gameMessages = {
 
     // Second rounds
     secondRound: "Second round:",
+    repairInExercise: "Repair the code, so that no attack works.",
     repairHeld: "Your repair held.",
     whyHeld: "No attack was found, and your code still works in the game’s test run.",
     noAttack: "The opponent found no attack.",

@@ -48,8 +48,7 @@ export const verdictMessages = {
       "The repair may belong in another part of the system. Read on to this round’s exercise: the lesson has what you need.",
     generalHint:
       "Step through the attack with Back and Next. At which step does a node rely on something that it cannot know?",
-    tryFirst:
-      "Change the code, and press “Attack my code”. If your idea fails, come back here for the answer.",
+    tryFirst: "Change the code, and press Check. If your idea fails, come back here for the answer.",
     noRepair: "See why no repair exists",
     output: "Output of your code:",
     possibleCause: "One possible explanation:",

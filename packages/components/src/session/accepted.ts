@@ -11,19 +11,20 @@ export type References = Readonly<
       readonly testHashes: readonly string[];
       /** Present if `solution` is only the starter. */
       readonly graded?: Pick<ExerciseData, "title" | "usedBy">;
-    } & Pick<ExerciseData, "imports" | "forbids">
+    } & Pick<ExerciseData, "imports" | "forbids" | "scene">
   >
 >;
 
 export const referencesOf = (exercises: readonly ExerciseData[]): References =>
   Object.fromEntries(
     exercises.map(
-      ({ id, solution, imports, forbids, test, testWordings = [], gradedNote, title, usedBy }) => [
+      ({ id, solution, imports, forbids, scene, test, testWordings = [], gradedNote, title, usedBy }) => [
         id,
         {
           solution,
           imports,
           forbids,
+          ...(scene !== undefined && { scene }),
           testHashes: [hashOf(test), ...testWordings],
           ...(gradedNote && { graded: { title, usedBy } }),
         },

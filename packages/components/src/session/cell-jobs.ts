@@ -9,6 +9,7 @@ import { sourcesAsWritten, sourcesSeenBy, withoutEdit } from "./environment.ts";
 import { missingAnswer } from "./graded.ts";
 import type { Lesson, RunnableCell } from "./lesson.ts";
 import { drawnRun } from "./lesson-state.ts";
+import { asSeenBy, withNodeMemory } from "./named-scene.ts";
 import { cannotRepeat, explain, failure, type Jobs, type RunnerParts } from "./runner.ts";
 import { runSetAside } from "./shown-output.ts";
 import type { Store } from "./store.ts";
@@ -43,7 +44,7 @@ export function cellJobs(
           const endWith = (result: CellResult) => {
             if (result.error === null || exerciseOfTest(id) !== null || isExpected(result.error, cell))
               return { result, chain, edits };
-            const visible = outsideScenery(store.get(), cells, edits, result.error);
+            const visible = outsideScenery(asSeenBy(store.get(), id), cells, edits, result.error);
             return {
               result: { ...result, error: withFirstChange(store.get(), edits, visible) },
               chain,
@@ -54,7 +55,7 @@ export function cellJobs(
           const missing = missingAnswer(store.get(), id, chain);
           if (missing !== null) return { result: failure(id, missing), chain };
           const result = await execute({
-            chain,
+            chain: withNodeMemory(store.get(), chain),
             seed,
             budget,
             ...(excusedChecks && { excusedChecks }),
@@ -69,7 +70,10 @@ export function cellJobs(
       const state = store.get(); // the question is about the picture that the reader sees now
       const last = state.cells[id] && drawnRun(state.cells[id].run);
       return {
-        sources: [...sourcesAsWritten(cells, state), ...(last?.phase === "ended" ? last.chain : [])],
+        sources: [
+          ...sourcesAsWritten(cells, asSeenBy(state, id)),
+          ...(last?.phase === "ended" ? last.chain : []),
+        ],
         sharesWorker: exerciseOfTest(id) === null,
         async perform(execute, notebook) {
           const cell = cellOf(id);
@@ -81,7 +85,7 @@ export function cellJobs(
             const input = state.inputs[source.id];
             return input && Object.hasOwn(values, input.name) ? inputCell(input, values[input.name]) : source;
           });
-          return execute({ chain: withValues, seed: cell.seed, budget: cell.budget });
+          return execute({ chain: withNodeMemory(state, withValues), seed: cell.seed, budget: cell.budget });
         },
       };
     },

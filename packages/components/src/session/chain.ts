@@ -5,6 +5,7 @@ import { inputNameOf } from "@lightcone/notebook/inputs";
 import type { CellError, CellSource } from "./result.ts";
 import { sourcesAsWritten, sourcesSeenBy, withoutEdit, type SeenSource } from "./environment.ts";
 import { drawnRun, type LessonState } from "./lesson-state.ts";
+import { asSeenBy, exerciseOfScene } from "./named-scene.ts";
 import { drawnOutput } from "./shown-output.ts";
 
 /** `@lightcone/notebook`, loaded at the first edit or run. */
@@ -52,7 +53,7 @@ export const isChanged = ({ source, original = source }: SeenSource) => source !
 
 function editsUsedBy(related: Related, { usedEdits }: Notebook, edited: readonly SeenSource[], id: string) {
   const used = usedEdits(related, new Map(edited.map((cell) => [cell.id, cell.original!])), id);
-  return edited.filter((cell) => used.includes(cell.id));
+  return edited.filter((cell) => cell.isOfScene || used.includes(cell.id));
 }
 
 /** The source of a cell, with the names that it keeps to itself. */
@@ -131,7 +132,7 @@ export function ancestorsIn(
 }
 
 /**
- * What each cell needs with the sources as they are now. The answer to an exercise sees other sources than the rest.
+ * What each cell needs with the sources as they are now. The answer to an exercise and its scene see other sources than the rest.
  */
 export function needsNow(
   notebook: Notebook,
@@ -139,7 +140,8 @@ export function needsNow(
   state: LessonState,
 ): Readonly<Record<string, Need>> {
   const shared = sourcesSeenBy(cells, state, "");
-  const seenBy = (id: string) => (state.references[id] ? sourcesSeenBy(cells, state, id) : shared);
+  const hasOwnView = (id: string) => id in state.references || exerciseOfScene(state, id) !== undefined;
+  const seenBy = (id: string) => (hasOwnView(id) ? sourcesSeenBy(cells, state, id) : shared);
   return Object.fromEntries(shared.map(({ id }) => [id, needOf(notebook, seenBy(id), id)]));
 }
 
@@ -158,6 +160,6 @@ export function chainShown(
   if (isTest && run.phase !== "ended") return null;
   if (run.phase === "ended" && (isTest || drawnOutput(state, id).from === "run"))
     return run.chain.length > 0 ? run.chain : null;
-  const chain = chainFor(notebook, sourcesAsWritten(cells, state), id);
+  const chain = chainFor(notebook, sourcesAsWritten(cells, asSeenBy(state, id)), id);
   return chain.error === null ? chain.cells : null;
 }

@@ -5,6 +5,7 @@ import { acceptedSource } from "./accepted.ts";
 import { inputsNow } from "./current-inputs.ts";
 import { gradedAnswers } from "./graded.ts";
 import type { LessonState } from "./lesson-state.ts";
+import { asSeenBy } from "./named-scene.ts";
 
 /** A cell as another cell sees it. `original` is the lesson's own code, if the reader may have changed the cell. */
 export type SeenSource = {
@@ -13,6 +14,8 @@ export type SeenSource = {
   readonly original?: string | undefined;
   /** The page has no solution that could take the place of this answer. */
   readonly isGraded?: boolean;
+  /** The cell that sees this answer is its scene, which runs it whatever the reader has changed. */
+  readonly isOfScene?: boolean;
   /** The only modules that an answer may import while it is checked. */
   readonly imports?: readonly string[] | undefined;
   readonly forbids?: readonly string[] | undefined;
@@ -29,15 +32,18 @@ export function sourcesSeenBy(
 ): readonly SeenSource[] {
   const exercise = id === null ? null : exerciseOfTest(id);
   if (exercise !== null) return judgedSources(cells, state, exercise);
+  const view = asSeenBy(state, id ?? "");
   const pieces = withoutTests(cells).map(({ id: own, source }) => ({
     id: own,
     source: state.cells[own]?.source ?? source,
-    accepted: id === null ? undefined : acceptedSource(state, own),
-    original: state.references[own]?.solution ?? source,
+    accepted: id === null ? undefined : acceptedSource(view, own),
+    original: view.references[own]?.solution ?? source,
   }));
-  const seen = environment(pieces, id ?? "").map((piece) =>
-    state.references[piece.id]?.graded ? { ...piece, isGraded: true } : piece,
-  );
+  const seen = environment(pieces, id ?? "").map((piece) => {
+    const { graded, scene } = state.references[piece.id] ?? {};
+    if (scene === id) return { ...piece, isOfScene: true };
+    return graded ? { ...piece, isGraded: true } : piece;
+  });
   return [...inputsNow(state), ...seen];
 }
 

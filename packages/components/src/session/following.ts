@@ -1,10 +1,11 @@
 /** Decides which cells of a lesson run by themselves, and learns from every run which code can be trusted with that. */
 import { exerciseOfTest } from "@lightcone/notebook/exercises";
 import type { CellResult, CellSource } from "./result.ts";
-import { isLocked } from "./accepted.ts";
+import { isLocked, passedAnswer } from "./accepted.ts";
 import { isExpected } from "./blame.ts";
 import { sourceNow } from "./current-inputs.ts";
 import type { Lesson } from "./lesson.ts";
+import { asSeenBy } from "./named-scene.ts";
 import { linesBetween, nearestFigure } from "./nearest-figure.ts";
 import { firstReaders, outdatedCells } from "./outdated-cells.ts";
 import type { Ending, Jobs } from "./runner.ts";
@@ -44,13 +45,20 @@ export function createFollowing(lesson: Lesson, store: Store, trust: Trust, late
     return figures.map(({ id }) => id).filter((id) => isWanted(id) && isBehindCode(state, id) && mayRun(id));
   }
 
+  /** A cell has one trusted text. The draft of an answer must not take the place of a passing one that other cells use. */
+  function isWorthKeeping({ id, source }: CellSource, cell: string): boolean {
+    const state = store.get();
+    const usedBy = lesson.exercises?.find((exercise) => exercise.id === id)?.usedBy ?? [];
+    const isShared = passedAnswer(state, id) !== null && usedBy.length > 0;
+    return source === sourceNow(isShared ? state : asSeenBy(state, cell), id);
+  }
+
   function learnFromAsked({ result, edits = [] }: Ending): void {
     if (hasHung(result)) return trust.revoke(edits);
     if (result.error?.kind === "stopped") return;
     const state = store.get();
     for (const edit of edits) {
-      // The draft of an answer must not take the place of the answer that has passed.
-      const isFinished = result.error === null && edit.source === sourceNow(state, edit.id);
+      const isFinished = result.error === null && isWorthKeeping(edit, result.cell);
       if (isFinished) trust.grant(edit, state.cells[edit.id]!);
       else trust.grantForVisit(edit);
     }

@@ -21,8 +21,8 @@ export function missingAnswer(
 ): CellError | null {
   const own = exerciseOfTest(cell) ?? cell;
   for (const { id, source } of chain) {
-    const { graded, solution } = state.references[id] ?? {};
-    if (!graded || id === own || source !== solution) continue;
+    const { graded, solution, scene } = state.references[id] ?? {};
+    if (!graded || id === own || scene === cell || source !== solution) continue;
     const message = `This code needs your passing answer to “${graded.title}”.`;
     const hint = "Solve that exercise in the lesson, and then run this code.";
     return { kind: "name", cell, line: null, column: null, message, hint };

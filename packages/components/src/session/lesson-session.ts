@@ -9,6 +9,7 @@ import { createFollowing } from "./following.ts";
 import { earnedReceipt } from "./judgment.ts";
 import { withAnswers, type Lesson } from "./lesson.ts";
 import { initialState } from "./lesson-state.ts";
+import { currentCheck, shownFingerprints } from "./named-scene.ts";
 import { createPlays } from "./play/plays.ts";
 import { recordedEnding, type RecordedChoice } from "./recorded-choices.ts";
 import { expectationOf, rehearsalOf } from "./rehearsal.ts";
@@ -29,6 +30,7 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
   const savedWork = createSavedWork(lesson.slug, store, {
     ...parts,
     formerLessons: lesson.formerLessons,
+    replacements: lesson,
     questions: [...(lesson.questions ?? []), ...(lesson.drills ?? [])].map(({ id }) => id),
     onTrouble: (trouble) => store.dispatch({ type: "storage", trouble: storageTrouble(trouble) }),
   });
@@ -95,6 +97,17 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
     return runner.run(cell, options);
   }
 
+  /** Runs the scene of an exercise after its check. An error that has ended the check would only appear a second time. */
+  async function illustrate(exercise: string, scene: string): Promise<void> {
+    const test = testId(exercise);
+    const { run } = store.get().cells[test]!;
+    const isDue = scene in store.get().cells && currentCheck(store.get(), scene)?.result.error === null;
+    if (isDue) await runAsked(scene, { sharesWorker: true });
+    if (run.phase !== "ended" || store.get().cells[test]!.run !== run) return; // a newer check has begun
+    const sceneRuns = isDue ? shownFingerprints(store.get(), scene) : [];
+    store.dispatch({ type: "illustrated", cell: test, sceneRuns });
+  }
+
   /** Counts the reader's runs and stops: `runAll` ends when the reader asks for something else. */
   let asked = 0;
 
@@ -154,13 +167,16 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
     check(id) {
       asked += 1;
       savedWork.save();
-      void runner.run(testId(id)).then(() => {
+      void runner.run(testId(id)).then(async () => {
         const receipt = earnedReceipt(lesson, store.get(), id);
         if (receipt !== null) {
           savedWork.complete(id, receipt);
           savedWork.trust.grant({ id, source: acceptedSource(store.get(), id)! }, store.get().cells[id]!);
         }
+        const { scene } = store.get().references[id]!;
+        if (scene !== undefined) await illustrate(id, scene);
         follow();
+        if (scene !== undefined && scene in store.get().cells) following.haltIfCutShort(scene);
       });
     },
     watch(cell) {

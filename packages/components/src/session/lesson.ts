@@ -24,6 +24,8 @@ export type Lesson = {
   readonly formerLessons?: readonly FormerLesson[] | undefined;
   /** The ids of cells that an earlier release had. The end of the page shows the edits that were saved for them. */
   readonly cutCells?: readonly string[];
+  /** For some of those, the cell that has replaced it. That cell has its anchor, and the marks of its games. */
+  readonly replacedCells?: Readonly<Record<string, string>>;
   /** The address of the `RepairHelp` for each second round that has some, by the cell of its game. */
   readonly repairHelp?: Readonly<Record<string, string>>;
   /** The packages that verdicts depend on, with their versions, for receipts. */
@@ -57,6 +59,8 @@ export type ExerciseData = Pick<
 > & {
   readonly start: string;
   readonly test: string;
+  /** The id of the cell that runs the current answer, and whose checks judge it. */
+  readonly scene?: string;
   /** The hashes of the test in other wordings. An answer that passed one of them has passed this test. */
   readonly testWordings?: readonly string[];
   /** The ids of the checks that the reference solution leaves untested. */

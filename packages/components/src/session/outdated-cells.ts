@@ -15,12 +15,12 @@ export const outdatedCells = (state: LessonState): string[] =>
     if (run.phase !== "ended" || exerciseOfTest(id) !== null) return [];
     const view = viewOf(state, id);
     const old = run.chain.filter((ran) => {
-      const now = ran.id === id ? state.cells[id]!.source : sourceIn(state, view, ran.id);
+      const now = ran.id === id ? state.cells[id]!.source : sourceIn(view, ran.id);
       return now !== ran.source;
     });
     const isInput = (ran: { readonly id: string }) => inputNameOf(ran.id) !== null;
     if (old.length > 0 && old.every(isInput)) return [id];
-    const isLessons = run.chain.every((ran) => isInput(ran) || isAsWritten(state, ran.id));
+    const isLessons = run.chain.every((ran) => isInput(ran) || isAsWritten(view.seen, ran.id));
     return isLessons && !shownOutput(state, id).isCurrent ? [id] : [];
   });
 
@@ -31,9 +31,9 @@ export const outdatedCells = (state: LessonState): string[] =>
 export function firstReaders(state: LessonState, lesson: readonly LessonCell[]): string[] {
   const { cells, ancestors } = state;
   return lesson.flatMap(({ id }) => {
-    const { ignored } = viewOf(state, id);
+    const { ignored, seen } = viewOf(state, id);
     const isMine = (each: string) =>
-      cells[each] !== undefined && !ignored.includes(each) && !isAsWritten(state, each);
+      cells[each] !== undefined && !ignored.includes(each) && !isAsWritten(seen, each);
     const needed = ancestors?.[id] ?? inputsShownBy(state, id);
     const isWaiting = cells[id]!.run.phase === "none" && needed.some((input) => isInputChanged(state, input));
     return isWaiting && ![id, ...(ancestors === null ? Object.keys(cells) : needed)].some(isMine) ? [id] : [];

@@ -31,8 +31,8 @@ export function recordedEnding(
   const { need } = view;
   if (need !== undefined && (need.error !== null || need.chain.some((other) => !ids.includes(other))))
     return null;
-  const written = new Map(sourcesAsWritten(cells, state).map((cell) => [cell.id, cell.source]));
-  const chain = ids.map((each) => ({ id: each, source: sourceIn(state, view, each)! }));
+  const written = new Map(sourcesAsWritten(cells, view.seen).map((cell) => [cell.id, cell.source]));
+  const chain = ids.map((each) => ({ id: each, source: sourceIn(view, each)! }));
   const isAsWritten = chain.every(
     (cell) => inputNameOf(cell.id) !== null || cell.source === written.get(cell.id),
   );

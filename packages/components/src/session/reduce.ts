@@ -33,6 +33,8 @@ export type Action =
       readonly result: CellResult;
       readonly names: readonly CaughtName[];
     }
+  /** The scene of an exercise has followed the test in `cell`. */
+  | { readonly type: "illustrated"; readonly cell: string; readonly sceneRuns: readonly string[] }
   /** The reader chooses between the lesson's version of an output and their own. */
   | { readonly type: "switched"; readonly cell: string; readonly showsLesson: boolean }
   | { readonly type: "related"; readonly needs: Readonly<Record<string, Need>> }
@@ -89,12 +91,15 @@ function reduceCell(cell: CellState, action: CellAction, isRecordingShown: boole
       const aside = action.showsLesson && drawn.phase === "ended" ? drawn : undefined;
       return aside === cell.aside ? cell : { ...cell, aside };
     }
+    case "illustrated":
+      return { ...cell, sceneRuns: action.sceneRuns };
     case "closed":
       return { ...cell, editing: false };
     case "started":
       return {
         ...cell,
         run: reduceRun(isRecordingShown ? { phase: "none" } : cell.run, action),
+        ...(cell.sceneRuns && { sceneRuns: undefined }),
         turn: cell.turn === "odd" ? "even" : "odd",
       };
     case "progressed":

@@ -6,6 +6,7 @@ import { isLocked } from "./accepted.ts";
 import { chainFor, type Notebook } from "./chain.ts";
 import { sourcesAsWritten, sourcesSeenBy, withoutEdit, type SeenSource } from "./environment.ts";
 import type { Lesson } from "./lesson.ts";
+import { asSeenBy, withNodeMemory } from "./named-scene.ts";
 import type { RunnerParts } from "./runner.ts";
 import type { Store } from "./store.ts";
 import { parseInSteps, writtenOrderOf } from "./written-order.ts";
@@ -25,13 +26,13 @@ export async function rehearsalOf(
   const notebook = writtenOrderOf(lesson, seen) ?? (await parseInSteps(parts, seen));
   const state = store.get();
   if (isLocked(state, id)) return null;
-  const written = new Map(sourcesAsWritten(cells, state).map((cell) => [cell.id, cell.source]));
+  const written = new Map(sourcesAsWritten(cells, asSeenBy(state, id)).map((cell) => [cell.id, cell.source]));
   const { cells: chain, error } = chainFor(notebook, sourcesSeenBy(cells, state, id), id);
   const isAuthors = (cell: CellSource) =>
     inputNameOf(cell.id) !== null || cell.source === written.get(cell.id);
   if (error !== null || !chain.every(isAuthors)) return null;
   const { seed, budget } = cells.find((cell) => cell.id === id)!;
-  return { rehearsal: { chain, seed, budget } };
+  return { rehearsal: { chain: withNodeMemory(state, chain), seed, budget } };
 }
 
 /** The author's chain of a cell that the reader edits. The reader's code is left out, because it could keep the compiler busy. */

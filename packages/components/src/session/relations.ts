@@ -5,6 +5,7 @@ import { isInputChanged } from "./current-inputs.ts";
 import { sourcesAsWritten } from "./environment.ts";
 import type { Lesson } from "./lesson.ts";
 import type { LessonState } from "./lesson-state.ts";
+import { asSeenBy } from "./named-scene.ts";
 import { shortRunMs, type RunnerParts } from "./runner.ts";
 import { isEdited } from "./saved-work/cell-work.ts";
 import type { Later } from "./saved-work/page-life.ts";
@@ -27,6 +28,14 @@ const isSame = (a: Code | null, b: Code) => a?.every((source, place) => source =
 const hasReadersCode = (state: LessonState) =>
   Object.entries(state.cells).some(([id, cell]) => isEdited(cell) || !isAsWritten(state, id));
 
+/** The scene of an exercise depends on the starter, and all other cells on the solution. */
+function writtenAncestors(parser: Notebook, { cells }: Lesson, state: LessonState) {
+  const seenBy = (id: string) => ancestorsIn(parser, sourcesAsWritten(cells, asSeenBy(state, id)));
+  const scenes = Object.values(state.references).flatMap(({ scene }) => scene ?? []);
+  const ofScenes = scenes.filter((id) => id in state.cells).map((id) => [id, seenBy(id)[id]!] as const);
+  return { ...seenBy(""), ...Object.fromEntries(ofScenes) };
+}
+
 export function createRelations(lesson: Lesson, store: Store, parts: RelationParts) {
   let notebook: Notebook | null = null;
   let related: Code | null = null;
@@ -37,9 +46,7 @@ export function createRelations(lesson: Lesson, store: Store, parts: RelationPar
   /** Finds the dependencies in the lesson as written. From then on, cells can be stale. */
   async function link(): Promise<void> {
     const parser = lesson.ancestors === undefined ? await load() : null;
-    const ancestors = parser
-      ? ancestorsIn(parser, sourcesAsWritten(lesson.cells, store.get()))
-      : lesson.ancestors;
+    const ancestors = parser ? writtenAncestors(parser, lesson, store.get()) : lesson.ancestors;
     if (ancestors !== undefined) store.dispatch({ type: "linked", ancestors });
   }
 

@@ -9,6 +9,7 @@ import { acceptedSource } from "./accepted.ts";
 import type { Need } from "./chain.ts";
 import { isInputChanged, sourceNow } from "./current-inputs.ts";
 import { drawnRun, type EndedRun, type LessonState, type Run } from "./lesson-state.ts";
+import { asSeenBy } from "./named-scene.ts";
 
 export type ShownOutput = {
   /** The last run, or the recorded output, which belongs to the lesson's own code. */
@@ -45,22 +46,27 @@ export const isBehindCode = (state: LessonState, id: string): boolean =>
 export const chainOf = ({ needs, ancestors }: LessonState, id: string) =>
   needs?.[id]?.chain ?? [...(ancestors?.[id] ?? []), id];
 
-/** What a cell needs, and the cells for which it takes the lesson's code even if they are edited. */
-type View = { readonly need: Need | undefined; readonly ignored: readonly string[] };
+/** What a cell needs, the cells for which it takes the lesson's code even if they are edited, and the state as it sees it. */
+type View = {
+  readonly need: Need | undefined;
+  readonly ignored: readonly string[];
+  readonly seen: LessonState;
+};
 
-const readersView = ({ needs }: LessonState, id: string): View => ({
-  need: needs?.[id],
-  ignored: needs?.[id]?.unusedEdits ?? [],
+const readersView = (state: LessonState, id: string): View => ({
+  need: state.needs?.[id],
+  ignored: state.needs?.[id]?.unusedEdits ?? [],
+  seen: asSeenBy(state, id),
 });
 
 export const viewOf = (state: LessonState, id: string): View =>
   runSetAside(state, id) === null
     ? readersView(state, id)
-    : { need: undefined, ignored: Object.keys(state.cells) };
+    : { need: undefined, ignored: Object.keys(state.cells), seen: asSeenBy(state, id) };
 
 /** The source of a cell or an input in the view of another cell. */
-export const sourceIn = (state: LessonState, { ignored }: View, id: string): string | undefined =>
-  ignored.includes(id) ? (state.references[id]?.solution ?? state.cells[id]?.original) : sourceNow(state, id);
+export const sourceIn = ({ ignored, seen }: View, id: string): string | undefined =>
+  ignored.includes(id) ? (seen.references[id]?.solution ?? seen.cells[id]?.original) : sourceNow(seen, id);
 
 /** The run in place of which a cell shows the lesson's version, or null. A failure may not recur with other inputs. */
 export function runSetAside(state: LessonState, id: string): EndedRun | null {
@@ -73,18 +79,19 @@ export function runSetAside(state: LessonState, id: string): EndedRun | null {
 
 /** The reader's code that a run of a lesson's cell would use. */
 export function editsSeenBy(state: LessonState, id: string): CellSource[] {
-  const { need, ignored } = viewOf(state, id);
+  const { need, ignored, seen } = viewOf(state, id);
   return [...new Set([...chainOf(state, id), ...(need?.usedEdits ?? [])])].flatMap((each) => {
     const cell = state.cells[each];
     if (cell === undefined || ignored.includes(each)) return [];
-    const source = each === id ? cell.source : sourceNow(state, each)!;
-    return source === (state.references[each]?.solution ?? cell.original) ? [] : [{ id: each, source }];
+    const source = each === id ? cell.source : sourceNow(seen, each)!;
+    return source === (seen.references[each]?.solution ?? cell.original) ? [] : [{ id: each, source }];
   });
 }
 
 /** Whether the lesson's version can replace an output with these edits. An edited cell always shows its own result. */
 export const canShowLesson = (state: LessonState, id: string, edits: readonly CellSource[]): boolean =>
-  edits.length > 0 && edits.every((edit) => edit.id !== id && !state.references[edit.id]?.graded);
+  edits.length > 0 &&
+  edits.every((edit) => edit.id !== id && !asSeenBy(state, id).references[edit.id]?.graded);
 
 function outputOf(state: LessonState, id: string, run: Run): ShownOutput {
   const view = viewOf(state, id);
@@ -104,7 +111,7 @@ function sinceRun(state: LessonState, id: string, run: EndedRun, view: View): Sh
   const { source } = state.cells[id]!;
   const own = run.chain.find((ran) => ran.id === id)?.source ?? source;
   const others = [...run.chain, ...(run.edits ?? [])].filter(
-    (ran) => ran.id !== id && sourceIn(state, view, ran.id) !== ran.source,
+    (ran) => ran.id !== id && sourceIn(view, ran.id) !== ran.source,
   );
   const ids = run.chain.map((ran) => ran.id);
   const needed = newlyNeeded(view.need, ids, run.isBarred ? run.result.error : null);
@@ -116,7 +123,7 @@ function sinceRecording(state: LessonState, id: string, likely: readonly string[
   const known = state.ancestors?.[id] ?? [...likely, ...inputsShownBy(state, id)];
   const needed = newlyNeeded(view.need, [...known, id], null);
   const changed = known.filter(
-    (ancestor) => !view.ignored.includes(ancestor) && !isAsWritten(state, ancestor),
+    (ancestor) => !view.ignored.includes(ancestor) && !isAsWritten(view.seen, ancestor),
   );
   return since("recording", isEdited(state.cells[id]!), [...changed, ...needed]);
 }

@@ -1,5 +1,5 @@
 /** The row below a game: a hint, a search or its verdict, the invitation to the second round, and help with that. */
-import { languageMarkOf, playerMessages } from "@lightcone/base";
+import { exerciseMessages, languageMarkOf, playerMessages } from "@lightcone/base";
 import type { DOMAttributes } from "react";
 import { cellAnchor, exerciseAnchor } from "../../ui/page/anchors.ts";
 import { useNotebook } from "../../ui/page/context.ts";
@@ -12,6 +12,7 @@ import { useLoaded } from "../../ui/use-loaded.ts";
 import { isNotLoaded } from "../../session/loading/not-loaded.ts";
 import { type Game, hasEarnedWin, markOf } from "../../session/play/game.ts";
 import type { Purpose } from "../../session/play/games.ts";
+import { isEdited } from "../../session/saved-work/cell-work.ts";
 import type { Verdict } from "../../session/play/verdict.ts";
 import type { PlayProps } from "../player/use-play.ts";
 import { startSearch } from "./in-view.ts";
@@ -28,38 +29,44 @@ type RowProps = PlayProps &
 export function OpponentRow(props: RowProps) {
   const { play, game, purpose, onFocusCapture } = props;
   const t = useMessages(playerMessages);
+  const ofExercise = useMessages(exerciseMessages);
   const { result } = play;
   const status = play.search?.status ?? "";
   const { repair } = game.goal;
-  const { repairCell } = game;
+  const { repairCell, exercise, isOfExercise } = game;
   const { isSecondRound } = play.cell;
   // An embed has only one cell of its lesson, and a workbench covers the others.
   const isCovered = useIsCovered();
   const isInPage = (id: string) => !isCovered && document.getElementById(id) !== null;
-  const place = repair?.exercise === undefined ? cellAnchor(repairCell) : exerciseAnchor(repair.exercise);
-  const isOffered =
-    repair !== undefined && isInPage(place) && (isSecondRound || game.isWon || hasEarnedWin(play, game));
+  const place = exercise === undefined ? cellAnchor(repairCell) : exerciseAnchor(exercise);
+  const code = useNotebook(null).state.cells[repairCell];
+  const isEditing = code?.editing === true;
+  const hasTask = isOfExercise ? !game.wasRepaired && !isEditing : repair !== undefined;
+  const isOffered = hasTask && isInPage(place) && (isSecondRound || game.isWon || hasEarnedWin(play, game));
   const invites = isOffered && !isSecondRound && !game.wasRepaired && purpose === null && result === null;
-  const isExercise = repair?.exercise !== undefined;
+  const isExercise = exercise !== undefined;
   // Code that seems to beat a theorem needs the proof at once. After a defeat, it waits behind "Stuck?".
   const proof = result?.kind === "survived" && result.isRealTry ? repair?.proof : undefined;
   const hasHelp = isSecondRound && markOf(play, game) !== "repaired";
   const [isStuck, setStuck] = useStuck(repairCell);
   const help = useLoaded(hasHelp && isStuck, () => import("../../lesson/cell/round-help.tsx"));
-  const isEditing = useNotebook(null).state.cells[repairCell]?.editing;
   const edit = () => {
     game.session.open(repairCell);
     showLine(repairCell, 1);
   };
 
-  const action = actionOf(props);
+  // After a win, the bar below the code has the one button that checks it.
+  const isAfterWin = isSecondRound && game.isWon;
+  const hasOwnCheck =
+    isAfterWin && isInPage(place) && !isExercise && (isEditing || (!!code && isEdited(code)));
+  const action = actionOf(props, hasOwnCheck);
   const verdict: Verdict | undefined =
     purpose !== null
       ? {
           headline: purpose === "attack" ? game.t("attacking") : game.t("searching"),
         }
       : invites
-        ? { headline: game.t("secondRound"), text: repair.text }
+        ? { headline: game.t("secondRound"), text: repair?.text ?? game.t("repairInExercise") }
         : result?.verdict;
   return (
     <>
@@ -91,7 +98,7 @@ export function OpponentRow(props: RowProps) {
             {t.node("toExercise")}
           </a>
         )}
-        {isOffered && !isExercise && !isEditing && (invites || isSecondRound) && (
+        {isOffered && !isExercise && !isEditing && (invites || isSecondRound) && !hasOwnCheck && (
           <button type="button" className="lc-button" onClick={edit}>
             {t.node("editCode")}
           </button>
@@ -109,7 +116,7 @@ export function OpponentRow(props: RowProps) {
             data-attacks={action.attacks}
             onClick={({ detail }) => detail < 2 && action.run()}
           >
-            {t.node(action.key)}
+            {action.key === "attack" && isAfterWin ? ofExercise.node("check") : t.node(action.key)}
           </button>
         )}
         {hasHelp && <StuckButton isOpen={isStuck} setOpen={setStuck} />}
@@ -124,13 +131,14 @@ export function OpponentRow(props: RowProps) {
 }
 
 /** One button has all of these jobs, so that it keeps the focus. */
-function actionOf({ play: { result }, player, game, purpose }: RowProps) {
+function actionOf({ play: { result }, player, game, purpose }: RowProps, hasOwnCheck: boolean) {
   if (purpose !== null) return { key: "stop" as const, run: player.stopSearch };
   if (result?.kind === "hint")
     return { key: "showSolution" as const, run: () => startSearch(player, game, "solution") };
   const isAnswered =
     game.isCurrent && result?.purpose === "attack" && ["play", "survived"].includes(result.kind);
-  if (game.goal.attack === false || !game.isEdited || isAnswered) return null;
+  if (game.goal.attack === false || game.isOfExercise || hasOwnCheck || !game.isEdited || isAnswered)
+    return null;
   return { key: "attack" as const, attacks: true, run: () => startSearch(player, game, "attack") };
 }
 
@@ -138,6 +146,7 @@ function Sentences({ headline, tone, text = "", isReport, seedNote, t }: Verdict
   return (
     <p>
       <b data-tone={tone} {...languageMarkOf(t, headline)}>
+        {tone === "good" && <span aria-hidden="true">✓ </span>}
         {headline}
       </b>{" "}
       {isNotLoaded({ message: text }) ? (

@@ -22,6 +22,7 @@ export function useHasMark(): boolean {
   const cell = useContext(ShownByContext)?.cell;
   const isMark = (id: string) =>
     gameCellOf(id) === cell ||
+    (cell !== undefined && session!.store.get().references[id]?.scene === cell) ||
     session!.plays.games().some((game) => game.cell === cell && game.exercise === id);
   return useSyncExternalStore(
     session?.store.subscribe ?? never,

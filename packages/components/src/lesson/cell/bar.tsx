@@ -1,4 +1,4 @@
-import { cellMessages } from "@lightcone/base";
+import { cellMessages, exerciseMessages } from "@lightcone/base";
 import { useContext, useState, type ReactNode } from "react";
 import { MenuButton, PendingMenu } from "../../ui/menu-button.tsx";
 import { isLocked } from "../../session/accepted.ts";
@@ -32,6 +32,7 @@ export type BarProps = {
 /** The buttons of a cell, its menu, and its state in words. */
 export function Bar(props: BarProps) {
   const t = useMessages(cellMessages);
+  const ofExercise = useMessages(exerciseMessages);
   const { id, recorded, versions, actions } = props;
   const { session, about, state } = useCourseCode(id);
   const [note, setNote] = useState<ReactNode>(null);
@@ -51,7 +52,7 @@ export function Bar(props: BarProps) {
             <RunButton
               actions={actions}
               isLocked={isLocked(state, id)}
-              label={isSecondRound ? t.node("attack") : t.node("run")}
+              label={isSecondRound ? ofExercise.node("check") : t.node("run")}
               isQuiet={!isSecondRound && !isStopped && about.oldOutputMessage(state, id) === null}
             />
             {edited && cell.editing && !isSecondRound && <AttackButton id={id} />}

@@ -16,6 +16,8 @@ import { SweepUnderWay } from "../../figures/shown/shown-view.tsx";
 import { useNotebook } from "../../ui/page/context.ts";
 import { isLocked } from "../../session/accepted.ts";
 import { handlerErrorsIn } from "../../session/blame.ts";
+import { judgmentIn } from "../../session/judgment.ts";
+import { currentCheck } from "../../session/named-scene.ts";
 import { hasRun, hidesFailure, isBehindRun, originOf, showsError } from "../../session/origin.ts";
 import { isLesson, runsCells, type Session } from "../../session/session.ts";
 import { drawnRun, type LessonState } from "../../session/lesson-state.ts";
@@ -71,6 +73,8 @@ function OutputContent({ id, recorded, title, inputs, code }: CellOutputProps) {
     session,
     (now) => error !== null && borrower !== undefined && showsError(now, borrower, error),
   );
+  const check = useFact(session, (now) => currentCheck(now, id));
+  const isThrownAtAnswer = check !== null && hasException(check.result);
   const hasHintsAbove = useFact(session, (now) => borrower !== undefined && hasRun(now, borrower));
   const failure = error !== null && !isToldAbove && <Failure error={error} cell={id} />;
   const note = hasContent && origin === null ? about.oldOutputMessage(state, id) : null;
@@ -85,15 +89,19 @@ function OutputContent({ id, recorded, title, inputs, code }: CellOutputProps) {
   useEffect(() => addGames(session.plays, id, outputs), [session, id, outputs]);
   const hasPictures = outputs.some(({ kind }) => kind === "shown");
   const help = useLoaded(isOwnRun, () => import("./language-help.tsx"));
-  const hints = !isToldAbove && isLoaded(help) && isOwnRun && shownOutput(state, id).from === "run" && (
-    <help.ChainHints
-      cell={id}
-      chain={run.chain}
-      edits={run.edits}
-      result={run.result}
-      cellAbove={hasHintsAbove ? borrower : undefined}
-    />
-  );
+  const hints = !isToldAbove &&
+    check === null &&
+    isLoaded(help) &&
+    isOwnRun &&
+    shownOutput(state, id).from === "run" && (
+      <help.ChainHints
+        cell={id}
+        chain={run.chain}
+        edits={run.edits}
+        result={run.result}
+        cellAbove={hasHintsAbove ? borrower : undefined}
+      />
+    );
   // Below the picture, this note would come after the sentences that it takes back.
   const isStandIn = origin?.kind === "lesson" && origin.mistake !== null;
   const status =
@@ -137,8 +145,10 @@ function OutputContent({ id, recorded, title, inputs, code }: CellOutputProps) {
         {isRunning && run.work !== null && <SweepUnderWay texts={run.work.texts} />}
         {/* The pictures of an exception explain it, so they come after it. */}
         {error?.during !== undefined && !isInterrupted && failure}
-        {!isOld && <HandlerFailures errors={handlerErrorsIn({ outputs })} cell={id} />}
-        {!isOld && shownOutput(state, id).from === "run" && <CaughtNames id={id} here={id} />}
+        {!isOld && !isThrownAtAnswer && <HandlerFailures errors={handlerErrorsIn({ outputs })} cell={id} />}
+        {!isOld && check === null && shownOutput(state, id).from === "run" && (
+          <CaughtNames id={id} here={id} />
+        )}
         {hasPictures && hints}
         <ShownByContext value={shownBy}>
           <AskPictureContext value={ask}>
@@ -158,10 +168,13 @@ function OutputContent({ id, recorded, title, inputs, code }: CellOutputProps) {
 }
 
 /** A fact about the runs of other cells, which `useNotebook(id)` does not follow. */
-function useFact({ store }: Session, holdsIn: (state: LessonState) => boolean): boolean {
-  const read = () => holdsIn(store.get());
+function useFact<Fact>({ store }: Session, factIn: (state: LessonState) => Fact): Fact {
+  const read = () => factIn(store.get());
   return useSyncExternalStore(store.subscribe, read, read);
 }
+
+const hasException = (check: CellResult) =>
+  judgmentIn(check)?.findings.some(({ thrown }) => thrown !== undefined) === true;
 
 /** Folded code hides the cell's own Run button. The style sheet shows this one only then. */
 function UpdateButton({ onClick }: { readonly onClick: () => void }) {

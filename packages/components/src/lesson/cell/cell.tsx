@@ -17,15 +17,18 @@ import { onCellKey, onCellKeyCapture } from "./cell-keys.ts";
 import { CellOutput } from "./cell-output.tsx";
 import { CellTools, useCellTools } from "./cell-tools.tsx";
 import { Code } from "./code.tsx";
+import { FormerAnchors } from "./former-anchors.tsx";
 import type { FoldedImports } from "./listing.tsx";
 import { Announcement } from "./status.tsx";
 import { usePreparation } from "./use-preparation.ts";
 import { useTextLanguage, useMessages } from "../../ui/page/language.tsx";
 import { useGames } from "../../figures/opponent/use-games.ts";
+import { followsItsExercise } from "../../session/named-scene.ts";
 import { nearestFigure } from "../../session/nearest-figure.ts";
 import { BorrowedResult, LendableResult } from "./borrowed-result.tsx";
 import { useBeside } from "./use-beside.ts";
 import { useAttack } from "./use-attack.ts";
+import { RepairTask } from "./repair-task.tsx";
 import { useFold } from "./use-fold.ts";
 import { Label } from "../../ui/label.tsx";
 import { NotLoadedDialog } from "../../ui/not-loaded.tsx";
@@ -68,7 +71,7 @@ function CellContent({ id, recorded, imports, isFolded, children }: CellProps) {
   const workbench = useWorkbenchDialog();
   const tools = useCellTools(id, section);
   const { name, versions, focus } = tools;
-  const attack = useAttack(id, { isNeeded: cell.editing });
+  const attack = useAttack(id, { isNeeded: cell.editing || isEdited(cell) });
   const running = useRunActions(id, section);
   const isRepairing = attack?.isSecondRound;
   const actions = {
@@ -121,6 +124,7 @@ function CellContent({ id, recorded, imports, isFolded, children }: CellProps) {
           })}
         </p>
       )}
+      {isRepairing && cell.editing && <RepairTask text={attack.task ?? ""} />}
       <Code
         id={id}
         name={name}
@@ -160,6 +164,7 @@ function CellContent({ id, recorded, imports, isFolded, children }: CellProps) {
         id={cellAnchor(id)}
         data-silent={isSilent || undefined}
         data-out-of-text={isOutOfText || undefined}
+        data-joined={followsItsExercise(state, session.cells(), id) || undefined}
         data-beside={isBeside || undefined}
         aria-label={t("name", { name })}
         aria-busy={cell.run.phase === "running"}
@@ -168,6 +173,7 @@ function CellContent({ id, recorded, imports, isFolded, children }: CellProps) {
         onPointerEnter={prefetch}
         onFocus={prefetch}
       >
+        <FormerAnchors id={id} lesson={session.lesson} />
         {/* Slides take their title from here, even if it is hidden. */}
         {title !== null && (
           <p className="lc-title" hidden={isSilent || hasTitleInFrame} {...language}>

@@ -23,6 +23,8 @@ type ChecklistProps = {
   readonly advice?: ReactNode;
   /** Whether that help has feedback or hints in view. */
   readonly hasAdvice?: boolean;
+  /** A scene follows, so the list shows only the first failure until the reader opens it. */
+  readonly isBrief?: boolean;
 };
 
 /** The result of `judge` or `testService` as the output of a cell. */
@@ -59,7 +61,15 @@ export function opensWithScene(judgment: Judgment): boolean {
 }
 
 /** A failure as a scene, with the list of checks one click away. Without a run, the list itself is the result. */
-export function Checklist({ judgment, result, cell, verdict, advice, hasAdvice = false }: ChecklistProps) {
+export function Checklist({
+  judgment,
+  result,
+  cell,
+  verdict,
+  advice,
+  hasAdvice = false,
+  isBrief = false,
+}: ChecklistProps) {
   const t = useMessages(verdictMessages);
   const { findings } = judgment;
   const [chosen, choose] = useState<string | null>(null);
@@ -116,9 +126,20 @@ export function Checklist({ judgment, result, cell, verdict, advice, hasAdvice =
   const isLater = ({ passes, skipped }: Finding) => isInPane && (passes || skipped === true);
   // If only a later failure has a run, the first one still comes first, as a line above the scene.
   const isFirstAbove = !opensWithScene(judgment);
-  const above = hasScene
-    ? findings.filter((one) => isFirstAbove && one === first)
-    : findings.filter((one) => !isLater(one));
+  const isFolded = hasScene || isBrief;
+  const leading = hasScene ? first : (first ?? findings.find(({ passes }) => !passes));
+  const above = findings.filter((one) => (isFolded ? isFirstAbove && one === leading : !isLater(one)));
+  const listButton = (
+    <button
+      type="button"
+      className="lc-button lc-checks-button"
+      aria-expanded={isListOpen}
+      aria-controls={listId}
+      onClick={() => setListOpen(!isListOpen)}
+    >
+      <Score findings={findings} />
+    </button>
+  );
   return (
     <div ref={root}>
       {!hasScene && advice}
@@ -138,23 +159,14 @@ export function Checklist({ judgment, result, cell, verdict, advice, hasAdvice =
               {shown === first && advice}
             </>
           }
-          tools={
-            <button
-              type="button"
-              className="lc-button lc-checks-button"
-              aria-expanded={isListOpen}
-              aria-controls={listId}
-              onClick={() => setListOpen(!isListOpen)}
-            >
-              <Score findings={findings} />
-            </button>
-          }
+          tools={listButton}
         />
       ) : (
         shown !== undefined && <EvidencePicture key={shown.id} finding={shown} />
       )}
+      {isBrief && !hasScene && findings.length > above.length && listButton}
       <EarlierSeed findings={findings} result={result} />
-      <div id={listId} hidden={hasScene && !isListOpen} ref={hasScene && isListOpen ? bringIntoView : null}>
+      <div id={listId} hidden={isFolded && !isListOpen} ref={isFolded && isListOpen ? bringIntoView : null}>
         {listOf(findings.filter((one) => !above.includes(one)))}
       </div>
     </div>

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { useLesson } from "../../ui/page/context.ts";
 import { LineLink } from "../../ui/page/line-link.tsx";
 import { cellName, quoting } from "../../session/cell-name.ts";
+import { exerciseOfScene } from "../../session/named-scene.ts";
 import type { Origin } from "../../session/origin.ts";
 import { useMessages } from "../../ui/page/language.tsx";
 
@@ -21,9 +22,12 @@ export function OriginNote({ id, origin }: { readonly id: string; readonly origi
     const inEnglish = <>{links.flatMap((link, place) => (place > 0 ? [" and ", link] : [link]))}</>;
     return t.node(key, { cells: t.mark(key).lang === "en" ? inEnglish : links });
   }
+  const exercise = exerciseOfScene(state, id);
+  // In the frame of its exercise, a scene needs no word about the answer, and no button besides Check.
+  const isOfAnswer = origin.kind !== "lesson" && origin.cells.every((cell) => cell === exercise);
   const runIt = () => session.run(id);
   const note = (text: ReactNode, label?: ReactNode, onClick?: () => void) => (
-    <p className="lc-origin" data-origin={origin.kind}>
+    <p className="lc-origin" data-origin={origin.kind} data-of-answer={isOfAnswer || undefined}>
       {text}{" "}
       {label !== undefined && (
         <button type="button" className="lc-button" onClick={onClick}>

@@ -1,6 +1,7 @@
 import { showFailure, showSearch } from "../../figures/opponent/in-view.ts";
 import { useGames } from "../../figures/opponent/use-games.ts";
 import { isLocked } from "../../session/accepted.ts";
+import { exerciseOfScene } from "../../session/named-scene.ts";
 import { type GameAddress, requestSearch } from "../../session/play/games.ts";
 import { gameCellOf } from "../../session/saved-work/game-progress.ts";
 import { isLesson } from "../../session/session.ts";
@@ -23,7 +24,7 @@ export function useAttack(id: string, { onGame, isNeeded = true }: AttackOptions
   const usesCell = ({ cell, repairCell }: GameAddress) =>
     chainOf(state, cell).includes(id) || (state.ancestors === null && repairCell === id);
   const games = useGames(session, isNeeded)
-    .filter((one) => usesCell(one) && !isLocked(state, one.cell))
+    .filter((one) => usesCell(one) && !isLocked(state, one.cell) && !exerciseOfScene(state, one.cell))
     .sort((a, b) => distanceTo(a) - distanceTo(b));
   const game = games.find(({ repairCell }) => repairCell === id) ?? games[0];
   if (game === undefined) return null;
@@ -47,7 +48,8 @@ export function useAttack(id: string, { onGame, isNeeded = true }: AttackOptions
   return {
     gameCell: game.cell,
     start: () => void attack(),
+    task: game.task,
     /** The reader has won the game, and this cell has the code to repair. */
-    isSecondRound: isWon && game.hasRepair && game.repairCell === id,
+    isSecondRound: isWon && game.task !== undefined && game.repairCell === id,
   };
 }

@@ -13,6 +13,8 @@ import { onCellKeyCapture } from "../cell/cell-keys.ts";
 import type { FoldedImports } from "../cell/listing.tsx";
 import { useBeside } from "../cell/use-beside.ts";
 import { useWorkbenchDialog } from "../cell/workbench-opener.tsx";
+import { BorrowedResult } from "../cell/borrowed-result.tsx";
+import { useScenePlace } from "./use-scene-place.ts";
 import { Answer } from "./answer.tsx";
 import type { Help } from "./help.tsx";
 import { Remarks } from "./remarks.tsx";
@@ -48,7 +50,7 @@ function ExerciseContent({ id, imports, children }: ExerciseProps) {
   const workbench = useWorkbenchDialog();
   const frame = useRef<HTMLElement>(null);
   const { source: answer, editing } = state.cells[id]!;
-  const { run } = state.cells[testId(id)]!;
+  const { run, sceneRuns } = state.cells[testId(id)]!;
   const [hasChecked, setChecked] = useState(false);
   const isSolved = state.done[id] !== undefined;
   const isChangedSince = (passedAnswer(state, id) ?? answer) !== answer;
@@ -67,7 +69,16 @@ function ExerciseContent({ id, imports, children }: ExerciseProps) {
     },
     expand: workbench.open,
   };
-  const isBeside = useBeside(frame, { isEditing: editing || hasChecked, answer, close: actions.close });
+  const scene = exercise.scene;
+  const scenePlace = useScenePlace(frame, scene);
+  const isBeside = useBeside(frame, {
+    isEditing: editing || hasChecked,
+    isResultElsewhere: editing && scenePlace !== "absent",
+    answer,
+    close: actions.close,
+  });
+  const isBorrowing = isBeside && scenePlace !== "absent" && workbench.Dialog === null;
+  const isSceneNear = isBorrowing || (scenePlace === "adjacent" && workbench.Dialog === null);
   const task = (
     <div className="lc-task" tabIndex={isBeside ? 0 : undefined} {...language}>
       {children}
@@ -81,10 +92,16 @@ function ExerciseContent({ id, imports, children }: ExerciseProps) {
         (endedNotLoaded(run) ? (
           <NotLoaded onRetry={actions.run} />
         ) : isLoaded(verdict) ? (
-          <verdict.VerdictView exercise={exercise} run={run} answer={answer} />
+          <verdict.VerdictView
+            exercise={exercise}
+            run={run}
+            answer={answer}
+            sceneRuns={isSceneNear ? (sceneRuns ?? "pending") : undefined}
+          />
         ) : (
           <Pending outcome={run.phase === "running" ? null : verdict} />
         ))}
+      {isBorrowing && scene !== undefined && <BorrowedResult cell={scene} borrower={id} />}
       <Remarks exercise={exercise} />
     </ErrorBoundary>
   );

@@ -19,6 +19,7 @@ import type { CellError } from "../../session/result.ts";
 import { longLimit } from "../../session/time-limits.ts";
 import { Advice, useLanguageHints } from "./advice.tsx";
 import { AnswerOutputs, outputsOfAnswer } from "./answer-outputs.tsx";
+import { besideScene, type SceneRuns } from "./beside-scene.ts";
 import { feedbackFor } from "./feedback.tsx";
 import { errorOfAnswer, judgmentOfAnswer } from "./own-code.ts";
 import { SpokenVerdict } from "./spoken-verdict.tsx";
@@ -38,13 +39,19 @@ type Props = {
   readonly test?: string;
   readonly run: Run;
   readonly answer: string;
+  /** If the exercise's scene is next to this result: the fingerprints of the runs that it shows. */
+  readonly sceneRuns?: SceneRuns | undefined;
 };
 
 /** The result of the last check: what went wrong, feedback on known mistakes, and the run that shows it. */
-export function VerdictView({ exercise, test = testId(exercise.id), run, answer }: Props) {
+export function VerdictView({ exercise, test = testId(exercise.id), run, answer, sceneRuns }: Props) {
   const t = useMessages(verdictMessages);
   const common = useMessages(cellMessages);
-  const { judgment, error } = useMemo(() => outcomeOf(run, test), [run, test]);
+  const { judgment: whole, error } = useMemo(() => outcomeOf(run, test), [run, test]);
+  const judgment = useMemo(
+    () => (whole && sceneRuns ? besideScene(whole, sceneRuns) : whole),
+    [whole, sceneRuns],
+  );
   const isOld =
     run.phase === "ended" && run.chain.some(({ id, source }) => id === exercise.id && source !== answer);
   const box = useInView(run.phase === "ended" && !isOld && error?.kind !== "stopped" ? run : null);
@@ -104,6 +111,7 @@ export function VerdictView({ exercise, test = testId(exercise.id), run, answer 
                 verdict={hasOutputs ? null : t.node("notYet")}
                 advice={advice}
                 hasAdvice={hasAdvice}
+                isBrief={sceneRuns !== undefined}
               />
             )}
           </EventLinks>

@@ -1,4 +1,4 @@
-import { cellMessages, editingMessages } from "@lightcone/base";
+import { cellMessages, exerciseMessages, editingMessages } from "@lightcone/base";
 import { useEffect, useLayoutEffect, useRef, useState, type KeyboardEvent, type MouseEvent } from "react";
 import { loans } from "../cell/borrowed-result.tsx";
 import { CellOutput } from "../cell/cell-output.tsx";
@@ -34,6 +34,7 @@ export function WorkbenchDialog(props: WorkbenchDialogProps) {
 function Dialog({ cell, name, result, recorded = null, check, onClose, ...rest }: WorkbenchDialogProps) {
   const t = useMessages(editingMessages);
   const common = useMessages(cellMessages);
+  const ofExercise = useMessages(exerciseMessages);
   const { session, state } = useCells();
   const dialog = useRef<HTMLDialogElement>(null);
   // A protocol and its runs are often in different cells, so the reader can choose which cell runs.
@@ -64,7 +65,7 @@ function Dialog({ cell, name, result, recorded = null, check, onClose, ...rest }
   const attack = useAttack(cell, { onGame: setChosen });
   const isSecondRound = attack?.isSecondRound === true && [cell, attack.gameCell].includes(shown);
   const run = {
-    label: common.node(isSecondRound ? "attack" : "run"),
+    label: isSecondRound ? ofExercise.node("check") : common.node("run"),
     run: isSecondRound ? attack.start : () => session.run(shown),
     stop: phase === "running" ? () => session.stopRun(shown) : null,
   };

@@ -4,9 +4,10 @@ import { goalOf, type StoredGoal } from "@lightcone/diagrams/game";
 import { hashOf } from "@lightcone/notebook/exercises";
 import { inputCell, inputId, inputNameOf } from "@lightcone/notebook/inputs";
 import type { CellSource } from "../result.ts";
-import { isLocked } from "../accepted.ts";
+import { isLocked, passedAnswer } from "../accepted.ts";
 import { valueOf } from "../inputs.ts";
 import { drawnRun, type LessonState } from "../lesson-state.ts";
+import { asSeenBy, exerciseOfScene } from "../named-scene.ts";
 import { type Achievement, achievementId } from "../saved-work/game-progress.ts";
 import { type CellSession, isLesson, runsCells, type Session } from "../session.ts";
 import { drawnOutput, editsSeenBy, shownOutput } from "../shown-output.ts";
@@ -41,7 +42,7 @@ function gameIn(
   const drawn = drawnRun(run);
   const chain = from === "run" && drawn.phase === "ended" ? drawn.chain : [];
   const changed = chain
-    .filter((ran) => !isLesson(session) || !isOfLesson(state, ran))
+    .filter((ran) => !isLesson(session) || !isOfLesson(asSeenBy(state, cell), ran))
     .filter(({ id }) => !inputs.some(({ name }) => inputId(name) === id));
   // Other inputs may choose another goal or another protocol, so each of their settings is a game of its own.
   const others = changed.filter(({ id }) => inputNameOf(id) !== null).map(({ source }) => source);
@@ -56,10 +57,14 @@ function gameIn(
   const ownCode = editsSeenBy(state, cell);
   const codeHash = hashOf(JSON.stringify(ownCode.map(({ source }) => source).sort()));
   const repaired = state.done[idOf("repaired")];
-  const repairCell = goal.repair?.cell ?? cell;
-  const exercise = goal.repair?.exercise;
+  const namedBy = exerciseOfScene(state, cell);
+  const repairCell = namedBy ?? goal.repair?.cell ?? cell;
+  const exercise = namedBy ?? goal.repair?.exercise;
   const isSolved = exercise !== undefined && Object.hasOwn(state.done, exercise);
-  const usesOnlyAnswer = ownCode.length === 1 && ownCode[0]!.id === exercise;
+  const usesOnlyAnswer =
+    ownCode.length === 1 &&
+    ownCode[0]!.id === exercise &&
+    ownCode[0]!.source === passedAnswer(state, exercise);
   return {
     session,
     address,
@@ -88,8 +93,13 @@ function gameIn(
     codeHash,
     ownCode,
     repairCell,
+    /** The exercise to which a win leads. */
+    exercise,
+    /** Whether that exercise names this scene. Its Check then is the only attack. */
+    isOfExercise: namedBy !== undefined,
     /** Whether the reader works on the code of a game that has a second round. */
     isRepairing:
+      namedBy === undefined &&
       goal.repair !== undefined &&
       goal.attack !== false &&
       isLesson(session) &&

@@ -9,10 +9,10 @@ test("a scene can be attacked only if it has a goal that does not decline attack
   const goals = [
     undefined,
     { text: "Finish.", attack: false },
-    { text: "Break it.", repair: { cell: "rule" } },
+    { text: "Break it.", repair: { text: "Repair it.", cell: "rule" } },
   ];
   addGames(plays, "game", goals.map(sceneWith));
-  expect(plays.games()).toEqual([{ cell: "game", picture: 2, hasRepair: true, repairCell: "rule" }]);
+  expect(plays.games()).toEqual([{ cell: "game", picture: 2, task: "Repair it.", repairCell: "rule" }]);
 });
 
 test("runs side by side have the solution and the second round of any of them", () => {

@@ -8,7 +8,8 @@ import type { PlayAddress, Plays } from "./plays.ts";
 
 /** A picture with a goal, and the cell or the exercise in which its second round is played. */
 export type GameAddress = PlayAddress & {
-  readonly hasRepair: boolean;
+  /** The task of the second round; undefined if there is none. */
+  readonly task: string | undefined;
   readonly repairCell: string;
   readonly exercise: string | undefined;
 };
@@ -37,7 +38,7 @@ export function addGames(plays: Plays, cell: string, outputs: readonly Output[])
         {
           cell,
           picture,
-          hasRepair: !!goal.repair,
+          task: goal.repair ? String(goal.repair.text) : undefined,
           repairCell: goal.repair?.cell ?? cell,
           exercise: goal.repair?.exercise,
         },

@@ -1,0 +1,23 @@
+import { failingRunOf } from "../../figures/debug/evidence.tsx";
+import type { Finding, Judgment } from "../../session/judgment.ts";
+import { fingerprintOf } from "../../session/named-scene.ts";
+import { firstFailureOf } from "../cell/checklist.tsx";
+
+/** The fingerprints of the runs that a scene shows, or "pending" while it runs. */
+export type SceneRuns = readonly string[] | "pending";
+
+/**
+ * A judgment without the pictures that would repeat the exercise's scene. If the scene shows the first failure, later
+ * failures get no picture either, because it would come between the two.
+ */
+export function besideScene(judgment: Judgment, sceneRuns: SceneRuns): Judgment {
+  const isInScene = (finding: Finding | undefined) =>
+    sceneRuns === "pending" || sceneRuns.includes(fingerprintOf(finding && failingRunOf(finding)) ?? "");
+  const isFirstInScene = isInScene(firstFailureOf(judgment));
+  const findings = judgment.findings.map((one) =>
+    isFirstInScene || isInScene(one) ? withoutPicture(one) : one,
+  );
+  return { ...judgment, findings };
+}
+
+const withoutPicture = ({ account: _, ...finding }: Finding): Finding => ({ ...finding, shows: null });

@@ -1,0 +1,53 @@
+/** The scene that an exercise names. It runs the current answer, right or wrong. All functions are pure. */
+import { exerciseOfTest, testId } from "@lightcone/notebook/exercises";
+import type { EndedRun, LessonState } from "./lesson-state.ts";
+import type { CellSource } from "./result.ts";
+
+/** The exercise that names this cell as its scene; undefined if none does. */
+export const exerciseOfScene = ({ references }: LessonState, cell: string): string | undefined =>
+  Object.keys(references).find((id) => references[id]!.scene === cell);
+
+/**
+ * The state as a cell sees it. To its scene, an answer is an ordinary cell: the starter is the lesson's code, and whatever the
+ * reader has typed is an edit.
+ */
+export function asSeenBy(state: LessonState, cell: string): LessonState {
+  if (exerciseOfScene(state, cell) === undefined) return state;
+  const others = Object.entries(state.references).filter(([, { scene }]) => scene !== cell);
+  return { ...state, references: Object.fromEntries(others) };
+}
+
+/** Marks the answers whose top-level variables are a node's memory. */
+export const withNodeMemory = ({ references }: LessonState, chain: readonly CellSource[]): CellSource[] =>
+  chain.map((cell) => (references[cell.id]?.scene === undefined ? cell : { ...cell, isNodeMemory: true }));
+
+/** The last check of a scene's exercise, if it has judged the answer that is on the screen. */
+export function currentCheck(state: LessonState, scene: string): EndedRun | null {
+  const exercise = exerciseOfScene(state, scene);
+  const run = exercise === undefined ? undefined : state.cells[testId(exercise)]?.run;
+  if (exercise === undefined || run?.phase !== "ended") return null;
+  const { source } = state.cells[exercise]!;
+  return run.chain.some((cell) => cell.id === exercise && cell.source === source) ? run : null;
+}
+
+/** The fingerprint of an execution from the sandbox, whose data has not been checked. */
+export function fingerprintOf(execution: unknown): string | undefined {
+  const { fingerprint } = Object(execution);
+  return typeof fingerprint === "string" ? fingerprint : undefined;
+}
+
+/** The fingerprints of the runs in the last result of a cell. */
+export function shownFingerprints(state: LessonState, cell: string): string[] {
+  const { run } = state.cells[cell]!;
+  return (run.phase === "ended" ? run.result.outputs : [])
+    .flatMap((output) => (output.kind === "shown" ? [output.shown.data] : []))
+    .flatMap((data) => (Array.isArray(data) ? data.map((one) => one?.execution) : [data]))
+    .flatMap((execution) => fingerprintOf(execution) ?? []);
+}
+
+/** Whether no other cell or answer stands between an exercise and its scene. Text may. */
+export function followsItsExercise(state: LessonState, cells: readonly CellSource[], scene: string): boolean {
+  const before = cells[cells.findIndex(({ id }) => id === scene) - 1];
+  const exercise = before && exerciseOfTest(before.id);
+  return typeof exercise === "string" && state.references[exercise]?.scene === scene;
+}
