@@ -10,8 +10,8 @@ import {
   type SystemModel,
 } from "@lightcone/simulation";
 import { continued, type Prefix, violates } from "@lightcone/simulation/continuation";
-import type { OpenQuestion, RunAddress } from "@lightcone/simulation/parts";
-import { findRun, type FoundRun, type Shrink, untilException } from "./find-run.ts";
+import { type OpenQuestion, type RunAddress, untilException } from "@lightcone/simulation/parts";
+import { findRun, type FoundRun, type Shrink } from "./find-run.ts";
 import { failureIn, openRun } from "./open-run.ts";
 import { present, presentRun } from "./present.ts";
 import { type Describer, outputOf } from "./run-events.ts";
@@ -100,7 +100,7 @@ function differences(
   const execution = presentRun(end, meter, failure?.event ?? edits.at(-1)?.at);
   const inOriginal = (event: number) => event - skipped;
   const inFork = (event: number) => event - (execution.skipped ?? 0);
-  const isBehindResult = of !== undefined && of.run === undefined && of.choiceSeed === undefined;
+  const isBehindResult = of !== undefined && (of.run ?? of.case ?? of.choiceSeed) === undefined;
   // Otherwise the violations in the two pictures tell the whole verdict.
   const needsVerdict = isBehindResult || execution.violations.length < end.violations.length;
   return {

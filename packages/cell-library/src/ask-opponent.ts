@@ -33,6 +33,7 @@ export function askOpponent(
 
 /** The page shows no buttons for runs side by side, except that a pause is in its node's menu. The opponent has the same moves. */
 function withOnlyPauses(run: Run): Run {
-  const moves = Object.entries(run.protocol.picture?.moves ?? {});
+  if (run.protocol.picture?.moves === undefined) return run;
+  const moves = Object.entries(run.protocol.picture.moves);
   return run.drawn({ moves: Object.fromEntries(moves.filter(([, move]) => "pause" in move)) });
 }

@@ -1,8 +1,16 @@
 /** Finds the run that a question of the page is about. */
 import { isRecord } from "@lightcone/base";
 import type { shrink } from "@lightcone/checkers";
-import { type Meter, Mistake, replay, Run, runOf } from "@lightcone/simulation";
-import { groupDigits, type Origin, originOf, type RunAddress } from "@lightcone/simulation/parts";
+import { type Meter, Mistake, replay, Run } from "@lightcone/simulation";
+import {
+  casesOf,
+  groupDigits,
+  type Origin,
+  originOf,
+  type RunAddress,
+  shownRunOf,
+  untilException,
+} from "@lightcone/simulation/parts";
 
 /** `shrink` of the checkers; undefined if the worker has not loaded them. */
 export type Shrink = typeof shrink | undefined;
@@ -40,17 +48,6 @@ export function findRun(value: unknown, address: RunAddress, meter: Meter, shrin
   return { origin, ...shrunk(run, isSame, meter, shrink) };
 }
 
-/** A change that makes a handler throw gives the run up to the exception. */
-export function untilException(simulation: () => Run): Run {
-  try {
-    return simulation();
-  } catch (error) {
-    const run = runOf(error);
-    if (run === null) throw error;
-    return run;
-  }
-}
-
 /** The named runs of `{ runs: { name: run } }`; null for any other value. */
 export function comparedRuns(value: unknown): [string, Run][] | null {
   if (!isRecord(value) || !isRecord(value["runs"]) || Object.keys(value).length !== 1) return null;
@@ -58,9 +55,12 @@ export function comparedRuns(value: unknown): [string, Run][] | null {
   return runs.length > 0 && runs.every(([, run]) => run instanceof Run) ? (runs as [string, Run][]) : null;
 }
 
-export function originIn(value: unknown, { finding, run }: RunAddress = {}): Origin {
-  if (value instanceof Run) return { run: value as Run };
-  if (run !== undefined) return originIn(comparedRuns(value)?.[run]?.[1]);
+export function originIn(value: unknown, { finding, run, ...address }: RunAddress = {}): Origin {
+  if (value instanceof Run) {
+    const shown = address.case === undefined ? shownRunOf(value as Run) : casesOf(value as Run)[address.case];
+    return shown === undefined ? {} : { run: shown };
+  }
+  if (run !== undefined) return originIn(comparedRuns(value)?.[run]?.[1], address);
   const { findings, summary, history, shows, verdict } = (value ?? {}) as Result;
   if (finding !== undefined) return originIn(findings?.find(({ id }) => id === finding));
   const part =

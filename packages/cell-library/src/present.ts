@@ -9,7 +9,7 @@ import {
   type Summary,
   summaryToJson,
 } from "@lightcone/simulation";
-import { failurePictureOf, groupDigits, withHeartbeat } from "@lightcone/simulation/parts";
+import { failurePictureOf, groupDigits, shownRunOf, withHeartbeat } from "@lightcone/simulation/parts";
 import { comparedRuns, originIn } from "./find-run.ts";
 import { isChart, presentChart } from "./present-chart.ts";
 import { presentDrill } from "./present-drill.ts";
@@ -29,7 +29,7 @@ const limits = { limit: 100_000, size: 2_000_000 };
 export function present(value: unknown, describer?: Describer, meter?: Meter): Shown | null {
   const shown =
     value instanceof Run
-      ? { type: "execution", data: presentRun(value, meter) }
+      ? { type: "execution", data: presentRun(shownRunOf(value), meter) }
       : (presentRuns(value, meter) ?? recognize(value, describer));
   if (shown !== null && ["execution", "runs", "exploration", "judgment"].includes(shown.type))
     callViews(shown.data);
@@ -87,7 +87,7 @@ function presentRuns(value: unknown, meter?: Meter): Shown | null {
   if (runs.length <= mostCompared)
     return {
       type: "runs",
-      data: runs.map(([name, run]) => ({ name: name || " ", execution: presentRun(run, meter) })),
+      data: runs.map(([name, run]) => ({ name: name || " ", execution: presentRun(shownRunOf(run), meter) })),
     };
   const mistake = `A scene can compare ${mostCompared} runs, but this one has ${runs.length}. Show the others in a second scene.`;
   return { type: "figure", data: { mistake } };

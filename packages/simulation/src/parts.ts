@@ -21,7 +21,13 @@ export {
   withoutPrints,
 } from "./engine/printing.ts";
 export { culpritOf } from "./engine/exception.ts";
-export { describeException, isSameException, type Thrown, thrownOf } from "./runs/exceptions.ts";
+export {
+  describeException,
+  isSameException,
+  type Thrown,
+  thrownOf,
+  untilException,
+} from "./runs/exceptions.ts";
 export {
   capturePrints,
   type Echo,
@@ -48,7 +54,11 @@ export { signaturesIn } from "./protocol/signature.ts";
 export { canonicalText, Digest, flawOfArray, freezeValue, freezeValue as seal } from "./values/canonical.ts";
 export { sceneEvents } from "./views/scene-event.ts";
 export { readView } from "./views/read-view.ts";
-export type { Allowed } from "./views/allowed.ts";
+export { type Allowed, allowedBy } from "./views/allowed.ts";
+export { casesOf } from "./views/cases.ts";
+export { goalWithChecks } from "./views/checked-goal.ts";
+export { type CheckFailure, type CheckResult, listChecks, unansweredIn } from "./views/checks.ts";
+export { shownRunOf } from "./trace/shown-run.ts";
 export type { StoredGoal } from "./views/goal.ts";
 export { guestPatienceMs } from "./clients/guests.ts";
 export type { StoredAction, StoredMove } from "./views/moves.ts";

@@ -12,9 +12,7 @@ import {
   checkedOptions,
   type AnyProtocol,
   asLive,
-  canonicalText,
   checkProtocol,
-  Digest,
   refuseUnknownKeys,
   surroundingsOf,
   type Tagged,
@@ -25,6 +23,7 @@ import { Failure, type FailureDetails, type Outcome } from "./finding.ts";
 import { overFaultsWith } from "./generated/over-faults.ts";
 import { overInputsWith } from "./generated/over-inputs.ts";
 import type { Finding, Judgment } from "./judgment.ts";
+import { judgmentOf } from "./judgment-of.ts";
 import { overSeedsWith } from "./over-seeds.ts";
 import { runCheck } from "./run-check.ts";
 import type { ServiceOptions } from "./scenarios/options.ts";
@@ -266,16 +265,7 @@ function runChecks(checks: Checks, options: JudgeOptions, host: Host): Judgment 
   score.set(0, 0);
   if (findings.length === 0)
     throw new Mistake('judge was given no checks: give { "a sentence that should be true": () => ... }.');
-  return {
-    format: "lightcone-judgment",
-    passes: failing.length === 0,
-    findings,
-    signature: failing.length === 0 ? "" : signatureOf(failing),
-    verdict: digestOf(findings.map(({ id, passes, code }) => [id, passes, code])),
-    fingerprint: digestOf(
-      findings.map(({ check, passes, says, reason, shows }) => ({ check, passes, says, reason, shows })),
-    ),
-  };
+  return judgmentOf(findings);
 }
 
 /** The reference solution does not reach the situation of this check either, so the test is at fault. */
@@ -286,13 +276,3 @@ const excused = (finding: Finding): Finding => ({
   reason: null,
   code: null,
 });
-
-/** The failing checks with their reasons, as one string. */
-const signatureOf = (failing: readonly Finding[]): string =>
-  JSON.stringify(failing.map(({ id, code }) => (code === null ? [id] : [id, code])));
-
-function digestOf(value: unknown): string {
-  const digest = new Digest();
-  digest.addText(canonicalText(value));
-  return digest.toString();
-}

@@ -47,6 +47,7 @@ function attemptOf(
 ): Attempt {
   const { kind, targets, client = guest, operations = [], forMs = 1 } = action;
   const hand = handOf(staging, moment);
+  if (kind === "repair" && targets[0] !== "all") return repairsOf(staging, moment, targets);
   if (kind === "repair") return moment.links.some(({ isCut }) => isCut) ? hand.act({ kind: "heal all" }) : [];
   if (kind === "lose" || kind === "delay") {
     const next = hand.nextMessage((envelope) => isTargetOf(staging.execution, envelope, action));
@@ -73,6 +74,15 @@ function attemptOf(
     return hand.request(client, node, operations[uses.length % operations.length] ?? null);
   }
   return kind === "pause" ? hand.pause(node, forMs) : hand[kind](node);
+}
+
+/** Repairs the link between two nodes, or all links of one. Only the opponent has this as a move, in place of the menus. */
+function repairsOf(staging: Staging, moment: Moment, ends: readonly string[]): Attempt {
+  const { nodes } = staging.execution;
+  const hand = handOf(staging, moment);
+  return moment.links
+    .filter(({ a, b, isCut }) => isCut && ends.every((end) => end === nodes[a] || end === nodes[b]))
+    .flatMap(({ a, b }) => hand.act({ kind: "heal", a, b }));
 }
 
 /** The word by which a move can choose a node without its name. */

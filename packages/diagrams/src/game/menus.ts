@@ -159,7 +159,7 @@ function nodeItems(staging: Staging, moment: Moment, hand: Hand, thing: NodeThin
 }
 
 /** A delay that matters: longer than most timeouts of the run, and than a few usual messages. */
-function lateMs({ execution, layout, servers }: Staging, envelope: number): number {
+export function lateMs({ execution, layout, servers }: Staging, envelope: number): number {
   const { sentAt, arrivesAt } = execution.envelopes[envelope]!;
   const waits = execution.timers
     .slice(0, 200)

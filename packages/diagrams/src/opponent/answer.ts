@@ -1,6 +1,8 @@
 /** The opponent's side of an `AttackQuestion`. */
 import type { Meter, Run } from "@lightcone/simulation";
 import { goalOf, outcomeOf } from "../game/position.ts";
+import { movesIn } from "../scene/story/change.ts";
+import { attackChecks } from "./attack-checks.ts";
 import { type Attack, attack, USUAL_EFFORT } from "./attack.ts";
 import { attackWithOtherSeeds, type SeedsResult, SEEDS_EFFORT } from "./other-seeds.ts";
 import { type AttackQuestion, isAttackQuestion } from "./question.ts";
@@ -21,12 +23,20 @@ export function answerAttack(
   const { checksDuty, triesOtherSeeds } = question;
   if (triesOtherSeeds)
     return attackWithOtherSeeds(run, { meter, checksDuty, effort: shareOf(SEEDS_EFFORT, run, question) });
+  if (checksDuty && run.protocol.picture?.checks !== undefined) return attackOnChecks(run, meter);
   let { hasDrawn } = run.trace;
   const attacked = attackWithOwnSeed(run, question, {
     spend: (events, status) => meter.spend(events, status),
     onRun: ({ trace }) => (hasDrawn ||= trace.hasDrawn),
   });
   return attacked?.kind === "survived" && hasDrawn ? { ...attacked, hasDrawn } : attacked;
+}
+
+/** The page shows one play: the shortest, and among those the one that breaks the earliest check. */
+function attackOnChecks(run: Run, meter: Meter): Attack {
+  const { breaches, survival } = attackChecks(run, meter);
+  const found = breaches.filter((breach) => breach !== undefined);
+  return found.sort((a, b) => movesIn(a.turns).length - movesIn(b.turns).length)[0] ?? survival;
 }
 
 function attackWithOwnSeed(run: Run, question: AttackQuestion, meter: Observer): Attack | null {

@@ -25,11 +25,14 @@ export type Attack =
       readonly script: readonly string[];
       /** The message of the exception, if the code has thrown. */
       readonly thrown?: string;
+      /** The places of the scene's checks that fail after this play. */
+      readonly failedChecks?: readonly number[];
     }
   /** No play wins, but after this one the code has not done its job, which `duty` names. */
   | {
       readonly kind: "idle";
       readonly duty: string;
+      readonly failedChecks?: readonly number[];
       readonly turns: readonly Turn[];
       readonly script: readonly string[];
     }
@@ -50,9 +53,13 @@ export type Attack =
       readonly impossibleMove?: string;
       /** Whether the code has drawn a random number in any play. */
       readonly hasDrawn?: boolean;
+      /** The number of other seeds, if this search has tried them itself. */
+      readonly otherSeeds?: number;
     };
 
 export type Defeat = Exclude<Attack, { kind: "survived" }>;
+
+export type Survival = Extract<Attack, { kind: "survived" }>;
 
 export type AttackOptions = {
   readonly meter?: Observer | undefined;
@@ -68,7 +75,7 @@ export const USUAL_EFFORT = 120_000;
 const SHARES = { buttons: 0.3, everything: 0.7, shorter: 0.05 };
 
 /** The moves to try in a game without a limit, unless its solution has more. */
-const USUAL_MOVES = 3;
+export const USUAL_MOVES = 3;
 
 /** Null if the run has no goal. */
 export function attack(

@@ -12,7 +12,7 @@ export const playsIn = ({ searches }: Survived, reach: "buttons" | "everything")
 /** Why surviving this search is not a repair; null if it is one. */
 export function doubtAbout(
   survived: Survived,
-  { repair, solution }: StoredGoal,
+  { repair, solution, hasChecks }: StoredGoal,
   t = translator(gameMessages),
 ): string | null {
   if (repair?.exercise !== undefined) return t("exerciseDecides");
@@ -23,7 +23,7 @@ export function doubtAbout(
   if (impossible !== undefined) return t("impossibleAttack", { move: impossible });
   if (!survived.searches.every(({ hasDuty }) => hasDuty)) return t("noDuty");
   if (!isFinished(survived)) return t("longerSearch");
-  return (repair ?? solution) ? null : t("originalUntried");
+  return (repair ?? solution ?? hasChecks) ? null : t("originalUntried");
 }
 
 /** If no repair can exist, code survives only because of what the game leaves out. */

@@ -1,10 +1,11 @@
 /** Attacks code that draws random numbers again with other ones. The model keeps the seed that the author has chosen for the scene. */
 import { type Meter, Mistake, replay, type Run } from "@lightcone/simulation";
+import { untilException } from "@lightcone/simulation/parts";
 import { type Attack, attack, type AttackOptions, type Defeat } from "./attack.ts";
 import { costOfRun } from "./plays.ts";
 import { roundRulesOf } from "./round-rules.ts";
 import { attackRepair } from "./round.ts";
-import { type Observer, thrownIn, untilException } from "./table.ts";
+import { type Observer, thrownIn } from "./table.ts";
 
 export type SeedsResult =
   | (Defeat & { readonly choiceSeed: number })

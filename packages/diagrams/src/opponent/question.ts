@@ -44,7 +44,12 @@ export const isTurn = record({
   edits: listOf(record({ at: isCount, words: isText, edit: record({ kind: isText }) })),
   until: Number.isFinite,
 });
-const play = { turns: listOf(isTurn), script: listOf(isText), choiceSeed: orAbsent(isCount) };
+const play = {
+  turns: listOf(isTurn),
+  script: listOf(isText),
+  choiceSeed: orAbsent(isCount),
+  case: orAbsent(isCount),
+};
 const defeats = {
   won: record(play),
   threw: record({ ...play, thrown: orAbsent(isText) }),
@@ -64,6 +69,7 @@ const isAttack = oneOf({
     events: orAbsent(record({ spent: isCount, limit: isCount })),
     impossibleMove: orAbsent(isText),
     hasDrawn: orAbsent(isBoolean),
+    otherSeeds: orAbsent(isCount),
   }),
 });
 const isSeedsResult = oneOf({ ...defeats, unrefuted: record({ seeds: isCount }) });

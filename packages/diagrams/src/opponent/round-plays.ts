@@ -14,13 +14,21 @@ import { type Observer, type Table, tableFor } from "./table.ts";
 const PATIENCE = {
   plain: { events: 3_000, eventsForTimeout: 20_000 },
   other: { events: 100, eventsForTimeout: 100 },
+  /** Checks are about the end of a run, so a timer that is still to fire gets its turn. */
+  checked: { events: 100, eventsForTimeout: 3_000 },
 };
 
 /** A play in the queue, with the remaining turns of the plans that begin with it. */
 type Branch = { readonly turns: readonly Turn[]; readonly plans: readonly Plan[]; readonly isPlain: boolean };
 
-/** The text of the first duty that a position of `RoundPlays` fails. */
-export const failedDuty = ({ execution }: Position): string | undefined => execution.appearance?.goal?.missed;
+/** The text of the first duty or check that a position of `RoundPlays` fails. */
+export function failedDuty({ execution: { appearance } }: Position): string | undefined {
+  return appearance?.goal?.missed ?? appearance?.checks?.find(({ failure }) => failure)?.failure?.says;
+}
+
+/** The places of the checks that fail. */
+export const failedChecks = ({ execution }: Position): number[] =>
+  (execution.appearance?.checks ?? []).flatMap(({ failure }, place) => (failure ? place : []));
 
 export class RoundPlays {
   /** The work so far, in events. */
@@ -29,14 +37,19 @@ export class RoundPlays {
   private readonly rules: RoundRules;
   private readonly meter: Observer;
   private readonly hasClocks: boolean;
+  private readonly isCoarse: boolean;
+  /** For the plays that are not plain. */
+  private readonly patience: Patience;
   /** A move may choose its node by a role, which needs the views. Verdicts do not. */
   private readonly viewed: Table;
   private readonly judged: Table;
   /** For each turn of a plan that the search has reached, the moves that it could make there. */
   private readonly made = new Map<Plan[number], Set<StoredMove>>();
 
-  constructor(run: Run, rules: RoundRules, meter: Observer) {
+  constructor(run: Run, rules: RoundRules, meter: Observer, isCoarse = false) {
     this.run = run.drawn({ narrate: () => undefined, moves: {} });
+    this.isCoarse = isCoarse;
+    this.patience = rules.hasChecks ? PATIENCE.checked : PATIENCE.other;
     this.rules = rules;
     this.meter = meter;
     this.hasClocks = run.options.model.clocks.kind !== "none";
@@ -44,10 +57,16 @@ export class RoundPlays {
     this.judged = this.judgingTable(rules.always);
   }
 
+  /** The run without a move. */
+  get start(): Position {
+    return this.viewed.start;
+  }
+
   /** The outcome of these turns. */
   after(turns: readonly Turn[], patience = PATIENCE.plain): Position {
     const short = this.judged.after(turns);
     const long = settle(this.judged, short, patience, this.hasClocks);
+    if (failedChecks(long).length > 0) return this.confirmed(short, long);
     // If a run never ends, its beginning shows a failure in fewer steps.
     const bothFail = failedDuty(long) !== undefined && failedDuty(short) !== undefined;
     return bothFail && long.execution.total >= patience.events ? short : long;
@@ -96,14 +115,22 @@ export class RoundPlays {
     )[0];
   }
 
+  /** A check may fail only because the run was cut off, so a failure gets all the time that any play gets. */
+  private confirmed(short: Position, failing: Position): Position {
+    const long = settle(this.judged, failing, PATIENCE.plain, this.hasClocks);
+    const isEndless = long.execution.total >= PATIENCE.plain.events;
+    return isEndless && failedChecks(short).join() === failedChecks(long).join() ? short : long;
+  }
+
   private *outcomesOf(position: Position, move: StoredMove, isPlain: boolean): Generator<Position> {
-    let patience = isPlain ? PATIENCE.plain : PATIENCE.other;
-    for (const strike of strikesOf(position, move, this.hasClocks)) {
+    let patience = isPlain ? PATIENCE.plain : this.patience;
+    const { hasClocks, isCoarse } = this;
+    for (const strike of strikesOf(position, move, { hasClocks, isCoarse })) {
       const longest = this.struck(position, strike, patience);
       if (longest === null) continue;
       yield longest;
-      patience = PATIENCE.other;
-      for (const shorter of shorterStrikes(strike, longest.execution)) {
+      patience = this.patience;
+      for (const shorter of shorterStrikes(strike, longest.execution, isCoarse)) {
         const next = this.struck(position, shorter, patience);
         if (next !== null) yield next;
       }

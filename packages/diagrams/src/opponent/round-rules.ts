@@ -1,7 +1,10 @@
 /** Reads what the opponent of a second round may do, and what a repair must achieve. */
 import { type Goal, Mistake, type Run } from "@lightcone/simulation";
-import type { StoredMove } from "@lightcone/simulation/parts";
+import { goalWithChecks, type StoredMove } from "@lightcone/simulation/parts";
 import { storedMove } from "@lightcone/simulation/stored-move";
+import { allowedMoves } from "./allowed-moves.ts";
+import { USUAL_MOVES } from "./attack.ts";
+import { stepsMovedBy } from "./script-moves.ts";
 
 export type Duty = NonNullable<NonNullable<Goal<unknown>["repair"]>["duties"]>[number];
 
@@ -14,14 +17,21 @@ export type RoundRules = {
   /** The duties of all plays, and those that have a play of their own. */
   readonly always: readonly Duty[];
   readonly scripted: readonly { readonly duty: Duty; readonly moves: readonly StoredMove[] }[];
+  readonly hasChecks: boolean;
+  /** Whether the author has listed the attacks, each of which must then be possible. */
+  readonly listsAttacks: boolean;
 };
 
-/** Null if the goal lists no attacks. Throws a `Mistake` for the name of an unknown move. */
-export function roundRulesOf({ protocol: { picture } }: Run): RoundRules | null {
-  const goal = picture?.goal;
-  if (typeof goal !== "object" || goal.repair?.attacks === undefined) return null;
+/** Null for a scene with neither checks nor attacks. Throws a `Mistake` for the name of an unknown move. */
+export function roundRulesOf(run: Run): RoundRules | null {
+  const { picture = {} } = run.protocol;
+  const hasChecks = picture.checks !== undefined;
+  const goal = (hasChecks ? goalWithChecks(picture, run.protocol) : picture.goal) as
+    | Goal<unknown>
+    | undefined;
+  if (goal?.repair?.attacks === undefined) return hasChecks ? rulesOfChecks(run, goal) : null;
   const { attacks, moves, duties = [] } = goal.repair;
-  const known = Object.entries({ ...picture?.moves, ...moves }).map(([name, move]) => storedMove(name, move));
+  const known = Object.entries({ ...picture.moves, ...moves }).map(([name, move]) => storedMove(name, move));
   function moveCalled(wanted: string): StoredMove {
     const move = known.find(({ name }) => name === wanted);
     if (move !== undefined) return move;
@@ -36,5 +46,17 @@ export function roundRulesOf({ protocol: { picture } }: Run): RoundRules | null 
     scripted: duties.flatMap((duty) =>
       duty.play === "any" ? [] : { duty, moves: (duty.play ?? []).map(moveCalled) },
     ),
+    hasChecks,
+    listsAttacks: true,
   };
+}
+
+/** The opponent has the reader's moves, in any order. Without a goal it has none. */
+function rulesOfChecks(run: Run, goal: Goal<unknown> | undefined): RoundRules {
+  const rules = { always: [], scripted: [], hasChecks: true, listsAttacks: false };
+  if (goal === undefined) return { ...rules, goal: { text: "" }, plans: [] };
+  const choices = allowedMoves(run, goal);
+  const solving = goal.solution?.filter((step) => typeof step === "string" && stepsMovedBy(step) === 0);
+  const length = goal.moves ?? Math.max(USUAL_MOVES, solving?.length ?? 0);
+  return { ...rules, goal, plans: choices.length === 0 ? [] : [Array.from({ length }, () => choices)] };
 }

@@ -1,14 +1,14 @@
 /** Judges a repair by the attacks and the duties of its second round. */
 import type { Run } from "@lightcone/simulation";
-import { outcomeOf, type Position } from "../game/position.ts";
+import { goalOf, outcomeOf, type Position } from "../game/position.ts";
 import { horizonOf } from "../game/timing.ts";
 import { movesIn } from "../scene/story/change.ts";
-import { type Attack, type AttackOptions, type Defeat, progressOf } from "./attack.ts";
+import { type Attack, type AttackOptions, type Defeat, progressOf, type Survival } from "./attack.ts";
 import { neglectOf } from "./duty.ts";
-import { failedDuty, RoundPlays } from "./round-plays.ts";
+import { failedChecks, failedDuty, RoundPlays } from "./round-plays.ts";
 import type { RoundRules } from "./round-rules.ts";
 import { follow } from "./script.ts";
-import { tableFor } from "./table.ts";
+import { type Observer, tableFor } from "./table.ts";
 
 /** The limit of the work, in events. */
 const ROUND_EFFORT = 2_000_000;
@@ -28,58 +28,108 @@ export function attackRepair(
 ): Attack {
   let plays = 0;
   const progress = progressOf(meter, () => plays);
-  const round = new RoundPlays(run, rules, progress);
-  const table = tableFor(run, progress);
-  const unprovoked = defeatIn(round.after([]));
+  const round = new Round(run, rules, progress);
+  const unprovoked = round.unprovoked();
   if (unprovoked !== null) return unprovoked;
-  const solved = follow(table, rules.goal.solution ?? []);
-
-  function* trials(): Generator<Defeat | null> {
-    yield defeatIn(round.after(solved.position.turns));
-    const neglect = neglectOf(run, progress);
-    yield neglect && { kind: "idle", ...neglect };
-    if (beginsWithDuties) yield* duties();
-    for (const position of round.attacks()) {
-      plays++;
-      yield defeatIn(position);
-    }
-    if (!beginsWithDuties) yield* duties();
-  }
-
-  function* duties(): Generator<Defeat | null> {
-    for (const scripted of rules.scripted) {
-      const { position, isComplete } = round.scripted(scripted);
-      yield defeatIn(position, isComplete ? failedDuty(position) : scripted.duty.text);
-    }
-  }
-
   let neglect: Defeat | null = null;
   let limit = effort;
-  for (const defeat of trials()) {
+  for (const defeat of round.trials(beginsWithDuties)) {
+    plays = round.plays;
     if (defeat !== null && defeat.kind !== "idle") return defeat;
     neglect ??= defeat;
     if (neglect !== null) limit = Math.min(limit, round.spent + EFFORT_FOR_A_WIN);
     if (round.spent > limit) break;
   }
-  if (neglect !== null) return neglect;
-  const isFinished = round.spent <= effort;
-  const impossible = isFinished && round.impossibleMove();
-  return {
-    kind: "survived",
-    tried: { buttons: { plays: 0, moves: 0 }, everything: { plays, moves: 0 } },
-    moves: Math.max(...rules.plans.map((plan) => plan.length)),
-    isFinished,
-    hasTriedSolution: solved.problem === null && solved.script.length > 0,
-    hasDuty: rules.goal.duty !== undefined || rules.always.length + rules.scripted.length > 0,
-    horizonMs: horizonOf(table.start) / 1_000,
-    events: { spent: round.spent, limit: effort },
-    ...(impossible && { impossibleMove: impossible.name }),
-  };
+  return neglect ?? round.survival(round.spent <= effort, effort);
+}
+
+/** All that a repair must survive in one run. The caller decides when to stop. */
+export class Round {
+  /** The number of attacks so far. */
+  plays = 0;
+  private hasTriedSolution = false;
+  private readonly run: Run;
+  private readonly rules: RoundRules;
+  private readonly meter: Observer;
+  private readonly played: RoundPlays;
+
+  /** @param isCoarse whether to strike only the first of the events that look alike */
+  constructor(run: Run, rules: RoundRules, meter: Observer, isCoarse = false) {
+    this.run = run;
+    this.rules = rules;
+    this.meter = meter;
+    this.played = new RoundPlays(run, rules, meter, isCoarse);
+  }
+
+  /** The work so far, in events. */
+  get spent(): number {
+    return this.played.spent;
+  }
+
+  get hasTrials(): boolean {
+    return this.rules.plans.length > 0 || this.rules.goal.duty !== undefined;
+  }
+
+  unprovoked(): Defeat | null {
+    return defeatIn(this.played.after([]));
+  }
+
+  /** The result of each play. */
+  *trials(beginsWithDuties = false): Generator<Defeat | null> {
+    if (!this.hasTrials) return;
+    const { listsAttacks } = this.rules;
+    if (listsAttacks) yield this.solution();
+    const neglect = neglectOf(this.run, this.meter);
+    yield neglect && { kind: "idle", ...neglect };
+    if (beginsWithDuties) yield* this.duties();
+    for (const position of this.played.attacks()) {
+      this.plays++;
+      yield defeatIn(position);
+    }
+    if (!beginsWithDuties) yield* this.duties();
+    // The attacks that checks imply include the moves of the solution, and may do with fewer.
+    if (!listsAttacks && this.rules.goal.solution !== undefined) yield this.solution();
+  }
+
+  survival(isFinished: boolean, limit: number): Survival {
+    const { goal, plans, always, scripted, hasChecks, listsAttacks } = this.rules;
+    const impossible = isFinished && listsAttacks && this.played.impossibleMove();
+    return {
+      kind: "survived",
+      tried: { buttons: { plays: 0, moves: 0 }, everything: { plays: this.plays, moves: 0 } },
+      moves: Math.max(0, ...plans.map((plan) => plan.length)),
+      isFinished,
+      hasTriedSolution: this.hasTriedSolution,
+      hasDuty: hasChecks || goal.duty !== undefined || always.length + scripted.length > 0,
+      horizonMs: horizonOf(this.played.start) / 1_000,
+      events: { spent: this.spent, limit },
+      ...(impossible && { impossibleMove: impossible.name }),
+    };
+  }
+
+  private solution(): Defeat | null {
+    const table = tableFor(this.run, this.meter);
+    const { position, script, problem } = follow(table, goalOf(table.start)?.solution ?? []);
+    this.hasTriedSolution = problem === null && script.length > 0;
+    return defeatIn(this.played.after(position.turns));
+  }
+
+  private *duties(): Generator<Defeat | null> {
+    for (const scripted of this.rules.scripted) {
+      const { position, isComplete } = this.played.scripted(scripted);
+      yield defeatIn(position, isComplete ? failedDuty(position) : scripted.duty.text);
+    }
+  }
 }
 
 function defeatIn(position: Position, duty = failedDuty(position)): Defeat | null {
   const { turns, execution, thrown } = position;
-  const play = { turns, script: movesIn(turns).map(({ name, now }) => `${name} @${now.micros / 1_000}ms`) };
+  const failed = failedChecks(position);
+  const play = {
+    turns,
+    script: movesIn(turns).map(({ name, now }) => `${name} @${now.micros / 1_000}ms`),
+    ...(failed.length > 0 && { failedChecks: failed }),
+  };
   const outcome = outcomeOf(position);
   if (outcome !== "open" && outcome !== "out of moves")
     return { kind: outcome, ...play, ...(thrown && { thrown }) };

@@ -1,18 +1,18 @@
 /** Searches a whole game: each of its runs, with each setting of its inputs. The page and `check` supply `ask`, which does the work. */
 import { movesIn } from "../scene/story/change.ts";
-import type { Attack, Defeat } from "./attack.ts";
+import type { Defeat, Survival } from "./attack.ts";
 import { type Answer, type AttackQuestion, readAttack, readSeedsResult } from "./question.ts";
 
 /** Values by the names of their inputs. */
 type Setting = Readonly<Record<string, string | number | boolean>>;
-
-type Survival = Extract<Attack, { kind: "survived" }>;
 
 export type FoundPlay = Defeat & {
   readonly run: number;
   readonly setting: Setting;
   /** The option of `simulate` that the play needs, if the code survives with the scene's own seed. */
   readonly choiceSeed?: number;
+  /** The place of the run among the scene's cases, if the play is in one of them. */
+  readonly case?: number;
 };
 
 export type Survived = {
@@ -90,7 +90,7 @@ export async function searchGame(search: Search): Promise<Finding> {
 
 /** Other seeds can refute code that has survived, but they leave its searches as they are. */
 async function searchOtherSeeds(parts: readonly Part[], survived: Survived): Promise<Finding> {
-  let otherSeeds = 0;
+  let otherSeeds = Math.max(0, ...survived.searches.map((search) => search.otherSeeds ?? 0));
   for (const { run, setting, ask } of parts) {
     const result = readSeedsResult(await ask({ triesOtherSeeds: true, searches: parts.length }));
     if (typeof result === "string") return { kind: "failed", message: result, setting };

@@ -5,7 +5,7 @@ import { instantAt } from "../cluster/clock.ts";
 import { describeFault, type ForkEdit } from "../fork/edits.ts";
 import { pressed } from "../game/buttons.ts";
 import { handOf } from "../game/hand.ts";
-import { type MessageFault, messageMoveName } from "../game/menus.ts";
+import { lateMs, type MessageFault, messageMoveName } from "../game/menus.ts";
 import type { Position } from "../game/position.ts";
 import { isTargetOf, struckBy } from "../game/struck.ts";
 import { momentAt } from "../scene/moment.ts";
@@ -21,15 +21,18 @@ const MOST_ALIKE = { idle: 1, changing: 4 };
 /** A silence after which a memory may have expired, in microseconds. */
 const LONG_SILENCE = 86_400_000_000;
 
+/** A coarse search strikes only the first of the events that look alike, even if they change a state. */
+type Timing = { readonly hasClocks: boolean; readonly isCoarse: boolean };
+
 /** The first strike is the one of a reader who only presses the button. */
-export function* strikesOf(position: Position, move: StoredMove, hasClocks: boolean): Generator<Strike> {
+export function* strikesOf(position: Position, move: StoredMove, timing: Timing): Generator<Strike> {
   const only = move.actions.length === 1 ? move.actions[0] : undefined;
   if (only?.kind === "lose" || only?.kind === "delay") {
-    yield* messageStrikes(position, only.kind, only);
+    yield* messageStrikes(position, only.kind, only, timing);
     return;
   }
   const earlier = position.turns.flatMap(({ edits }) => edits);
-  for (const micros of new Set(timesFor(position, move, hasClocks))) {
+  for (const micros of new Set(timesFor(position, move, timing))) {
     const moment = momentOf(position, micros);
     const edits = pressed(position.staging, moment, move, earlier);
     if (typeof edits !== "string")
@@ -45,12 +48,12 @@ const momentOf = ({ staging }: Position, micros: number) =>
 
 const earliestTime = ({ turns }: Position) => Math.max(0, ...movesIn(turns).map(effectOf));
 
-function timesFor(position: Position, { actions }: StoredMove, hasClocks: boolean): number[] {
+function timesFor(position: Position, { actions }: StoredMove, { hasClocks, isCoarse }: Timing): number[] {
   const { execution, turns } = position;
   const first = earliestTime(position);
   const last = Math.max(first, execution.events.at(-1)!.at);
   const ends = movesIn(turns).length === 0 ? [first, last] : [last, first];
-  const events = distinctEvents(execution, first).map((event) => execution.events[event]!);
+  const events = distinctEvents(execution, first, isCoarse).map((event) => execution.events[event]!);
   // A node notices its crash or its stall only at its own events.
   const { kind, targets } = actions[0]!;
   const target = execution.nodes.indexOf(targets[0]!);
@@ -63,10 +66,15 @@ function timesFor(position: Position, { actions }: StoredMove, hasClocks: boolea
   return [...ends, ...times, ...(mayExpire ? [last + LONG_SILENCE] : [])];
 }
 
-function* messageStrikes(position: Position, kind: MessageFault, action: StoredAction): Generator<Strike> {
+function* messageStrikes(
+  position: Position,
+  kind: MessageFault,
+  action: StoredAction,
+  { isCoarse }: Timing,
+): Generator<Strike> {
   const { execution, staging } = position;
   const first = earliestTime(position);
-  const senders = new Set(distinctEvents(execution, first));
+  const senders = new Set(distinctEvents(execution, first, isCoarse));
   const { canStrike } = handOf(staging, momentOf(position, first));
   for (const [envelope, { sentBy }] of execution.envelopes.entries()) {
     const { at } = execution.events[sentBy]!;
@@ -74,7 +82,8 @@ function* messageStrikes(position: Position, kind: MessageFault, action: StoredA
     if (!fits || !canStrike(envelope) || (at >= first && !senders.has(sentBy))) continue;
     const moment = momentOf(position, Math.max(first, at));
     const hand = handOf(staging, moment);
-    const edits = kind === "lose" ? hand.lose(envelope) : hand.delay(envelope, action.forMs ?? 1);
+    const edits =
+      kind === "lose" ? hand.lose(envelope) : hand.delay(envelope, action.forMs ?? lateMs(staging, envelope));
     if (typeof edits !== "string")
       yield { name: messageMoveName(staging, kind, envelope), now: moment.now, edits };
   }
@@ -84,12 +93,12 @@ function* messageStrikes(position: Position, kind: MessageFault, action: StoredA
  * Shorter forms of a stall or a delay, given the run with its full length. They end just before and just after each event that
  * it spans. So they lie on both sides of each timer, and of a comparison of clocks whose result changes between two events.
  */
-export function shorterStrikes(strike: Strike, execution: Execution): Strike[] {
+export function shorterStrikes(strike: Strike, execution: Execution, isCoarse: boolean): Strike[] {
   const { at, edit } = strike.edits[0]!;
   if (strike.edits.length > 1 || (edit.kind !== "pause" && edit.kind !== "delay")) return [];
   const effect = strike.now.micros + 1;
   const start = edit.kind === "pause" ? effect : (struckBy(execution, edit)?.sentAt ?? effect);
-  const ends = distinctEvents(execution, effect + 1)
+  const ends = distinctEvents(execution, effect + 1, isCoarse)
     .map((event) => execution.events[event]!.at)
     .filter((time) => time < start + edit.forMs * 1_000)
     .flatMap((time) => [time - 1, time + 1])
@@ -101,7 +110,7 @@ export function shorterStrikes(strike: Strike, execution: Execution): Strike[] {
 }
 
 /** The events from a time on, without the later ones of a series that looks alike. */
-function distinctEvents(execution: Execution, since: number): number[] {
+function distinctEvents(execution: Execution, since: number, isCoarse: boolean): number[] {
   const { events, envelopes, messages } = execution;
   const { sent } = linksOf(execution);
   const outline = (envelope: number) => {
@@ -116,6 +125,6 @@ function distinctEvents(execution: Execution, since: number): number[] {
     const look = JSON.stringify([kind, node, isIdle, received, sent[event]?.map(outline)]);
     const count = (counts.get(look) ?? 0) + 1;
     counts.set(look, count);
-    return count <= (isIdle ? MOST_ALIKE.idle : MOST_ALIKE.changing) ? event : [];
+    return count <= (isIdle || isCoarse ? MOST_ALIKE.idle : MOST_ALIKE.changing) ? event : [];
   });
 }

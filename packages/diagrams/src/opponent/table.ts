@@ -1,5 +1,6 @@
 /** Plays a game without a page: the rules, joined with the simulator. */
-import { executionOf, fork, type Meter, Mistake, type Run, runOf } from "@lightcone/simulation";
+import { type Execution, executionOf, fork, type Meter, Mistake, type Run } from "@lightcone/simulation";
+import { untilException } from "@lightcone/simulation/parts";
 import type { Offer } from "../game/offers.ts";
 import { editsOf, type Position, positionOf, startOf } from "../game/position.ts";
 import { objectionTo, turnsAfter } from "../game/timing.ts";
@@ -18,17 +19,23 @@ export type Table = {
 export type Observer = Meter & { readonly onRun?: ((run: Run) => void) | undefined };
 
 /** As much of a run as a page gets. */
-const limits = { limit: 100_000, size: 2_000_000 };
+export const wholeExecutionOf = (run: Run): Execution =>
+  executionOf(run, { limit: 100_000, size: 2_000_000 });
+
+export function runAfter(run: Run, turns: readonly Turn[], meter?: Meter): Run {
+  if (turns.length === 0) return run;
+  const edits = editsOf(turns).map(({ edit }) => edit);
+  return untilException(() => fork(run, { at: 0, edits }, meter));
+}
 
 export function tableFor(run: Run, meter?: Observer): Table {
-  const start = startOf(stagingOf(executionOf(run, limits)));
+  const start = startOf(stagingOf(wholeExecutionOf(run)));
   const after = (turns: readonly Turn[]) => {
     if (turns.length === 0) return start;
-    const edits = editsOf(turns).map(({ edit }) => edit);
-    const changed = untilException(() => fork(run, { at: 0, edits }, meter));
+    const changed = runAfter(run, turns, meter);
     meter?.onRun?.(changed);
     return positionOf(start.original, turns, {
-      execution: executionOf(changed, limits),
+      execution: wholeExecutionOf(changed),
       thrown: thrownIn(changed),
     });
   };
@@ -51,15 +58,4 @@ export function tableFor(run: Run, meter?: Observer): Table {
 /** The message of the exception that has ended a run. */
 export function thrownIn({ exception }: Run): string | undefined {
   return exception?.error instanceof Mistake ? exception.error.message : exception?.text;
-}
-
-/** If a handler throws, the result is the run up to the exception. */
-export function untilException(simulation: () => Run): Run {
-  try {
-    return simulation();
-  } catch (error) {
-    const stopped = runOf(error);
-    if (stopped === null) throw error;
-    return stopped;
-  }
 }

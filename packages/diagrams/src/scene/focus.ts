@@ -25,7 +25,9 @@ export function focusedOn(failure: Failure, whole: Staging): Staging {
   const { events } = execution;
   const named = namedNodes(execution, headline);
   const staging = withSeatsFor(named, stagedFor(headline, whole));
-  const causes = causesOf(execution, event, historyVerdict).map((cause) => cause.event);
+  const causes = execution.appearance?.checks
+    ? tellingEvents(execution, event)
+    : causesOf(execution, event, historyVerdict).map((cause) => cause.event);
   const steps = stepsTo(
     execution,
     event,
@@ -48,6 +50,18 @@ export function focusedOn(failure: Failure, whole: Staging): Staging {
   const nodes = [...new Set([...named, ...marked, ...involved, ...others])];
   const focus: Focus = { event, headline, steps, nodes, marked, messages };
   return { ...staging, focus };
+}
+
+const MOST_TOLD = 40;
+
+/** The checks of a scene judge its whole run, so their failure is told like that scene. A long one keeps its beginning and its faults. */
+function tellingEvents(execution: Execution, failing: number): number[] {
+  const { events, appearance } = execution;
+  const all = [...events.keys()].slice(0, failing);
+  const told =
+    appearance?.narration?.map(({ event }) => event) ?? all.filter((event) => !isIdleTimer(execution, event));
+  const outages = all.filter((event) => ["crash", "restart", "pause"].includes(events[event]!.kind));
+  return [...told.slice(0, MOST_TOLD), ...outages];
 }
 
 export const wordsIn = (text: string): string[] => text.match(/[\p{L}\p{N}]+/gu) ?? [];

@@ -29,6 +29,17 @@ export function runOf(error: unknown): Run | null {
   return traced;
 }
 
+/** The result of a simulation. If a handler throws, it is the run up to the exception. */
+export function untilException(simulation: () => Run): Run {
+  try {
+    return simulation();
+  } catch (error) {
+    const stopped = runOf(error);
+    if (stopped === null) throw error;
+    return stopped;
+  }
+}
+
 /** Whether both runs end with the same error in the same handler. Numbers and nodes in its message may differ. */
 export function isSameException(a: Run, b: Run): boolean {
   const names = new Set([...a.names, ...b.names]);

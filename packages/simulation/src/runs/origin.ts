@@ -38,6 +38,8 @@ export type RunAddress = {
   readonly finding?: string;
   /** The index of a run among those that a cell compares. */
   readonly run?: number;
+  /** The index of a run among the cases of a scene. */
+  readonly case?: number;
   readonly seed?: number;
   /** The same run with this option of `simulate`. */
   readonly choiceSeed?: number;

@@ -15,6 +15,7 @@ import { type Sight, viewOf } from "../trace/view.ts";
 import { Mistake } from "../values/mistake.ts";
 import { flag } from "../values/shape.ts";
 import type { Fields } from "../views/caption-event.ts";
+import { checkCases } from "../views/cases.ts";
 import { type PictureOptions, readPictureOptions } from "../views/picture-options.ts";
 import type { SceneViewContext, StateView } from "../views/state-view.ts";
 
@@ -148,22 +149,23 @@ export class Run<State = unknown, Message = Tagged> {
     return this.#copy(this.protocol, captions);
   }
 
-  /** The same run for another scene: with another `view`, other labels, a narrator, moves or a goal. `Operation` is the type of `call.operation`. */
+  /** The same run for another scene: with another `view`, other labels, a narrator, moves, a goal or checks. `Operation` is the type of `call.operation`. */
   drawn<Operation extends Fields = Fields>({
     view,
     game = true,
     ...picture
   }: PictureOptions<State, Message, NoInfer<Operation>> & {
     view?(state: State, context: SceneViewContext<State>): StateView;
-    /** False drops the moves and the goal that the run has, so that it becomes a plain figure. */
+    /** False drops the moves, the goal, the checks and the cases that the run has, so that it becomes a plain figure. */
     game?: boolean;
   }): Run<State, Message> {
     const { protocol } = this;
-    const { moves: _moves, goal: _goal, ...figure } = protocol.picture ?? {};
+    const { moves: _moves, goal: _goal, checks: _checks, cases: _cases, ...figure } = protocol.picture ?? {};
     const merged = {
       ...(flag(game, "drawn(options).game") ? protocol.picture : figure),
       ...readPictureOptions(picture, "drawn(options)"),
     };
+    checkCases(merged);
     return this.#copy({ ...protocol, ...(view && { view }), picture: merged }, this.#captions);
   }
 

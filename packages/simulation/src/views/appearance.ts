@@ -1,6 +1,7 @@
 /** The stored results of a protocol's `view`, `label` and `picture`. Equal parts of views are stored once. */
 import { count, flag, listOf, orAbsent, orNull, record, refuse, type Shape, text } from "../values/shape.ts";
 import { type Allowed, readAllowed } from "./allowed.ts";
+import { type CheckResult, readCheckResult } from "./checks.ts";
 import { readStoredGoal, type StoredGoal } from "./goal.ts";
 import { readStoredMove, type StoredMove } from "./moves.ts";
 import type { Told } from "./narration.ts";
@@ -38,6 +39,8 @@ export type Appearance = {
   readonly wrongAnswer?: number;
   readonly moves?: readonly StoredMove[];
   readonly goal?: StoredGoal;
+  /** The results of the picture's `checks`. A run that has thrown, or whose end is not in the execution, has none. */
+  readonly checks?: readonly CheckResult[];
   /** The faults that the model allows. Only a scene with a goal has it, and keeps to it. */
   readonly allowed?: Allowed;
   readonly plays?: boolean;
@@ -73,6 +76,7 @@ export const readAppearance = record<Appearance>({
   wrongAnswer: orAbsent(count),
   moves: orAbsent(listOf(readStoredMove)),
   goal: orAbsent(readStoredGoal),
+  checks: orAbsent(listOf(readCheckResult)),
   allowed: orAbsent(readAllowed),
   plays: orAbsent(flag),
   mistakes: orAbsent(listOf(text)),

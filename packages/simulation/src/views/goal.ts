@@ -70,7 +70,7 @@ type GoalRules = {
   readonly text: string;
   /** The largest number of moves, including the faults from the menus. */
   readonly moves?: number;
-  /** The faults that menus offer: `{}` for none. By default, they offer all that the model allows. Buttons always count. */
+  /** The faults that menus offer: `{}` for none. By default, they offer all that the model allows, or none in a scene with `checks` and buttons. Buttons always count. */
   readonly faults?: Faults;
   /** The names of the lesson's inputs with which this game is played. */
   readonly inputs?: readonly string[];
@@ -86,7 +86,7 @@ type GoalRules = {
 
 /** A task for the reader of a scene. */
 export type Goal<State, Message = Tagged, Operation = Fields> = GoalRules & {
-  /** Whether an event reaches the goal. Without `when` and `atEnd`, a violation or a wrong answer does. */
+  /** Whether an event reaches the goal. Without `when` and `atEnd`, breaking the first of the scene's `checks` does, or else a violation or a wrong answer. */
   when?(event: SceneEvent<State, Message, Operation>): boolean | undefined;
   /** Whether the outcome reaches the goal. It sees the last event, once the run has settled or is at its horizon. */
   atEnd?(end: SceneEvent<State, Message, Operation>): boolean | undefined;
@@ -114,6 +114,8 @@ export type StoredGoal = GoalRules & {
   readonly reached?: Told;
   /** Whether the end of the run has decided, for or against the goal. */
   readonly isJudgedAtEnd?: boolean;
+  /** Whether the scene has `checks`. */
+  readonly hasChecks?: boolean;
   readonly missed?: string;
   readonly isDeadEnd?: boolean;
 };
@@ -225,6 +227,7 @@ export const readStoredGoal = record<StoredGoal>({
   repair: orAbsent(record<SecondRound>(secondRound)),
   reached: orAbsent(record<Told>({ event: count, text })),
   isJudgedAtEnd: orAbsent(flag),
+  hasChecks: orAbsent(flag),
   missed: orAbsent(text),
   isDeadEnd: orAbsent(flag),
 });

@@ -44,6 +44,14 @@ export function narrationOf(seen: SceneEvents, narrate: (event: SceneEvent<Field
 
 const isFailure = ({ violates, isWrongAnswer }: SceneEvent<Fields>) => violates.length > 0 || isWrongAnswer;
 
+/** The outcome of a run; undefined if it has thrown, or if the execution ends before it. */
+export function endOfRun(execution: Execution, seen: SceneEvents): SceneEvent<Fields> | undefined {
+  const { events, skipped = 0, total } = execution;
+  const last = seen.at(-1)?.[1];
+  if (last === undefined || throws(last) || skipped + events.length < total) return undefined;
+  return asEnd(execution, last);
+}
+
 /** Calls one of the author's functions, and notes its mistake if it throws. */
 export type Tried = <Result>(name: string, compute: () => Result) => Result | undefined;
 

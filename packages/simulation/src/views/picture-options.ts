@@ -3,6 +3,8 @@ import type { Value } from "../trace/execution.ts";
 import type { HistoryEvent } from "../trace/history.ts";
 import { check, dictionaryOf, flag, listOf, oneOf, orAbsent, orNull, record, text } from "../values/shape.ts";
 import type { Fields } from "./caption-event.ts";
+import { readCases, type SceneCases } from "./cases.ts";
+import { readChecks, type SceneChecks } from "./checks.ts";
 import { checkGoal, type Goal } from "./goal.ts";
 import { checkMove, type Move } from "./moves.ts";
 import type { SceneEvent } from "./scene-event.ts";
@@ -77,8 +79,16 @@ export type PictureOptions<State = Fields, Message = Tagged, Operation = Fields>
   readonly check?: (history: readonly HistoryEvent[]) => AnswerVerdict;
   /** Buttons by their texts. A list is several actions in one move. */
   readonly moves?: Readonly<Record<string, Move | readonly Move[]>>;
-  /** A task for the reader. A text alone asks for a violation or a wrong answer. */
+  /** A task for the reader. A text alone asks to break the first of the `checks`, or else for a violation or a wrong answer. */
   readonly goal?: string | Goal<State, Message, Operation>;
+  /**
+   * What must be true at the end of the run. A check gets the last states of the nodes, the answers to the clients' requests and
+   * the last event. It returns true, or a sentence that says what is wrong. Breaking the first check wins a game, and a repair
+   * must keep all of them.
+   */
+  readonly checks?: SceneChecks<State, Message, Operation>;
+  /** Further runs in which a repair must keep the checks. A key, such as "On another day", begins the verdict on its runs. */
+  readonly cases?: SceneCases;
   /** Whether the scene plays by itself when it comes into view. */
   readonly plays?: boolean;
 };
@@ -100,5 +110,7 @@ export const readPictureOptions = record<PictureOptions>({
   check: orAbsent(aFunction()),
   moves: orAbsent(dictionaryOf(checkMove)),
   goal: orAbsent(checkGoal),
+  checks: orAbsent(readChecks),
+  cases: orAbsent(readCases),
   plays: orAbsent(flag),
 });

@@ -1,6 +1,7 @@
 /** Calls the functions that describe a picture. If one fails, the picture says so and is drawn without it. */
 import type { ReadOptions } from "../engine/options.ts";
 import type { SystemModel } from "../model/system-model.ts";
+import { isLive } from "../protocol/live.ts";
 import type { AnyProtocol } from "../protocol/protocol.ts";
 import type { Execution } from "../trace/execution.ts";
 import type { HistoryEvent } from "../trace/history.ts";
@@ -10,10 +11,13 @@ import { text } from "../values/shape.ts";
 import { allowedBy } from "./allowed.ts";
 import type { Appearance } from "./appearance.ts";
 import type { Fields } from "./caption-event.ts";
+import { goalWithChecks, wonByChecks } from "./checked-goal.ts";
+import { resultsOf } from "./checks.ts";
+import type { StoredGoal } from "./goal.ts";
 import { storedMoves } from "./moves.ts";
-import { goalIn, narrationOf, type Tried, wrongAnswerIn } from "./narration.ts";
+import { endOfRun, goalIn, narrationOf, type Tried, wrongAnswerIn } from "./narration.ts";
 import { type DrawnMessage, type PictureOptions, readPictureOptions } from "./picture-options.ts";
-import { sceneEvents } from "./scene-event.ts";
+import { type SceneEvents, sceneEvents } from "./scene-event.ts";
 import { type Programs, reasonOf, viewsOf } from "./stored-views.ts";
 
 /** What a simulated run knows beyond its execution. The counterexample of an exploration has none of it. */
@@ -69,9 +73,15 @@ function appearanceOf(
   const named = mustLabel && tried("mustLabel", () => envelopesNamed(execution, mustLabel));
   const clients = picture.clients && tried("clients", () => knownNodes(execution, picture.clients!));
   const wrongAnswer = check && tried("check", () => wrongAnswerIn(execution, history, check(history)));
-  const seen = picture.narrate || picture.goal ? sceneEvents(execution, history, wrongAnswer) : [];
+  const readsEvents = picture.narrate || picture.goal || picture.checks;
+  const seen = readsEvents ? sceneEvents(execution, history, wrongAnswer) : [];
   const narration = picture.narrate && tried("narrate", () => narrationOf(seen, picture.narrate!));
-  const goal = picture.goal && tried("goal", () => goalIn(execution, seen, picture.goal!, tried));
+  const { goal, checks } = verdictsOn(execution, seen, picture, protocol, tried);
+  const mistake = checks?.find(({ failure }) => failure?.isMistake)?.failure;
+  if (mistake !== undefined) {
+    failedOptions.push("checks");
+    mistakes.push(mistake.says);
+  }
   const moves = picture.moves && tried("moves", () => storedMoves(picture.moves!));
   return {
     ...(views && { views }),
@@ -86,10 +96,29 @@ function appearanceOf(
     ...(wrongAnswer !== undefined && { wrongAnswer }),
     ...(moves && { moves }),
     ...(goal && { goal }),
+    ...(checks && { checks }),
     ...(goal && options && { allowed: allowedBy(options) }),
     ...(plays && { plays }),
     ...(mistakes.length > 0 && { mistakes, failedOptions }),
   };
+}
+
+function verdictsOn(
+  execution: Execution,
+  seen: SceneEvents,
+  picture: PictureOptions,
+  protocol: AnyProtocol,
+  tried: Tried,
+): { goal: StoredGoal | undefined; checks?: Appearance["checks"] } {
+  const judged = (goal: PictureOptions["goal"]) =>
+    goal ? tried("goal", () => goalIn(execution, seen, goal, tried)) : undefined;
+  if (picture.checks === undefined) return { goal: judged(picture.goal) };
+  const end = endOfRun(execution, seen);
+  const isUndisturbed = end?.faults.length === 0 && execution.envelopes.every(({ fate }) => fate !== "lost");
+  const checks = end && resultsOf(picture.checks, end, isLive(protocol) && isUndisturbed);
+  const rules = goalWithChecks(picture, protocol);
+  const goal = judged(rules && wonByChecks(rules, checks));
+  return { goal: goal && { ...goal, hasChecks: true }, checks };
 }
 
 function knownNodes({ nodes }: Execution, names: readonly string[]): readonly string[] {

@@ -105,6 +105,8 @@ export function drawText(staging: Staging, size: Size, { row, text }: PlacedRow)
       rectangle(text.box, "", 6),
       ...lines(row.tone === "first" ? "small" : size, ""),
     ]);
+  if (row.kind === "failure")
+    return group("lc-sq-state lc-sq-harm", [rectangle(text.box, "", 6), ...lines("small", "")]);
   if (row.kind === "mark") {
     const isBad = row.mark.kind === "crash" || row.mark.kind === "no answer";
     return group(`lc-sq-mark ${isBad ? "lc-sq-wrong" : actorClass(staging, row.node)}`, [

@@ -48,8 +48,10 @@ const countIn = (beats: readonly Beat[]): number =>
 
 /** Up to this many messages that are on their way at a failure are all drawn. */
 const FEW_OPEN = 3;
+/** Up to this many that the marked nodes have sent before the failure are drawn too. */
+const MOST_OWN = 6;
 
-/** The messages that are still on their way when a check fails, if they are many and the failure does not wait for them. */
+/** The messages that are still on their way when a check fails, if they are many and say nothing about a marked node. */
 function needlessMessages(
   { execution, focus }: Staging,
   beats: readonly Beat[],
@@ -62,7 +64,12 @@ function needlessMessages(
   if (focus === null || open.length <= FEW_OPEN) return new Set();
   const { at } = execution.events[focus.event]!;
   const isAwaited = (one: number) => focus.marked.includes(envelopes[one]!.to) && envelopes[one]!.sentAt < at;
-  return new Set(open.filter((one) => !focus.messages.has(one) && !isAwaited(one)));
+  // What a marked node has sent earlier explains its state, and shows what the others do not know yet.
+  const own = open.filter(
+    (one) => focus.marked.includes(envelopes[one]!.from) && envelopes[one]!.sentAt < at,
+  );
+  const isTelling = (one: number) => own.length <= MOST_OWN && own.includes(one);
+  return new Set(open.filter((one) => !focus.messages.has(one) && !isAwaited(one) && !isTelling(one)));
 }
 
 /** Only the events and the messages that explain a failure, the messages that prompted those, and the faults. */
@@ -76,6 +83,7 @@ export function causesOnly(staging: Staging, { messages: causes, steps }: Focus)
       ...beat,
       arrival: messages.has(beat.arrival) ? beat.arrival : null,
       sent: beat.sent.filter((envelope) => messages.has(envelope)),
+      states: beat.event === staging.focus?.event ? statesAtFailure(staging, beat) : beat.states,
     }))
     .filter(
       ({ event, arrival, sent, mark, cut }) =>
@@ -86,6 +94,16 @@ export function causesOnly(staging: Staging, { messages: causes, steps }: Focus)
         ["crash", "restart", "pause"].includes(mark?.kind ?? ""),
     );
   return { first, beats: kept, omitted: countIn(beats) - countIn(kept) };
+}
+
+/** The events that changed the marked nodes may be left out, but their states must be up to date. If none is marked, all count. */
+function statesAtFailure(staging: Staging, { states }: Beat): Beat["states"] {
+  const { beats, last } = knownBeats(staging);
+  const { marked } = staging.focus!;
+  const isDown = (node: number) => beats.findLast((beat) => beat.node === node)?.mark?.kind === "crash";
+  const isWanted = (node: number) => (marked.length === 0 || marked.includes(node)) && !isDown(node);
+  const others = last.filter(({ node }) => isWanted(node) && !states.some((state) => state.node === node));
+  return [...others, ...states];
 }
 
 /** An answer to a client means little without its request. */

@@ -18,7 +18,7 @@ type Content =
   | { readonly kind: "arrival"; readonly arrow: Arrow }
   | State
   | { readonly kind: "mark"; readonly node: number; readonly mark: Mark }
-  | { readonly kind: "wait" | "fold"; readonly nodes: readonly number[]; readonly text: string }
+  | { readonly kind: "wait" | "fold" | "failure"; readonly nodes: readonly number[]; readonly text: string }
   | { readonly kind: "cut"; readonly cut: ExecutionCut; readonly isEnd: boolean };
 
 /** A row happens at its event, or else at its time. */
@@ -51,7 +51,22 @@ export function rowsOf(staging: Staging, excerpt: Excerpt): Row[] {
     for (const content of contents) addRow(staging, rows, { ...content, micros, event });
     reached = micros;
   }
-  return withoutEchoes([...rows, ...unansweredRows(staging)]);
+  const all = withoutEchoes([...rows, ...unansweredRows(staging)]);
+  return [...all, ...failureRows(staging, all)];
+}
+
+function showsFailure(row: Row): boolean {
+  if (row.kind === "state") return row.tone === "harm";
+  if (row.kind === "mark") return row.mark.kind === "no answer";
+  return "arrows" in row && row.arrows.some(({ isWrong }) => isWrong);
+}
+
+/** A check of the whole outcome may blame no state and no message. A line below the run then says where it fails. */
+function failureRows({ execution, focus, t }: Staging, rows: readonly Row[]): Row[] {
+  if (focus === null || rows.length === 0 || rows.some(showsFailure)) return [];
+  const { event } = focus;
+  const nodes = [...new Set(rows.flatMap(actorsIn))];
+  return [{ kind: "failure", nodes, text: t("checkFailsHere"), micros: execution.events[event]!.at, event }];
 }
 
 /** A client that still waits when the diagram ends, and that never gets an answer. */

@@ -84,9 +84,18 @@ describe("the choice of the view", () => {
   test.each([
     ["cards", { as: "cards" }],
     ["a space-time diagram", { mustLabel: ["Copy"] }],
-    ["logs", { view: (value) => ({ log: { entries: [value] } }) }],
+    ["long logs", { view: (value) => ({ log: { entries: [1, 2, 3, 4, value] } }) }],
+    [
+      "logs with several terms",
+      { view: (value) => ({ log: { entries: [1, 2].map((term) => ({ text: `${value}`, term })) } }) },
+    ],
   ])("a failed check keeps %s", (_, options) => {
     expect(isSequence(failureOf(writing(options)))).toBe(false);
+  });
+
+  test("a check that fails early shows the messages in place of short logs", () => {
+    const staging = writing({ view: (value) => ({ log: { entries: [value] } }) });
+    expect([staging, failureOf(staging)].map((each) => isSequence(each))).toEqual([false, true]);
   });
 
   test("too many actors for a phone get cards there, and the sequence diagram on a desktop", () => {
@@ -176,6 +185,27 @@ describe("the words for a screen reader tell the whole run", () => {
 describe("a failed check", () => {
   test("separates the names of fields from their values", () => {
     expect(drawn(failureOf(paging(1))).texts).toContain("served: 1");
+  });
+
+  test("says where it fails, unless something else is red", () => {
+    const line = "✗ The check fails here.";
+    expect(drawn(failureOf(paging(1))).texts).toContain(line);
+    expect(drawn(failureOf(paging(1, { view: (count) => ({ count: `✗ ${count}` }) }))).texts).not.toContain(
+      line,
+    );
+    expect(drawn(paging(1)).texts).not.toContain(line);
+  });
+
+  test("lists what was already true before what has changed", () => {
+    const staging = paging(1, { view: (count) => ({ count, color: "red" }) });
+    const event = staging.execution.events.findIndex(({ kind }) => kind === "message");
+    expect(drawn(focusedOn({ event, isChosen: true }, staging)).texts).toContain("✗ color: red · count: 1");
+  });
+
+  test("ends with the present state of a marked node, also if its changes are left out", () => {
+    const staging = failureOf(paging(3, { view: (count) => ({ count: `✗ ${count}` }) }));
+    const { beats } = causesOnly(staging, { messages: new Set(), steps: [staging.focus.event] });
+    expect(beats.at(-1).states.map(({ facts }) => facts[0].text)).toEqual(["count: 3", "count: 3"]);
   });
 
   test("keeps the request of each answer that it draws", () => {

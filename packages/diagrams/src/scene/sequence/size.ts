@@ -1,6 +1,9 @@
 /** Decides whether the runs of a scene are drawn as sequence diagrams, and how large. */
+import type { LogView } from "@lightcone/simulation";
 import { resumedAtIn } from "@lightcone/simulation/parts";
+import { partIn } from "../../state/rows.ts";
 import type { Size } from "../floor/floor.ts";
+import { entryOf } from "../part-words.ts";
 import type { Staging } from "../staging.ts";
 import { hasArrows, sequenceOf } from "./diagram.ts";
 
@@ -8,8 +11,25 @@ import { hasArrows, sequenceOf } from "./diagram.ts";
 function wantsSequence(staging: Staging): boolean {
   const { execution, view, focus } = staging;
   if (execution.appearance?.as !== undefined) return execution.appearance.as === "sequence";
+  if (view === "logs") return failsEarly(staging) && hasArrows(staging);
   const isOfServices = execution.states.some((state) => resumedAtIn(state) !== undefined);
   return view === "cards" && (focus !== null || isOfServices) && hasArrows(staging);
+}
+
+/** A short run has at most this many messages, and a box can list this many entries of a log. */
+const SHORT = { messages: 20, entries: 4 };
+
+/** Logs show only the result of a failure. A short run can show its cause too, if a box has all of each log: it omits terms. */
+function failsEarly({ execution, focus, figure, samples }: Staging): boolean {
+  if (focus === null || figure === null) return false;
+  const messages = execution.envelopes.filter(({ sentBy }) => sentBy < focus.event);
+  const logs = samples.map((view) => (partIn(view, figure) as Partial<LogView> | undefined)?.entries ?? []);
+  const terms = new Set(logs.flat().flatMap((entry) => entryOf(entry)?.term ?? []));
+  return (
+    messages.length <= SHORT.messages &&
+    terms.size <= 1 &&
+    logs.every(({ length }) => length <= SHORT.entries)
+  );
 }
 
 /** With its caption and its bar, a default diagram fits a laptop's window, or a phone's. A chosen one may be higher. */

@@ -48,13 +48,17 @@ const newsFirst = (fresh: readonly Fact[], all: readonly Fact[]): Fact[] => [
   ...new Set([...fresh, ...all.filter(({ isBlank }) => !isBlank)]),
 ];
 
+/** A box is read like a story, so what was already true comes before what has just changed. */
+const oldestFirst = (facts: readonly Fact[], fresh: readonly Fact[]): Fact[] =>
+  facts.toSorted((a, b) => Number(fresh.includes(a)) - Number(fresh.includes(b)));
+
 function evidenceOf(node: number, fresh: readonly Fact[], all: readonly Fact[]): State[] {
   const filled = newsFirst(fresh, all);
   const harms = filled.filter(({ isHarm }) => isHarm);
   const boxes =
     harms.length > 0
       ? boxesOf(node, [...new Set([...fresh, ...harms])], "news")
-      : boxesOf(node, filled.length > 0 ? filled : all, "harm");
+      : boxesOf(node, filled.length > 0 ? oldestFirst(filled.slice(0, MOST_FACTS), fresh) : all, "harm");
   return boxes.map((box) => ({ ...box, isRecalled: fresh.length === 0 }));
 }
 

@@ -43,6 +43,10 @@ export function textOf(setting: Setting, row: Row): Text | null {
     case "wait":
     case "fold":
       return around(row.nodes.map(xOf), row.kind === "fold" ? `⋮ ${row.text}` : row.text);
+    case "failure": {
+      const { box, lines } = around([columns.left, columns.width], `✗ ${row.text}`);
+      return { lines, box: { ...box, x: columns.left + 3, width: columns.width - columns.left - 6 } };
+    }
     case "cut": {
       const wall = walls.get(row.cut) ?? null;
       if (wall !== null) return around([wall], staging.t(row.isEnd ? "repaired" : "partition"));

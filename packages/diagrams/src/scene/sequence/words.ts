@@ -24,6 +24,8 @@ export function rowWords(staging: Staging, row: Row): string[] {
       return about(row.node, row.mark.text);
     case "cut":
       return [cutWords(staging, row.cut, row.isEnd)];
+    case "failure":
+      return [row.text];
     default:
       return [`${row.text}.`];
   }

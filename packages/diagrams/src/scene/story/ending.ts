@@ -15,6 +15,7 @@ import { type Change, movesIn } from "./change.ts";
 import { changesOf } from "./event-words.ts";
 import { outcomeOf } from "./outcome.ts";
 import type { Step } from "./steps.ts";
+import { verdictOf } from "./verdict.ts";
 import { isTranslated, namesOrCount, type Wording } from "../../words/wording.ts";
 
 /** Whether nothing more can happen at the end of a run. A client without a patience of its own waits forever. */
@@ -51,12 +52,19 @@ export function exceptionStep(staging: Staging, { thrown }: Change): Step | null
 
 /** States the horizon of a verdict on a run that could have gone on. It is empty, or begins with a space. */
 export function horizonWords(staging: Staging, change: Change | null): string {
-  if (!staging.execution.appearance?.goal?.isJudgedAtEnd || isSettled(staging)) return "";
+  const { goal, checks } = staging.execution.appearance ?? {};
+  if (!(goal?.isJudgedAtEnd || checks) || isSettled(staging)) return "";
   const { end } = spanOf(staging.layout);
   const last = movesIn(change?.turns ?? []).at(-1);
   if (last === undefined) return ` ${staging.t("judgedAfter", { time: duration(end) })}`;
   const time = duration(1_000 * Math.floor((end - last.now.micros) / 1_000));
   return ` ${staging.t("judgedAfterMove", { time })}`;
+}
+
+/** The verdict of the checks, with its horizon. */
+export function verdictStress(staging: Staging, change: Change | null): Step["stress"] {
+  const verdict = verdictOf(staging.execution);
+  return verdict && { ...verdict, text: verdict.text + horizonWords(staging, change) };
 }
 
 /** Says what has followed from the reader's changes, and what a goal still lacks. */
@@ -71,18 +79,26 @@ export function closingStep(staging: Staging, steps: readonly Step[], change: Ch
     );
   const end = { ...instantAt(staging.layout, Infinity), subject: null, isClosing: true, changes };
   if (goal !== undefined) {
-    const judged = withDeadEnd(goal);
+    const judged = withDeadEnd(withVerdict(goal, staging.execution));
     const missed = change.isOutsideRules ? undefined : judged.missed;
     const outcome = () => (missed === undefined ? playWords(staging, change) : brief(missed, 400));
     const words = () => outcome() + horizonWords(staging, change);
     const status = inOneLanguage(() => statusWords(judged, change, staging.t));
     return { ...end, words, stress: { text: status, tone: "plain" } };
   }
+  const checked = verdictStress(staging, change);
+  if (checked !== undefined) return { ...end, words: () => playWords(staging, change), stress: checked };
   if (moves !== undefined)
     return { ...end, words: () => playWords(staging, change), ...(verdict && { stress: verdict }) };
   const isRepaired = violations.length === 0 && change.original.execution.violations.length > 0;
   const stress = isRepaired ? { text: staging.t("nothingViolated"), tone: "good" as const } : verdict;
   return { ...end, words: () => differenceWords(staging, change.original), ...(stress && { stress }) };
+}
+
+/** A play that has not won ends with the verdict of the checks, unless the author has a caption for it. */
+export function withVerdict(goal: StoredGoal, execution: Execution): StoredGoal {
+  const missed = goal.missed ?? verdictOf(execution)?.text;
+  return missed === undefined ? goal : { ...goal, missed };
 }
 
 function withDeadEnd(goal: StoredGoal): StoredGoal {

@@ -7,7 +7,14 @@ import { brief } from "../../words/visible.ts";
 import { MOST_FAULTS, wordsIn } from "../focus.ts";
 import type { Focus, Staging } from "../staging.ts";
 import { type Change, firstChange } from "./change.ts";
-import { closingStep, exceptionStep, exceptionWords, horizonWords } from "./ending.ts";
+import {
+  closingStep,
+  exceptionStep,
+  exceptionWords,
+  horizonWords,
+  verdictStress,
+  withVerdict,
+} from "./ending.ts";
 import {
   completed,
   despairSteps,
@@ -55,6 +62,7 @@ function plainStory(staging: Staging, { title = null, focus = null, change = nul
     appearance.narration !== undefined ||
     appearance.goal !== undefined ||
     appearance.moves !== undefined ||
+    appearance.checks !== undefined ||
     captions.some(({ event }) => event !== null);
   const opensAtStart = focus === null && (isTold || appearance.plays === true);
   const first = firstStep(staging, opensAtStart && change === null ? title : null);
@@ -88,15 +96,28 @@ type Settling = { readonly title: string | null; readonly opensAtStart: boolean;
 /** Finds the decisive step of a run that nobody has changed, and lets the story reach the end of the run. */
 function settled(staging: Staging, given: readonly Step[], { title, opensAtStart, isTold }: Settling): Story {
   const { execution, layout } = staging;
-  const { stateAt, goal, plays } = execution.appearance ?? {};
+  const { stateAt, goal, plays, checks } = execution.appearance ?? {};
   const end = instantAt(layout, Infinity);
   const steps = [...given];
   const goesOn = !isTold || plays === true || goal !== undefined;
   // A game that is played with inputs has no moves, so each of its runs is a play that needs an ending.
   // So does a game whose last step is only an aside about the network.
   const endsOnAside = steps.at(-1)!.subject === null && !steps.at(-1)!.isWritten;
-  if (goal?.missed !== undefined && (goal.inputs !== undefined || endsOnAside))
-    steps.push({ ...end, subject: null, isWritten: true, words: () => brief(goal.missed!, 400) });
+  const missed = goal && withVerdict(goal, execution).missed;
+  // Checks say nothing yet about a run that waits for the reader's first move.
+  const hasEnding = checks === undefined ? endsOnAside : steps.length > 1;
+  const verdict = goal === undefined ? verdictStress(staging, null) : undefined;
+  if (verdict !== undefined) {
+    const isAboutEnd = steps.length > 1 && steps.at(-1)!.subject === end.event;
+    const words = isAboutEnd ? steps.pop()! : { subject: null, words: () => "" };
+    steps.push({ ...words, ...end, isWritten: true, stress: verdict });
+  } else if (missed !== undefined && (goal!.inputs !== undefined || hasEnding))
+    steps.push({
+      ...end,
+      subject: null,
+      isWritten: true,
+      words: () => brief(missed, 400) + (checks ? horizonWords(staging, null) : ""),
+    });
   else if (goesOn && compare(staging, steps.at(-1)!, end) < 0)
     steps.push({
       ...steps.at(-1)!,

@@ -1,0 +1,26 @@
+import { canonicalText, Digest } from "@lightcone/simulation/parts";
+import type { Finding, Judgment } from "./judgment.ts";
+
+export function judgmentOf(findings: readonly Finding[]): Judgment {
+  const failing = findings.filter(({ passes }) => !passes);
+  return {
+    format: "lightcone-judgment",
+    passes: failing.length === 0,
+    findings,
+    signature: failing.length === 0 ? "" : signatureOf(failing),
+    verdict: digestOf(findings.map(({ id, passes, code }) => [id, passes, code])),
+    fingerprint: digestOf(
+      findings.map(({ check, passes, says, reason, shows }) => ({ check, passes, says, reason, shows })),
+    ),
+  };
+}
+
+/** The failing checks with their reasons, as one string. */
+const signatureOf = (failing: readonly Finding[]): string =>
+  JSON.stringify(failing.map(({ id, code }) => (code === null ? [id] : [id, code])));
+
+function digestOf(value: unknown): string {
+  const digest = new Digest();
+  digest.addText(canonicalText(value));
+  return digest.toString();
+}

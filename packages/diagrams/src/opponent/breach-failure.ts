@@ -1,0 +1,84 @@
+/** Tells how a play breaks a check: the sentence, the run, and what the opponent did in it. */
+import { counted } from "@lightcone/base";
+import { Failure } from "@lightcone/checkers/findings";
+import { type Execution, type Meter, replay, type Run } from "@lightcone/simulation";
+import { type CheckFailure, isIdleTimer, unansweredIn, untilException } from "@lightcone/simulation/parts";
+import { stagingOf } from "../scene/staging.ts";
+import { isCut } from "../space-time/end-of-run.ts";
+import { duration } from "../words/duration.ts";
+import type { Breach } from "./attack-checks.ts";
+import { describeMoves } from "./script-moves.ts";
+import { pendingIn } from "./settle.ts";
+import { runAfter, wholeExecutionOf } from "./table.ts";
+
+type Check = { readonly id: string; readonly place: number };
+
+/** @param runs the scene's own run, and then its cases */
+export function failureOf(runs: readonly Run[], breach: Breach, check: Check, meter: Meter): Failure {
+  const { choiceSeed, turns } = breach;
+  const scene = runs[breach.case === undefined ? 0 : breach.case + 1]!;
+  const seeded =
+    choiceSeed === undefined ? scene : untilException(() => replay(scene, { choiceSeed }, meter));
+  const played = runAfter(seeded, turns, meter);
+  const execution = wholeExecutionOf(played);
+  const { says, reason = check.id, advice } = wordsOf(breach, check, played, execution);
+  const clues = [playWords(breach, execution), ...(played.exception ? [] : endWords(played, execution))]
+    .filter(Boolean)
+    .join(" ");
+  // The picture of a failure is no game, but its checks still judge the faults that a reader adds.
+  const run = played.drawn({ game: false, checks: scene.protocol.picture!.checks! });
+  const event = played.exception?.event ?? lastDeedIn(execution);
+  const told = { advice, ...(clues && { clues }), ...(played.exception && { headline: undefined }) };
+  const sentence = advice === undefined ? says : `${says} ${advice}`;
+  const source = { origin: { run }, told: { headline: says, ...told } };
+  return new Failure(sentence, { reason, shows: run, event }, reason, source);
+}
+
+function wordsOf(breach: Breach, { place }: Check, run: Run, execution: Execution): CheckFailure {
+  if (run.exception !== null) {
+    const { node, text } = run.exception;
+    return { says: `At node ${node}, the code throws ${text.replace(/\.$/, "")}.`, reason: "throws" };
+  }
+  if (isCut(execution))
+    return {
+      says: `The run is too long to be judged: it has ${counted(execution.total, "event")}.`,
+      advice: "Look for a loop that never ends.",
+      reason: "no end",
+    };
+  const { checks, goal, mistakes = [] } = execution.appearance ?? {};
+  const failure = checks?.[place]?.failure;
+  if (failure !== undefined) return failure;
+  if (breach.kind === "idle") return { says: breach.duty };
+  if (breach.kind === "won")
+    return { says: goal?.reached?.text || "The opponent reaches the goal of the game." };
+  return { says: ["The goal cannot judge this play.", ...mistakes].join(" "), reason: "mistake" };
+}
+
+function playWords({ script, turns, choiceSeed }: Breach, execution: Execution): string {
+  const moves = script.length === 0 ? [] : describeMoves(script, stagingOf(execution), turns);
+  return [
+    moves.length > 0 && `The opponent's ${moves.length === 1 ? "move" : "moves"}: ${moves.join("; ")}.`,
+    choiceSeed !== undefined &&
+      `The code draws random numbers, and this run has the seed ${choiceSeed} for them.`,
+  ]
+    .filter(Boolean)
+    .join(" ");
+}
+
+/** What the sentence of a check is unlikely to mention: an error that a service has survived, and a run without an end. */
+function endWords(run: Run, execution: Execution): string[] {
+  const [error] = Object.values(run.services?.errors ?? {});
+  const [client] = unansweredIn(run.history);
+  const goesOn = pendingIn(execution).length > 0;
+  return [
+    ...(error ? [`In this run, ${error.words}.`] : []),
+    ...(goesOn
+      ? [`After ${duration(execution.endedAt)}, the run still goes on, so it was judged there.`]
+      : []),
+    ...(client === undefined ? [] : [`${client} ${goesOn ? "has no answer yet" : "never gets an answer"}.`]),
+  ];
+}
+
+/** A run often ends with the timeout of a call that has its answer. */
+const lastDeedIn = (execution: Execution): number =>
+  execution.events.findLastIndex((_, event) => !isIdleTimer(execution, event));

@@ -1,0 +1,84 @@
+/** Marks an answer by the checks of the scene that runs it. */
+import { counted, groupDigits } from "@lightcone/base";
+import {
+  findingOf,
+  type Judgment,
+  judgmentOf,
+  type Outcome,
+  Passed,
+  untested,
+} from "@lightcone/checkers/findings";
+import { type Meter, Mistake, Run } from "@lightcone/simulation";
+import { listChecks } from "@lightcone/simulation/parts";
+import { attackChecks, type ChecksAttack } from "./attack-checks.ts";
+import { failureOf } from "./breach-failure.ts";
+
+/**
+ * One finding for each check, as from `judge`. The search has its own limit, so it spends nothing of the meter.
+ * Throws a `Mistake` if the value is no scene that can be a task.
+ */
+export function judgeScene(run: Run, meter: Meter): Judgment {
+  const scene = taskIn(run);
+  const progress: Meter = {
+    spend: (_, plays = "0") => meter.spend(0, `${counted(Number(plays), "play")} tried`),
+  };
+  const attacked = attackChecks(scene, progress);
+  const findings = listChecks(scene.protocol.picture!.checks!).map(({ id, sentence }, check) => {
+    const breach = attacked.breaches[check];
+    const outcome = breach
+      ? failureOf(attacked.runs, breach, { id, place: check }, progress)
+      : unbroken(attacked);
+    return findingOf(id, sentence, outcome);
+  });
+  return judgmentOf(findings);
+}
+
+function taskIn(value: unknown): Run {
+  if (!(value instanceof Run))
+    throw new Mistake(
+      "The scene of an exercise must end with one run that has checks, as in simulate(...).drawn({ checks }).",
+    );
+  const run = value as Run;
+  const { checks, goal } = run.protocol.picture ?? {};
+  if (checks === undefined)
+    throw new Mistake(
+      "The scene has no checks, so it cannot judge an answer: add them with drawn({ checks }).",
+    );
+  if (typeof goal !== "object") return run;
+  if (goal.repair?.proof !== undefined)
+    throw new Mistake(
+      "The scene's second round has a proof that no repair exists, so it cannot be a task: remove the proof or the exercise.",
+    );
+  // Such a win shows no flaw in the code, so only the checks count.
+  const { when: _when, atEnd: _atEnd, won: _won, ...rules } = goal;
+  return goal.attack === false ? run.drawn({ goal: rules }) : run;
+}
+
+/** The result of a check that no play has broken. */
+function unbroken({ runs, breaches, survival }: ChecksAttack): Outcome {
+  const { tried, moves, isFinished, impossibleMove, otherSeeds } = survival;
+  const { plays } = tried.everything;
+  if (!isFinished && breaches.some(Boolean))
+    return untested([
+      "The opponent stopped early, because another check had failed. Correct that one first.",
+    ]);
+  if (!isFinished)
+    return untested([
+      `The opponent reached its limit after ${counted(plays, "play")}, and has not broken this check so far.`,
+      "Code that sends fewer messages and sets fewer timers needs fewer plays.",
+    ]);
+  if (impossibleMove !== undefined)
+    return untested([`The opponent could not make the move “${impossibleMove}” against this code.`]);
+  if (plays === 0 && moves > 0) return untested(["No move was possible, so nothing has tested this check."]);
+  if (plays === 0 && runs.every(onlyStarts))
+    return untested(["The nodes only start, and then nothing happens, so nothing has tested this check."]);
+  const where =
+    runs.length === 1 ? "the scene's run" : `the scene's run and ${counted(runs.length - 1, "other")}`;
+  const attacks = plays > 0 ? `, and in ${counted(plays, "play")} of the opponent` : "";
+  const seeds = otherSeeds
+    ? ` The code draws random numbers, so ${groupDigits(otherSeeds)} other seeds were tried too.`
+    : "";
+  return new Passed(`It holds in ${where}${attacks}.${seeds}`);
+}
+
+const onlyStarts = ({ metrics, names }: Run): boolean => metrics.events <= names.length;
