@@ -1,5 +1,4 @@
 import { answerRequest, notebook } from "@lightcone/notebook";
-import { environment } from "@lightcone/notebook/exercises";
 import { expect, test } from "vitest";
 import { parseLesson } from "../lesson/parse-lesson.ts";
 import { ancestorsOf, exerciseTest, piecesOf } from "../model/lesson-code.ts";
@@ -38,14 +37,8 @@ test("the test of a scene keeps its lines, and its form is frozen because receip
   ]);
 });
 
-test("the scene sees the answer that is being written, and other cells the accepted one", () => {
+test("the scene depends on what the starter needs, and does not wait for an accepted answer", () => {
   const { lesson, exercise } = election();
-  const pieces = piecesOf(lesson).map((piece) =>
-    piece.id === "vote" ? { ...piece, source: start, accepted: piece.source } : piece,
-  );
-  const seenBy = (id: string) => environment(pieces, id).find((piece) => piece.id === "vote");
-  expect(seenBy("election")).toEqual({ id: "vote", source: start, isNodeMemory: true });
-  expect(seenBy("later")).toEqual({ id: "vote", source: exercise.solution.text, isNodeMemory: true });
   expect(ancestorsOf(lesson)).toMatchObject({ election: ["vote"], later: ["rules", "vote"] });
   expect(exercise.usedBy).toEqual(["later"]);
 });

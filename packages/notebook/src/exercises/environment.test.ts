@@ -24,6 +24,13 @@ describe("an exercise among cells", () => {
     expect(notebook(environment(broken, "double")).problems).toHaveLength(1);
   });
 
+  test("EX-4 the scene that it names sees the current text, and the answer is always a node's memory", () => {
+    const named = pieces.map((piece) => (piece.accepted ? { ...piece, scene: "later" } : piece));
+    const { source, accepted } = pieces[1]!;
+    expect(environment(named, "later")[1]).toEqual({ id: "double", source, isNodeMemory: true });
+    expect(environment(named, "given")[1]).toEqual({ id: "double", source: accepted, isNodeMemory: true });
+  });
+
   test("EX-2 its test comes after the answer and sees its current text", () => {
     const sources = withTest(environment(pieces, "double"), "double", "double(2) === 4");
     expect(sources.map(({ id }) => id)).toEqual(["given", "double", "double/test", "later"]);
