@@ -7,6 +7,7 @@ import type * as checkers from "@lightcone/checkers";
 import type * as impossibility from "@lightcone/checkers/impossibility";
 import type * as judge from "@lightcone/checkers/judge";
 import type * as transactions from "@lightcone/checkers/transactions";
+import type * as services from "@lightcone/services";
 import type * as simulation from "@lightcone/simulation";
 import type { Meter } from "@lightcone/simulation";
 import { withFailedSweeps } from "./run-events.ts";
@@ -32,6 +33,7 @@ export function bindToMeter(name: string, module: Module, meter: Meter, divide: 
   if (name === "@lightcone/checkers/impossibility") return meteredMachines(module as Machines, meter);
   if (name === "@lightcone/checkers/judge") return meteredJudge(module as Judge, meter, divide);
   if (name === "@lightcone/checkers/transactions") return meteredTransactions(module as Transactions, meter);
+  if (name === "@lightcone/services") return meteredServices(module as Services, meter);
   return {};
 }
 
@@ -39,6 +41,7 @@ type Simulation = typeof simulation;
 type Checkers = typeof checkers;
 type Machines = typeof impossibility;
 type Judge = typeof judge;
+type Services = typeof services;
 type Transactions = typeof transactions;
 type Swept = Pick<Simulation, "simulate" | "sweep" | "merge" | "summaryToJson" | "summaryFromJson">;
 
@@ -104,6 +107,10 @@ const meteredCheckers = (
 
 const meteredTransactions = ({ checkTransactions }: Transactions, meter: Meter): Partial<Transactions> => ({
   checkTransactions: (history, options) => checkTransactions(history, options, meter),
+});
+
+const meteredServices = ({ simulateServices }: Services, meter: Meter): Partial<Services> => ({
+  simulateServices: (given, options) => simulateServices(given, options, meter),
 });
 
 const meteredMachines = (

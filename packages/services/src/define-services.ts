@@ -21,6 +21,7 @@ import { type Answer, type Call, connectionErrors } from "./calls.ts";
 import { placeInStack } from "./compile/place-in-stack.ts";
 import { emptySnapshot, type Snapshot, withoutValues } from "./disk.ts";
 import { addPlace } from "./errors.ts";
+import { type Clients, workloadClients } from "./operations.ts";
 import { Process } from "./process.ts";
 import { Server } from "./server.ts";
 import { readSurroundings } from "./surroundings.ts";
@@ -103,6 +104,21 @@ export function defineServices<Facts = Record<string, Untyped>>(
   services: Readonly<Record<string, Service>>,
   options: ServiceOptions<Facts> = {},
 ): ServiceProtocol<Facts> {
+  return protocolOf(services, options, { clients: workloadClients });
+}
+
+/** The ways in which `simulateServices` differs from `defineServices`. */
+type Conventions = {
+  readonly clients: Clients;
+  /** Runs in the first event of each life of a node, after its service has been called. */
+  readonly onStart?: (process: Process) => void;
+};
+
+export function protocolOf<Facts>(
+  services: Readonly<Record<string, Service>>,
+  options: ServiceOptions<Facts>,
+  { clients, onStart }: Conventions,
+): ServiceProtocol<Facts> {
   const names = checkedNames(services);
   refuseUnknownKeys(options, ["name", "entry", "crashes", "startDate", ...passedOn], "defineServices");
   const { entry = names[0]!, view = viewOf, crashes, startDate, ...rest } = options;
@@ -145,7 +161,10 @@ export function defineServices<Facts = Record<string, Untyped>>(
           seed: bytes.reduce((sum, one) => sum * 256 + one),
         });
         const node: Node = { process, server: null, latest: null };
-        return stepOf(node, context, () => (node.server = new Server(process)));
+        return stepOf(node, context, () => {
+          node.server = new Server(process, clients);
+          onStart?.(process);
+        });
       },
     },
     onMessage: {
@@ -156,7 +175,7 @@ export function defineServices<Facts = Record<string, Untyped>>(
     },
     onTimer: timerHandlers(),
     onRequest(state, request, context) {
-      if (nameAt(context.self) === entry)
+      if (clients.mayAskAnyNode || nameAt(context.self) === entry)
         return advance(state, context, ({ server }) => server!.perform(request));
       const node = context.cluster.find((other) => nameAt(other) === entry);
       return advance(state, context, ({ process }) => process.effects.push(redirect(request.id, node)));
@@ -204,7 +223,7 @@ function checkedNames(services: unknown): string[] {
 }
 
 /** The code of cells is always compiled, and in their realm `fetch` is a getter that throws. */
-const hasRealNetwork = () =>
+export const hasRealNetwork = () =>
   typeof Object.getOwnPropertyDescriptor(globalThis, "fetch")?.value === "function";
 
 function drawSeed(birth: Starting): AnyStep {

@@ -65,6 +65,10 @@ function readLasting(process: Process, options: unknown): boolean {
 /** `reason` says how JSON would change a value, as the end of a sentence. A fatal flaw is refused even if nothing reads it. */
 type Flaw = { readonly path: readonly string[]; readonly reason: string; readonly isFatal: boolean };
 
+/** The path of the first value that JSON would change; null if there is none. */
+export const flawIn = (value: unknown): readonly string[] | null =>
+  flawsIn(value, [], "", [])[0]?.path ?? null;
+
 /** `name` is the path as code. A field that is undefined is not a flaw, because it reads the same if it is missing. */
 function flawsIn(value: unknown, path: readonly string[], name: string, around: readonly object[]): Flaw[] {
   if (value === null || typeof value === "string" || typeof value === "boolean" || Number.isFinite(value))

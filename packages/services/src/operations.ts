@@ -16,7 +16,40 @@ export type Incoming = {
   readonly body: string | null;
 };
 
-export function requestOf(process: Process, { id, operation }: ClientRequest): Incoming {
+/** How the operations of clients become requests, and the responses their outcomes. */
+export type Clients = {
+  /** If not, the other nodes redirect a client to the entry service. */
+  readonly mayAskAnyNode: boolean;
+  requestOf(process: Process, request: ClientRequest): Incoming;
+  outcomeOf(id: string, response: Response): Effect[];
+};
+
+export const workloadClients: Clients = { mayAskAnyNode: false, requestOf, outcomeOf };
+
+/** An operation may also be a text, and a client gets every answer, also the error of a server. */
+export const sceneClients: Clients = {
+  mayAskAnyNode: true,
+  requestOf(process, request) {
+    const { id, operation } = request;
+    if (typeof operation !== "string") return requestOf(process, request);
+    const [, method, path, body = null] = /^([A-Z]+) (\/\S*)(?: (.+))?$/s.exec(operation) ?? [];
+    if (method === undefined || path === undefined)
+      return process.fail(
+        `the operation "${operation}" is not a request. Write a method, a path and perhaps a body, as in "POST /orders one lamp".`,
+        null,
+      );
+    if (body !== null && (method === "GET" || method === "HEAD"))
+      process.fail(
+        `the operation "${operation}" has a body, which ${method} does not allow. Use a query, or POST.`,
+        null,
+      );
+    return { method, path, body, headers: { "idempotency-key": id } };
+  },
+  outcomeOf: (id, response) =>
+    response.status < 400 ? outcomeOf(id, response) : [refuse(id, resultOf(response) ?? response.status)],
+};
+
+function requestOf(process: Process, { id, operation }: ClientRequest): Incoming {
   const {
     f = "",
     path = null,
@@ -50,7 +83,7 @@ export function redirected(request: Incoming, status: number, path: string): Inc
 }
 
 /** A client cannot tell whether an operation happened after most errors of a server, so it gets no answer to those. */
-export function outcomeOf(id: string, response: Response): Effect[] {
+function outcomeOf(id: string, response: Response): Effect[] {
   const { status } = response;
   if (status < 400) return [reply(id, resultOf(response))];
   return status < 500 || status === 503 ? [refuse(id, resultOf(response) ?? status)] : [];

@@ -52,6 +52,8 @@ export class Process {
   platform: Platform | null = null;
   /** Lets the loader see each error of `noticeError` before the service does. */
   onError: ((error: unknown) => void) | null = null;
+  /** These functions run at the end of each event, and may report facts. */
+  readonly afterEachStep: (() => void)[] = [];
 
   /** The following fields belong to the current event. */
   context: Context;
@@ -105,6 +107,7 @@ export class Process {
       this.drain();
       for (const rejection of this.rejections.values()) this.failUnhandled(rejection);
       this.disk.endStep();
+      for (const finish of this.afterEachStep) finish();
       return this.effects;
     } catch (error) {
       this.noticedErrors.delete(error);

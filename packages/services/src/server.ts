@@ -4,7 +4,7 @@ import { kindOfOperation } from "@lightcone/simulation/parts";
 import type { Answer, Call } from "./calls.ts";
 import { countError } from "./errors.ts";
 import { report } from "./facts.ts";
-import { type Incoming, locationOf, outcomeOf, redirected, requestOf } from "./operations.ts";
+import { type Clients, type Incoming, locationOf, redirected } from "./operations.ts";
 import { isBug, type Process, wordsOf } from "./process.ts";
 import type { Handler, ServiceContext } from "./types.ts";
 import { AbortController, AbortSignal, releasedWordsOf } from "./web/abort.ts";
@@ -16,14 +16,16 @@ import { contentOf, receivedRequest } from "./wire.ts";
 
 export class Server {
   private readonly process: Process;
+  private readonly clients: Clients;
   private readonly context: ServiceContext;
   private readonly started: SimulatedPromise<unknown>;
   /** The signals of unanswered calls, by the keys of the timers that abort them. */
   private readonly controllers = new Map<string, AbortController>();
 
   /** Must be called in a step of the process. */
-  constructor(process: Process) {
+  constructor(process: Process, clients: Clients) {
     this.process = process;
+    this.clients = clients;
     this.context = Object.freeze({
       self: process.name,
       peers: process.context.peers,
@@ -70,9 +72,14 @@ export class Server {
   }
 
   /** Clients know only one service, so its node follows redirects for them. A redirect out of the run is an answer. */
-  perform(operation: ClientRequest, request = requestOf(this.process, operation), redirects = 0): void {
+  perform(
+    operation: ClientRequest,
+    request = this.clients.requestOf(this.process, operation),
+    redirects = 0,
+  ): void {
     const { process } = this;
-    const end = (response: Response) => void process.effects.push(...outcomeOf(operation.id, response));
+    const end = (response: Response) =>
+      void process.effects.push(...this.clients.outcomeOf(operation.id, response));
     this.handle(request, (response) => {
       const location = locationOf(response);
       if (location === null) return end(response);

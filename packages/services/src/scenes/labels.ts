@@ -1,0 +1,60 @@
+/** The labels of messages, which show the values that were read and written. Saved plays name messages by them. */
+import type { DrawnMessage } from "@lightcone/simulation";
+import type { Answer, Call } from "../calls.ts";
+import { statusTexts } from "../web/statuses.ts";
+import { byteLengthOf } from "../web/utf8.ts";
+import { parsedBody } from "./bodies.ts";
+
+const LONGEST_VALUE = 36;
+
+/** A longer text is called by its size, because its beginning says little. */
+const LONGEST_TEXT = 200;
+
+export const shortened = (text: string, most: number): string =>
+  text.length > most ? `${text.slice(0, most - 1).trimEnd()}…` : text;
+
+function sizeOf(body: string): string {
+  const bytes = byteLengthOf(body);
+  if (bytes < 1_000) return `${bytes} bytes`;
+  return bytes < 999_500 ? `${Math.round(bytes / 1_000)} kB` : `${Math.round(bytes / 100_000) / 10} MB`;
+}
+
+/** JSON as a programmer writes it. It is not parsed, because that would round long numbers. */
+const dataText = (json: string): string =>
+  json.replace(/"(\w+)"\s*:|"(?:[^"\\]|\\.)*"|[,:]|\s+/g, (token, key?: string) => {
+    if (key !== undefined) return `${key}: `;
+    return token === "," || token === ":" ? `${token} ` : token.trim();
+  });
+
+/** A body in few words: its value, or its size if it is long. */
+export function contentOf(
+  body: string,
+  most = LONGEST_VALUE,
+): { readonly words: string; readonly isSize: boolean } {
+  const value = parsedBody(body) ?? null;
+  const isText = typeof value === "string";
+  const text = isText ? value || '""' : dataText(body);
+  return text.length > (isText ? LONGEST_TEXT : most)
+    ? { words: sizeOf(body), isSize: true }
+    : { words: shortened(text, most), isSize: false };
+}
+
+/** The result for a client as a body. Undefined if there is none. */
+export const bodyOfResult = (result: unknown): string | undefined =>
+  result == null || result === "" ? undefined : JSON.stringify(result);
+
+export function labelOf(message: Call | Answer): string {
+  const content = message.body ? contentOf(message.body).words : null;
+  if (message.type === "Call") return content === null ? message.request : `${message.request}: ${content}`;
+  const { status } = message;
+  if (status < 300) return content ?? "OK";
+  return content === null ? `${status} ${statusTexts[status] ?? ""}`.trim() : `${status}: ${content}`;
+}
+
+/** The label of a reply to a client. A request is its own label. */
+export function replyLabelOf({ type, outcome, result }: DrawnMessage): string | undefined {
+  if (type !== "Reply") return undefined;
+  const body = bodyOfResult(result);
+  const words = body === undefined ? "empty answer" : contentOf(body).words;
+  return outcome === "ok" || /^\w*Error\b/.test(words) ? words : `error: ${words}`;
+}

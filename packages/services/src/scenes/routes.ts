@@ -1,0 +1,154 @@
+/** A table of routes as a service. Its state lasts for the whole run, and becomes the facts of its node after each event. */
+import { isRecord, listed } from "@lightcone/base";
+import { Mistake } from "@lightcone/simulation";
+import type { Untyped } from "@lightcone/simulation/parts";
+import { flawIn } from "../facts.ts";
+import type { Process } from "../process.ts";
+import { running } from "../running.ts";
+import type { Handler, Service } from "../types.ts";
+import { type Request, Response } from "../web/messages.ts";
+import { SimulatedPromise } from "../web/promise.ts";
+import { URL } from "../web/url.ts";
+import { percentDecoded } from "../web/utf8.ts";
+import { parsedBody, responseOf } from "./bodies.ts";
+import { keepState, type Tools } from "./table-state.ts";
+
+type Route = (
+  given: Tools & {
+    readonly request: Parameters<Handler>[0];
+    /** The parts of the path that the route names with a colon. */
+    readonly params: Readonly<Record<string, Untyped>>;
+    readonly query: Readonly<Record<string, string | undefined>>;
+    /** The parsed body if it is JSON, and otherwise its text. Undefined if it is empty. */
+    readonly body: Untyped;
+  },
+) => unknown;
+
+type Table = { readonly [route: `${string} /${string}`]: Route };
+
+/**
+ * A server for `simulateServices`, as a table of routes such as "GET /parcels/:id". The first route that fits a request
+ * answers it. It may be async, and returns a `Response` or a value that is sent as JSON. An unknown path gets the status
+ * 404, and an unknown method 405.
+ *
+ * @example
+ * const bank: Routes = {
+ *   state: { dollars: 50 },
+ *   "GET /dollars": ({ state }) => state.dollars,
+ *   "POST /charges/:amount"({ state, params, say }) {
+ *     if (Number(params.amount) > state.dollars) return Response.json("too expensive", { status: 402 });
+ *     state.dollars -= Number(params.amount);
+ *     say("The bank takes the money.");
+ *     return "paid";
+ *   },
+ * };
+ * simulateServices({ bank }, { requests: [{ client: "Ann", operation: "POST /charges/20" }] });
+ */
+export type Routes = Table & {
+  /**
+   * The node's first state, as JSON data. Each run changes a copy of its own, which survives restarts, like a database.
+   * Checks see all of it, and the scene shows the fields whose names do not begin with `_`.
+   */
+  readonly state?: object;
+  /**
+   * Runs at each start of the node, also after a crash. Requests wait until it has ended. It may set timers, and may
+   * return further routes. Its variables are the node's memory, which a restart erases.
+   */
+  readonly start?: (tools: Tools) => Started | Promise<Started>;
+};
+
+/** A number is the result of `setTimeout`. */
+type Started = Table | number | undefined | void;
+
+type Entry = {
+  readonly name: string;
+  readonly method: string;
+  readonly parts: string[];
+  readonly route: Route;
+};
+
+export function serviceOf(node: string, { state = {}, start, ...table }: Routes): Service {
+  const entries = entriesOf(node, table);
+  checkState(node, state);
+  if (start !== undefined && typeof start !== "function")
+    throw new Mistake(`The start of "${node}" must be a function, such as start({ state, say }) { … }.`);
+  const firstState = JSON.stringify(state);
+  return () => {
+    const process = running("A table of routes");
+    const tools = keepState(process, firstState);
+    return SimulatedPromise.resolve(start?.(tools)).then((further) => {
+      const all = isRecord(further) ? [...entries, ...entriesOf(node, further)] : entries;
+      return (request: Request) => answer(process, all, request, tools);
+    }) as ReturnType<Service>;
+  };
+}
+
+function entriesOf(node: string, table: object): Entry[] {
+  return Object.entries(table).map(([name, route]: [string, unknown]) => {
+    const [, method, path] = /^([A-Z]+) (\/[^\s?#]*)$/.exec(name) ?? [];
+    if (method === undefined || path === undefined)
+      throw new Mistake(
+        `The service "${node}" has "${name}", which is not a route. Write a method in capitals and a path without a query, such as "GET /parcels/:id". A table may also have state and start.`,
+      );
+    if (typeof route !== "function")
+      throw new Mistake(`The route "${name}" of "${node}" must be a function, such as () => "done".`);
+    return { name, method, parts: partsOf(path), route: route as Route };
+  });
+}
+
+function checkState(node: string, state: unknown): void {
+  if (Object.prototype.toString.call(state) !== "[object Object]")
+    throw new Mistake(`The state of "${node}" must be an object, such as state: { likes: 0 }.`);
+  const path = flawIn(state);
+  if (path !== null)
+    throw new Mistake(
+      `The state of "${node}" is copied as JSON, which would change ${path.join(".")}. Use only texts, finite numbers, booleans, null, lists and plain objects.`,
+    );
+}
+
+/** A slash at the end of a path makes no difference. */
+const partsOf = (path: string): string[] => path.replace(/\/$/, "").split("/").map(percentDecoded);
+
+const isParameter = (part: string) => part.startsWith(":");
+
+const fits = ({ parts }: Entry, given: readonly string[]): boolean =>
+  parts.length === given.length &&
+  parts.every((part, place) => (isParameter(part) ? given[place] !== "" : part === given[place]));
+
+function answer(process: Process, entries: readonly Entry[], request: Request, tools: Tools) {
+  const { pathname, searchParams } = new URL(request.url);
+  const parts = partsOf(pathname);
+  const fitting = entries.filter((entry) => fits(entry, parts));
+  if (fitting.length === 0) return unknownPath(percentDecoded(pathname), entries);
+  const entry = fitting.find(({ method }) => method === request.method);
+  if (entry === undefined) return unknownMethod(percentDecoded(pathname), request.method, fitting);
+  const params = Object.fromEntries(
+    entry.parts.flatMap((part, place) => (isParameter(part) ? [[part.slice(1), parts[place]]] : [])),
+  );
+  const given = {
+    ...tools,
+    request: request as Parameters<Handler>[0],
+    params,
+    query: Object.fromEntries(searchParams),
+  };
+  const { route } = entry;
+  return request
+    .clone()
+    .text()
+    .then((text) => route({ ...given, body: parsedBody(text) }))
+    .then((result) => responseOf(process, entry.name, result));
+}
+
+const MOST_SUGGESTED = 3;
+
+function unknownPath(path: string, entries: readonly Entry[]): Response {
+  const names = entries.map(({ name }) => name);
+  const advice = names.length > 0 && names.length <= MOST_SUGGESTED ? `; try ${listed(names, "or")}` : "";
+  return Response.json(`there is no ${path}${advice}`, { status: 404 });
+}
+
+function unknownMethod(path: string, method: string, fitting: readonly Entry[]): Response {
+  const methods = [...new Set(fitting.map((entry) => entry.method))];
+  const headers = { Allow: methods.join(", ") };
+  return Response.json(`${path} takes ${listed(methods, "or")}, not ${method}`, { status: 405, headers });
+}
