@@ -202,6 +202,7 @@ export const sceneMessages = {
     idleNodes: { one: "{count} idle node", other: "{count} idle nodes" },
     clients: { one: "{count} client", other: "{count} clients" },
     nothingSent: "No message is sent in this run.",
+    checkFailsHere: "The check fails here.",
     omittedMessages: {
       one: "The diagram leaves out {count} message.",
       other: "The diagram leaves out {count} messages.",
