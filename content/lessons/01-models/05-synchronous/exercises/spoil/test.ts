@@ -6,6 +6,15 @@ const _run = runPattern(
   ["A", "B", "C", "D", "E"],
   spoiling,
 ).drawn({
+  view({ inner: { W, decision } }, { states, down }) {
+    const allAgree =
+      decision !== null &&
+      Object.entries(states).every(([node, { inner }]) => down.includes(node) || inner.decision === decision);
+    return {
+      role: `knows ${W.join(", ")}`,
+      decision: allAgree ? { value: decision, shouldBe: "different at one node" } : { decided: decision },
+    };
+  },
   narrate({ node, timer, before, state: { round, inner } }) {
     if (timer === null) return undefined;
     if (inner.decision !== null)

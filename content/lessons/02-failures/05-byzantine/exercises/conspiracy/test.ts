@@ -6,6 +6,16 @@ const _play = (phases: number) => {
   const options = { f: 2, value: 1, phases };
   const byzantine = { A: conspirator(options, plot, ["A", "B"]), B: conspirator(options, [], ["B"]) };
   return simulate(dolevStrong(options), { nodes: 4, model: withSignatures(2), byzantine }).drawn({
+    view({ inner }, { self, states }) {
+      if (self in byzantine) return { role: "traitor" };
+      const { extracted, decision } = inner;
+      const other = self === "C" ? "D" : "C";
+      const agrees = decision !== null && decision === states[other]!.inner.decision;
+      return {
+        "accepted values": extracted,
+        decision: agrees ? { value: decision, shouldBe: `different from ${other}'s` } : { decided: decision },
+      };
+    },
     narrate({ node, timer, state }) {
       if (timer === null || node in byzantine) return undefined;
       const { extracted, decision } = state.inner;

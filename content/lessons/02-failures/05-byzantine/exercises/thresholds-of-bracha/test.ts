@@ -17,6 +17,12 @@ const _broadcast = (f: number): ReturnType<typeof brachaBroadcast> => {
   const sound = brachaBroadcast({ f }, _rules);
   return {
     ...sound,
+    view: ({ echoed, ready, readies, delivered }, { self }) => ({
+      echoed,
+      "Ready from": (ready === null ? [] : (readies[ready] ?? [])).filter((from) => from !== self),
+      "ready for": ready,
+      delivered: { decided: delivered },
+    }),
     always: {
       "no two correct nodes are ready for different values": (nodes: _Nodes) =>
         new Set(nodes.flatMap(({ state }) => state.ready ?? [])).size <= 1,

@@ -4,6 +4,15 @@ import { simulate } from "@lightcone/simulation";
 
 const _plan = twoGenerals({ letters: 4, messengers: 2, dawnMs: 100 });
 const _run = simulate(_plan, { nodes: 2, model: quiet, seed: 1, faults: caught }).drawn({
+  view({ heard, decision }, { self, states }) {
+    const other = self === "A" ? "B" : "A";
+    const decided = decision === "none yet" ? null : decision;
+    const agrees = decided !== null && decided === states[other]!.decision;
+    return {
+      "last letter received": heard || null,
+      "at dawn": agrees ? { value: decided, shouldBe: `different from ${other}` } : { decided },
+    };
+  },
   narrate({ node, received, timer, before, state }) {
     if (timer !== null) return `At dawn, ${node} ${state.decision === "attack" ? "attacks" : "stays home"}.`;
     return received !== null && state.heard > before!.heard && `${node} gets letter ${received.number}.`;

@@ -50,7 +50,13 @@ const _chargedTwice = (days: typeof _bad, outside: Outside) => {
     property === once
       ? "A repeated charge goes through, and a customer pays twice for one order."
       : `“${property}” is violated.`;
-  return _fails(says, { shows: day.drawn(shopPicture(_used, outside)) });
+  const picture = shopPicture(_used, outside);
+  const view: typeof picture.view = (state, context) => ({
+    ...picture.view(state, context),
+    ...(state.kind === "payment" &&
+      state.charges.length > 0 && { "forgets the order after": `${_used.remembersMs} ms` }),
+  });
+  return _fails(says, { shows: day.drawn({ ...picture, view }) });
 };
 /** A charge is a message, so it takes at least 10 ms to arrive. */
 const _isEverValid = (settings.validMs ?? Infinity) >= 10;

@@ -92,12 +92,18 @@ const _objections = ({ limitMs, replies }: _Played): Record<string, string> => (
   late: `but its limit was ${limitMs} ms`,
 });
 
-/** The picture opens when the function ends. */
-function _pictureOf({ run, ending }: _Played) {
-  const end = run.trace.events.state.findIndex((state) => Object(state).endedAtMs !== undefined);
+/** The picture opens when the function ends or, if it makes too many calls, at the last one. */
+function _pictureOf({ run, ending, replies, callsAtMs: all }: _Played, reason?: string) {
+  const most = reason === "too many calls" ? replies.length : Infinity;
+  const end = run.trace.events.state.findIndex((state) =>
+    all.length > most
+      ? Object(state).callsAtMs?.length === all.length
+      : Object(state).endedAtMs !== undefined,
+  );
+  const counted = (calls: number) => (calls > most ? { value: calls, shouldBe: `at most ${most}` } : calls);
   const shows = run.drawn({
     view: ({ role = "waiting", callsAtMs = [] }, { self }) =>
-      self === "front" ? { role } : { calls: callsAtMs.length },
+      self === "front" ? { role } : { calls: counted(callsAtMs.length) },
     label: ({ type, status }) => (type === "Call" ? "call" : status === 200 ? "answer" : `error ${status}`),
     narrate({ node, message, before, state, timeMs }) {
       const when = `At ${Math.floor(timeMs)} ms,`;
@@ -115,7 +121,10 @@ function _all(plays: readonly _Played[], reasonOf: (played: _Played) => string |
   for (const played of plays) {
     const reason = reasonOf(played);
     if (reason)
-      return fails(`${_story(played)}, ${_objections(played)[reason]}.`, { reason, ..._pictureOf(played) });
+      return fails(`${_story(played)}, ${_objections(played)[reason]}.`, {
+        reason,
+        ..._pictureOf(played, reason),
+      });
   }
   return true;
 }

@@ -35,6 +35,16 @@ judge({
     fails(`${_outcome}, but you were to make two of them disagree.`, {
       reason: `all decide ${_decisions[0]}`,
       shows: drawnCities(_run).drawn({
+        view({ inner: { W, decision } }, { states }) {
+          const allAgree =
+            decision !== null && Object.values(states).every(({ inner }) => inner.decision === decision);
+          return {
+            knows: W.join(" and "),
+            decision: allAgree
+              ? { value: decision, shouldBe: "different in one city" }
+              : { decided: decision },
+          };
+        },
         narrate({ node, from, before, state: { inner } }) {
           if (from !== null) return `A message from ${from} reaches ${node}.`;
           return (
