@@ -1,6 +1,6 @@
 import * as grammar from "@lightcone/components";
 import type { FormerLesson, LessonIR } from "@lightcone/lessons";
-import { cutCellsOf } from "@lightcone/lessons/successors";
+import { cutCellsOf, replacedCellsOf } from "@lightcone/lessons/successors";
 import { compileLesson, foldedImports, orderOfCells } from "@lightcone/lessons/compile";
 import { getMDXComponent } from "mdx-bundler/client/index.js";
 import { forBrowser } from "@lightcone/lessons/catalog";
@@ -95,7 +95,7 @@ export async function LessonText({
           questions: lesson.questions.map((question) => questionData(question, data, lesson)),
           drills: drills.map(({ id }) => ({ id })),
           formerLessons: former,
-          ...(cutCells.length > 0 && { cutCells }),
+          ...(cutCells.length > 0 && { cutCells, replacedCells: replacedCellsOf(lesson) }),
           ...(lesson.repairs && { repairHelp: repairHelpOf(lesson) }),
           packages,
           course,

@@ -25,21 +25,24 @@ import { inLanguage } from "../language.ts";
 import { LessonLanguage } from "../lesson-language.tsx";
 import { linkTo } from "../link-to.tsx";
 
-/** A cell or an exercise with its inputs and its footer. The cells that it depends on are in the page, but not shown. */
+/** A cell or an exercise with its inputs, its scene and its footer. The cells that it depends on are in the page, but not shown. */
 export async function Embedded({ embed, course }: { readonly embed: Embed; readonly course: ReadCourse }) {
   const { lesson, id } = embed;
   if (cutCellsOf(lesson).includes(id)) return <CutCell lesson={lesson} id={id} />;
-  const { cells: used, inputs, controls } = partOf(lesson, id);
+  const { cells: used, inputs, controls, running } = partOf(lesson, id);
   const exercise = lesson.exercises.find((each) => each.id === id);
   const [sandbox, entryPoints] = await Promise.all([
     generated("sandbox/index.html"),
     generated("doors.json"),
   ]);
-  // A graded exercise stays an exercise, so that nothing runs with its starter in place of a solution.
-  const graded = lesson.exercises.filter((each) => each.isGraded && used.some((cell) => cell.id === each.id));
-  const cells = used.filter((cell) => !graded.some((each) => each.id === cell.id));
+  // A graded exercise stays an exercise, so that nothing runs with its starter in place of a solution. So does one with a scene,
+  // because the variables of its answer are the memory of a node.
+  const hidden = lesson.exercises
+    .filter((each) => used.some((cell) => cell.id === each.id))
+    .filter((each) => each.isGraded || (each.scene !== undefined && running.includes(each.id)));
+  const cells = used.filter((cell) => !hidden.some((each) => each.id === cell.id));
   const exercises = await Promise.all(
-    [...graded, ...(exercise ? [exercise] : [])].map(async (each) => {
+    [...hidden, ...(exercise ? [exercise] : [])].map(async (each) => {
       const data = await exerciseData(lesson, each, { isEmbedded: true });
       return each === exercise
         ? { ...data, usedBy: [], ...(data.assignments && { assignments: [] }) }
@@ -98,7 +101,11 @@ const parsed = new WeakMap<LessonIR, (id: string) => EmbeddedLesson>();
 
 function partOf(lesson: LessonIR, id: string): EmbeddedLesson {
   if (!parsed.has(lesson)) {
-    const exercises = lesson.exercises.map((each) => ({ ...each, solution: publishedSolution(each) }));
+    const exercises = lesson.exercises.map((each) => ({
+      ...each,
+      start: each.start.text,
+      solution: publishedSolution(each),
+    }));
     parsed.set(lesson, embedsOf({ ...lesson, exercises }));
   }
   return parsed.get(lesson)!(id);
@@ -144,13 +151,25 @@ async function LessonExercise({ lesson, exercise, controls, data }: ExerciseProp
   const own = await ownElements(lesson);
   const Cell = ({ id }: { readonly id: string }) => <LessonCell lesson={lesson} id={id} />;
   const mentions = lesson.mentions.filter(contains);
+  // A scene inside the task is shown with the task.
+  const scene = lesson.cells.find((cell) => cell.id === exercise.scene && !contains(cell));
+  const outside = controls.filter((input) => !contains(input));
+  const ofScene = outside.filter(({ cell }) => cell === scene?.id);
+  const figure = scene && (
+    <LessonCell lesson={lesson} id={scene.id}>
+      {ofScene.length === 0 ? undefined : ofScene.map(controlOf)}
+    </LessonCell>
+  );
+  const isSceneFirst = scene !== undefined && scene.position.line < exercise.position.line;
   return (
     <>
       {own.style}
+      {isSceneFirst && figure}
       <Exercise id={exercise.id} imports={foldedImports(exercise.start.text)}>
         <Task components={{ ...textElements(data, lesson.translation), ...own.elements, Cell }} />
-        {controls.filter((input) => !contains(input)).map(controlOf)}
+        {outside.filter((input) => !ofScene.includes(input)).map(controlOf)}
       </Exercise>
+      {!isSceneFirst && figure}
       {mentions.length > 0 && (
         <LessonReferences mentions={mentions} data={data} translation={lesson.translation} />
       )}

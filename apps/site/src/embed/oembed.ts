@@ -9,9 +9,10 @@ export const oEmbedAddress = ({ path }: Embed): string => `${origin()}${address(
 
 /** The oEmbed 1.0 response for an embed. `course` is the title of the course. */
 export async function oEmbedOf({ lesson, id, title, path }: Embed, course: string) {
-  const cells = lesson.cells.filter((cell) => cell.id === id);
   const exercise = lesson.exercises.find((each) => each.id === id);
-  const result = (await recorded({ ...lesson, cells })).get(id) ?? null;
+  const shown = exercise?.scene ?? id;
+  const cells = lesson.cells.filter((cell) => cell.id === shown);
+  const result = (await recorded({ ...lesson, cells })).get(shown) ?? null;
   const source = exercise?.start.text ?? cells[0]?.source ?? ""; // the page of a removed cell has only a link
   const height = estimatedHeight(source, result, exercise !== undefined);
   return {

@@ -50,3 +50,17 @@ test("a cell that was cut keeps its page, also under an earlier slug", () => {
   expect(embedAddresses(later).pages).toEqual([...embedAddresses(course).pages, "/embed/clocks/skew/"]);
   expect(movedEmbeds(later).get("/embed/time/skew/").path).toBe("/embed/clocks/skew/");
 });
+
+test("the address of a cell that was replaced leads to the new cell, also under an earlier slug", () => {
+  const rewritten = { ...clocks, formerAnchors: { "cell-skew": "cell-vector" } };
+  const later = {
+    parts: [{ lessons: [time, rewritten] }],
+    successors: new Map([["time", [time, rewritten]]]),
+  };
+  const { pages, files } = embedAddresses(later);
+  expect(pages).toEqual(embedAddresses(course).pages);
+  for (const path of ["/embed/clocks/skew/", "/embed/time/skew/"]) {
+    expect(movedEmbeds(later).get(path).path).toBe("/embed/clocks/vector/");
+    expect(files).toEqual(expect.arrayContaining([`${path}index.html`, `${path}oembed.json`]));
+  }
+});

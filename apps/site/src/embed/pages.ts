@@ -1,7 +1,7 @@
 /** Every cell and exercise of a lesson has an embed page. So has a cell that was cut, because other sites may still show it. */
 import { embedPath } from "@lightcone/components/embed/linking";
 import type { LessonIR } from "@lightcone/lessons";
-import { cutCellsOf } from "@lightcone/lessons/successors";
+import { cutCellsOf, replacedCellsOf } from "@lightcone/lessons/successors";
 import type { ReadCourse } from "../content.ts";
 
 type Lessons = Pick<ReadCourse, "parts" | "successors">;
@@ -16,12 +16,18 @@ export type Embed = {
 
 const lessonsOf = ({ parts }: Lessons) => parts.flatMap(({ lessons }) => lessons);
 
-const embedsIn = (lesson: LessonIR): readonly Embed[] =>
-  [...lesson.cells, ...lesson.exercises, ...cutCellsOf(lesson).map((id) => ({ id, title: null }))].map(
-    ({ id, title }) => {
-      return { lesson, id, title: title ?? id, path: embedPath(lesson.slug, id) };
-    },
+function embedsIn(lesson: LessonIR): readonly Embed[] {
+  const replaced = replacedCellsOf(lesson);
+  const cut = cutCellsOf(lesson).filter((id) => !Object.hasOwn(replaced, id));
+  return [...lesson.cells, ...lesson.exercises, ...cut.map((id) => ({ id, title: null }))].map(
+    ({ id, title }) => ({ lesson, id, title: title ?? id, path: embedPath(lesson.slug, id) }),
   );
+}
+
+/** The earlier ids of an exercise, or those of the cells that a cell has replaced. */
+const formerIdsOf = ({ lesson, id }: Embed): readonly string[] =>
+  lesson.exercises.find((exercise) => exercise.id === id)?.formerIds ??
+  Object.entries(replacedCellsOf(lesson)).flatMap(([former, cell]) => (cell === id ? [former] : []));
 
 /** The embed at an address; undefined if there is none. */
 export function findEmbed(course: Lessons, slug: string, id: string): Embed | undefined {
@@ -29,7 +35,7 @@ export function findEmbed(course: Lessons, slug: string, id: string): Embed | un
   return lesson && embedsIn(lesson).find((embed) => embed.id === id);
 }
 
-/** The embeds of renamed lessons and exercises, by their earlier paths. Other sites may still have these. */
+/** The embeds of renamed lessons, renamed exercises and replaced cells, by their earlier paths. Other sites may still have these. */
 export function movedEmbeds(course: Lessons): ReadonlyMap<string, Embed> {
   const lessons = lessonsOf(course);
   const current = new Set<string>(lessons.flatMap(embedsIn).map(({ path }) => path));
@@ -37,7 +43,7 @@ export function movedEmbeds(course: Lessons): ReadonlyMap<string, Embed> {
   for (const embed of lessons.flatMap(embedsIn)) {
     const { lesson, id } = embed;
     const slugs = [...course.successors].flatMap(([slug, heirs]) => (heirs.includes(lesson) ? [slug] : []));
-    const ids = [id, ...(lesson.exercises.find((exercise) => exercise.id === id)?.formerIds ?? [])];
+    const ids = [id, ...formerIdsOf(embed)];
     for (const path of [lesson.slug, ...slugs].flatMap((slug) => ids.map((each) => embedPath(slug, each))))
       if (!current.has(path) && !moved.has(path)) moved.set(path, embed);
   }

@@ -5,6 +5,7 @@ import { isEdited, type CellWork } from "./saved-work/cell-work.ts";
 import { adopt, withMovedRows, withoutCell, type FormerLesson, type Heir } from "./saved-work/former-work.ts";
 import { createKeeper, type KeeperParts } from "./saved-work/keeper.ts";
 import { type PageLife, afterPause, type Later } from "./saved-work/page-life.ts";
+import { moveMarks, presentMarks, type Replacements } from "./saved-work/replaced-games.ts";
 import { createSaveTimer } from "./saved-work/save-timer.ts";
 import { createStudentName, type StudentName } from "./saved-work/student-name.ts";
 import { createTrust, type Texts, type Trust } from "./saved-work/trust.ts";
@@ -75,6 +76,8 @@ export type SavedWorkParts = Omit<KeeperParts, "onOutcome"> & {
   readonly later?: Later;
   /** The lessons that had parts of this one under another slug. */
   readonly formerLessons?: readonly FormerLesson[] | undefined;
+  /** What has become of the lesson's earlier games. */
+  readonly replacements?: Replacements;
   /** The ids of the lesson's questions and drills. */
   readonly questions?: readonly string[] | undefined;
   /** Creates an id that no other version has. */
@@ -83,6 +86,7 @@ export type SavedWorkParts = Omit<KeeperParts, "onOutcome"> & {
 
 export function createSavedWork(lesson: string, store: Store, parts: SavedWorkParts): SavedWork {
   const { page, later = afterPause, onTrouble, makeId = newId, formerLessons = [], questions = [] } = parts;
+  const { replacements = {} } = parts;
   const keeper = createKeeper({
     ...parts,
     onOutcome: (cause) => onTrouble(cause === null ? null : { failed: "write", cause }),
@@ -164,7 +168,7 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
     return apply(shown, keeper.unconfirmed());
   }
 
-  /** The saved work on this lesson, with that which was stored under its earlier slugs. */
+  /** The saved work on this lesson, with that which was stored under its earlier slugs and ids. */
   async function readWork(read: (slug: string) => Work | Promise<Work>): Promise<Work> {
     const earlier = await Promise.all(formerLessons.map(async ({ slug }) => read(slug)));
     let work = await read(lesson); // last, so that it has everything that was saved in the meantime
@@ -174,7 +178,10 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
       void keeper.keep(changes);
       work = apply(work, changes);
     }
-    return work;
+    const moves = moveMarks(work.progress, replacements);
+    if (moves.length === 0) return work;
+    void keeper.keep(moves);
+    return apply(work, moves);
   }
 
   /** Shows the stored work. An import is shown even if the store cannot be read. */
@@ -279,7 +286,12 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
       const saved = works.flatMap(({ edits }) => edits);
       return withoutCell(saved, heir(), formerLessons);
     },
-    placed: (file) => withMovedRows(file, heir(), formerLessons),
+    placed(file) {
+      const { progress, ...rest } = withMovedRows(file, heir(), formerLessons);
+      const own = progress.filter((row) => row.lesson === lesson);
+      const others = progress.filter((row) => row.lesson !== lesson);
+      return { ...rest, progress: [...others, ...presentMarks(own, replacements)] };
+    },
     async change(changes) {
       trust.noteImport(changes);
       await keeper.keep(changes);

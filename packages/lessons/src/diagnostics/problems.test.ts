@@ -56,6 +56,15 @@ describe("front matter", () => {
     ]);
   });
 
+  test("leads a former anchor to a cell only from another cell", () => {
+    const keys = ["title: Clocks", "summary: Why.", "objectives: [x]", "formerAnchors:"];
+    const former = ["  cell-skew: cell-drift", "  cell-time: cell-drifts", "  old-heading: cell-drift"];
+    expect(problemsOf(["---", ...keys, ...former, "---", "", "```ts cell id=drift", "1;", "```"])).toEqual([
+      "lesson.mdx:7:1 no cell has the anchor `cell-drifts` — Did you mean `cell-drift`? Write the anchor of a cell or a heading in this lesson.",
+      "lesson.mdx:8:1 `old-heading` cannot lead to a cell, because it is not the anchor of one — Write the anchor of a heading in this lesson.",
+    ]);
+  });
+
   test("has a missing key", () => {
     expect(problemsOf(["---", "title: Clocks", "objectives: [x]", "---"])).toEqual([
       "lesson.mdx:2:1 the key `summary` is missing — Write `summary: ...` with one sentence for the table of contents.",

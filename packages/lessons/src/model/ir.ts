@@ -160,7 +160,7 @@ export type LessonIR = Linked & {
   readonly objectives: readonly string[];
   /** The slugs of the lessons that it builds on. They come before it. */
   readonly needs: readonly string[];
-  /** The anchors of headings, cells and questions in earlier releases, each with the anchor of today's heading. */
+  /** The anchors of headings, cells and questions in earlier releases, each with the anchor of today's heading or cell. */
   readonly formerAnchors: Readonly<Record<string, string>>;
   /** `notebook: true`: the text was saved from a notebook and is not edited yet, so the rules of style do not apply. */
   readonly notebook?: boolean | undefined;

@@ -44,9 +44,25 @@ export const anchorsOf = ({
   ),
 ];
 
-/** The ids of the cells that the lesson no longer has. `formerAnchors` leads their addresses to a heading. */
+/** The id in the anchor of a cell; undefined for any other anchor. */
+export const cellOfAnchor = (anchor: string): string | undefined => /^cell-(.+)/.exec(anchor)?.[1];
+
+/** The ids of the cells that the lesson no longer has. `formerAnchors` leads their addresses to a heading or to another cell. */
 export const cutCellsOf = ({ formerAnchors }: Pick<Parts, "formerAnchors">): readonly string[] =>
-  Object.keys(formerAnchors).flatMap((anchor) => /^cell-(.+)/.exec(anchor)?.[1] ?? []);
+  Object.keys(formerAnchors).flatMap((anchor) => cellOfAnchor(anchor) ?? []);
+
+/** For each cut cell that another cell has replaced, the id of that cell. It takes over everything except the saved edits. */
+export function replacedCellsOf({
+  formerAnchors,
+  cells,
+}: Pick<Parts, "formerAnchors" | "cells">): Readonly<Record<string, string>> {
+  const pairs = Object.entries(formerAnchors).flatMap(([former, anchor]) => {
+    const cut = cellOfAnchor(former);
+    const cell = cells.find(({ id }) => id === cellOfAnchor(anchor));
+    return cut === undefined || cell === undefined ? [] : [[cut, cell.id] as const];
+  });
+  return Object.fromEntries(pairs);
+}
 
 /** The anchors of a former lesson that are not in its first successor, by the slug of the lesson that has them. */
 export function movedAnchors(successors: readonly Parts[]): Readonly<Record<string, readonly string[]>> {

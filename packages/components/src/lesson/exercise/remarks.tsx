@@ -32,7 +32,9 @@ export function Remarks({ exercise }: { readonly exercise: ExerciseData }) {
         </details>
       )}
       {isChecked && <IgnoredChanges exercise={id} />}
-      {receipt !== null && passed === null && <p className="lc-remark">{t.node("testChanged")}</p>}
+      {state.done[id] !== undefined && passed === null && (
+        <p className="lc-remark">{t.node("testChanged")}</p>
+      )}
       {passed !== null && passed !== source && (
         <p className="lc-remark">
           {t.node("changedSince")}{" "}

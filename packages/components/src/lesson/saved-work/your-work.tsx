@@ -47,13 +47,17 @@ function SavedWork() {
   const { cutCells } = session.lesson;
   const [note, setNote] = useState<ReactNode>(null);
   const [status, setStatus] = useState<ReactNode>(null);
+  // An import, or its undoing, may change the edits of cut cells.
+  const [imports, setImports] = useState(0);
+  const change: typeof savedWork.change = (changes) =>
+    savedWork.change(changes).finally(() => setImports((count) => count + 1));
   return (
     <section className="lc-your-work" {...t.mark()} {...t.label("yourWork")}>
       <p>
         <b>{t.node("yourWork")}.</b> {state.storageTrouble === null && t.node("yourWorkLead")}
       </p>
-      {cutCells !== undefined && <CutEdits cells={cutCells} />}
-      <WorkTransfer savedWork={savedWork}>
+      {cutCells !== undefined && <CutEdits key={imports} cells={cutCells} />}
+      <WorkTransfer savedWork={{ ...savedWork, change }}>
         <MenuButton text={common.node("menu")} label={t("menu")}>
           {(menu) => <LoadedMenu menu={menu} onStatus={setStatus} onNote={setNote} />}
         </MenuButton>

@@ -4,6 +4,7 @@ import { exerciseOfTest } from "@lightcone/notebook/exercises";
 import { inputId, type InputValue } from "@lightcone/notebook/inputs";
 import { isInputChanged } from "../../session/current-inputs.ts";
 import { valueOf, valueText } from "../../session/inputs.ts";
+import type { Lesson } from "../../session/lesson.ts";
 import type { LessonState } from "../../session/lesson-state.ts";
 import { isEdited } from "../../session/saved-work/cell-work.ts";
 import type { CarriedWork } from "../../session/carried-work.ts";
@@ -22,6 +23,10 @@ export type Arrival = {
   /** Null if no saved work would be replaced. */
   readonly conflicts: Conflicts | null;
 };
+
+/** The cell that takes the work. A cell that has replaced another one takes its inputs, but cannot run its code. */
+export const cellOfWork = ({ id, source }: CarriedWork, { replacedCells = {} }: Lesson): string =>
+  source === null && Object.hasOwn(replacedCells, id) ? replacedCells[id]! : id;
 
 /** What the carried work would change; null if the lesson has no such cell. */
 export function arrivalOf(

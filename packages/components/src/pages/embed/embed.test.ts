@@ -2,7 +2,7 @@ import type { LessonCell, LessonInput } from "@lightcone/lessons";
 import { describe, expect, test } from "vitest";
 import { initialState, type LessonState } from "../../session/lesson-state.ts";
 import { courseAround } from "../../lesson/cell/embedding/addresses.ts";
-import { arrivalOf } from "./arrival.ts";
+import { arrivalOf, cellOfWork } from "./arrival.ts";
 import { fragmentOf, longestFragment, readFragment, workOn } from "../../session/carried-work.ts";
 import { embedsOf } from "./embedded-lesson.ts";
 import { embedSnippet } from "../../lesson/cell/embedding/snippet.ts";
@@ -53,7 +53,29 @@ describe("the part of a lesson in an embed", () => {
 
   test("an exercise has all names of the lesson, and shows only the inputs that its solution needs", () => {
     const part = partFor("majority");
-    expect(part).toEqual({ cells, inputs, controls: [inputs[0]] });
+    expect(part).toMatchObject({ cells, inputs, controls: [inputs[0]] });
+  });
+
+  describe("with an exercise that names a scene", () => {
+    const repair = {
+      ...exercises[0]!,
+      start: "const quorum = rounds;",
+      solution: "const quorum = 1;",
+      scene: "result",
+    };
+    const withScene = embedsOf({ cells, inputs, exercises: [repair] });
+
+    test("the scene has the starter, and what the starter needs", () => {
+      const part = withScene("result");
+      expect(part.cells.map(({ source }) => source)).toEqual([repair.start, "quorum + 1;"]);
+      expect(part.controls).toMatchObject([{ name: "rounds", cell: "result" }]);
+    });
+
+    test("the exercise brings its scene, which shows the inputs that it reads", () => {
+      const part = withScene("majority");
+      expect(part.running).toContain("result");
+      expect(part.controls).toMatchObject([{ name: "rounds", cell: "result" }]);
+    });
   });
 });
 
@@ -101,6 +123,13 @@ describe("work that is carried to the course", () => {
       code: { saved: "1;", carried: work.source },
       inputs: [{ label: "nodes", saved: "7", carried: "5" }],
     });
+  });
+
+  test("brings its inputs to a cell that has replaced its own, but never its code", () => {
+    const lesson = { slug: "quorums", cells, replacedCells: { third: "half" } };
+    expect(cellOfWork({ ...work, id: "third", source: null }, lesson)).toBe("half");
+    expect(cellOfWork({ ...work, id: "third" }, lesson)).toBe("third");
+    expect(cellOfWork({ ...work, id: "constructor", source: null }, lesson)).toBe("constructor");
   });
 
   test("loses the values that the lesson does not allow, and needs a cell of the lesson", () => {

@@ -4,7 +4,12 @@ import { inputCell, inputId, notebook } from "@lightcone/notebook";
 import type { ExerciseData, Lesson } from "../../session/lesson.ts";
 
 /** An exercise with the solution that its lesson's page has. */
-export type Solved = Pick<ExerciseData, "id" | "title" | "solution" | "seed" | "budget" | "position">;
+export type Solved = Pick<
+  ExerciseData,
+  "id" | "title" | "start" | "solution" | "seed" | "budget" | "position"
+> & {
+  readonly scene?: string | undefined;
+};
 
 export type WholeLesson = {
   readonly cells: readonly LessonCell[];
@@ -13,8 +18,10 @@ export type WholeLesson = {
 };
 
 export type EmbeddedLesson = Required<Pick<Lesson, "cells" | "inputs">> & {
-  /** The inputs that the embed shows, because its code depends on them. */
+  /** The inputs that the embed shows, because its code depends on them. Those of an exercise include those of its scene. */
   readonly controls: readonly LessonInput[];
+  /** The ids of the cells and exercises that run for what the embed shows. */
+  readonly running: readonly string[];
 };
 
 /**
@@ -22,18 +29,43 @@ export type EmbeddedLesson = Required<Pick<Lesson, "cells" | "inputs">> & {
  * exercises become ordinary cells, because the reader cannot solve them there.
  */
 export function embedsOf({ cells, inputs, exercises }: WholeLesson): (id: string) => EmbeddedLesson {
-  const solutions = exercises.map(({ id, title, solution: source, seed, budget, position }): LessonCell => {
-    return { id, title, source, seed, budget, position, expectThrows: null, expectError: null };
-  });
-  const all = [...cells, ...solutions].sort((one, other) => one.position.line - other.position.line);
-  const related = notebook([...inputs.map((input) => inputCell(input)), ...all]);
+  /** All code, as a cell sees it: a scene has the starter of the exercise that names it. */
+  function seenBy(cell: string | null) {
+    const answers = exercises.map(
+      ({ id, title, start, solution, scene, seed, budget, position }): LessonCell => {
+        const source = scene === cell ? start : solution;
+        return { id, title, source, seed, budget, position, expectThrows: null, expectError: null };
+      },
+    );
+    const all = [...cells, ...answers].sort((one, other) => one.position.line - other.position.line);
+    return { all, related: notebook([...inputs.map((input) => inputCell(input)), ...all]) };
+  }
+  const usual = seenBy(null);
   return (id) => {
-    const chain = new Set(related.chainOf(id));
-    const controls = inputs.filter(({ name }) => chain.has(inputId(name)));
+    const { all, related } = exercises.some(({ scene }) => scene === id) ? seenBy(id) : usual;
+    const exercise = exercises.find((each) => each.id === id);
+    const ofScene =
+      exercise?.scene === undefined ? [] : seenBy(exercise.scene).related.chainOf(exercise.scene);
+    const running = [...new Set([...related.chainOf(id), ...ofScene])];
+    const isRead = ({ name }: LessonInput) => running.includes(inputId(name));
     // An answer may use any name of the lesson, not only those that the solution uses.
-    if (exercises.some((exercise) => exercise.id === id))
-      return { cells: all.filter((cell) => cell.id !== id), inputs, controls };
-    const shown = controls.map((input) => ({ ...input, cell: id }));
-    return { cells: all.filter((cell) => chain.has(cell.id)), inputs: shown, controls: shown };
+    if (exercise !== undefined) {
+      const placed = inputs.map((input) =>
+        ofScene.includes(inputId(input.name)) ? { ...input, cell: exercise.scene! } : input,
+      );
+      return {
+        cells: all.filter((cell) => cell.id !== id),
+        inputs: placed,
+        controls: placed.filter(isRead),
+        running,
+      };
+    }
+    const shown = inputs.filter(isRead).map((input) => ({ ...input, cell: id }));
+    return {
+      cells: all.filter((cell) => running.includes(cell.id)),
+      inputs: shown,
+      controls: shown,
+      running,
+    };
   };
 }

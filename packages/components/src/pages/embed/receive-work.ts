@@ -3,7 +3,7 @@ import { cellMessages, translator } from "@lightcone/base";
 import { inputId } from "@lightcone/notebook/inputs";
 import { cellAnchor, exerciseAnchor } from "../../ui/page/anchors.ts";
 import type { LessonSession } from "../../session/session.ts";
-import { arrivalOf } from "./arrival.ts";
+import { arrivalOf, cellOfWork } from "./arrival.ts";
 import { showArrival } from "./arrival-panel.tsx";
 import { readFragment } from "../../session/carried-work.ts";
 
@@ -14,8 +14,9 @@ export async function receiveWork(session: LessonSession): Promise<void> {
   if (typeof work === "string")
     return showArrival(null, { kind: "refused", message: work, source: null }, translation);
   await session.savedWork.change([]); // resolves when the page shows the saved work
-  const { id, source } = work;
-  const arrival = arrivalOf(work, session.store.get(), translator(cellMessages, translation));
+  const { source } = work;
+  const id = cellOfWork(work, session.lesson);
+  const arrival = arrivalOf({ ...work, id }, session.store.get(), translator(cellMessages, translation));
   if (arrival === null) return showArrival(null, { kind: "refused", message: isGone, source }, translation);
 
   const isExercise = session.lesson.exercises?.some((exercise) => exercise.id === id) ?? false;

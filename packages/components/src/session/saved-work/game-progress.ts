@@ -6,5 +6,11 @@ export type Achievement = "won" | "repaired";
 export const achievementId = (achievement: Achievement, cell: string, variant: string): string =>
   `${achievement}.${cell}.${variant}`;
 
+/** The parts of such an id; null for an exercise. */
+export function achievementOf(id: string) {
+  const parts = /^(won|repaired)\.([^.]+)\.(.*)/.exec(id);
+  return parts && { achievement: parts[1] as Achievement, cell: parts[2]!, variant: parts[3]! };
+}
+
 /** The cell of the game that a row of the progress is about; null for an exercise. */
-export const gameCellOf = (id: string): string | null => /^(?:won|repaired)\.([^.]+)\./.exec(id)?.[1] ?? null;
+export const gameCellOf = (id: string): string | null => achievementOf(id)?.cell ?? null;

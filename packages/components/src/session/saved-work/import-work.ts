@@ -37,9 +37,9 @@ export function planImport(kept: Work, file: WorkFile, newId: () => string): Imp
   const nameOf = (row: Answer | Done) => JSON.stringify(keyOf(row));
   const keptAnswers = new Map(kept.answers.map((row) => [nameOf(row), row]));
   const answers = file.answers.map((theirs) => planAnswer(keptAnswers.get(nameOf(theirs)), theirs));
-  const done = new Set(kept.progress.map(nameOf));
+  const done = new Map(kept.progress.map((row) => [nameOf(row), row]));
   const progress = file.progress
-    .filter((row) => !done.has(nameOf(row)))
+    .filter((row) => addsTo(done.get(nameOf(row)), row))
     .map((row): Change => ({ kind: "progress", put: row }));
   const games = progress.filter((change) => gameCellOf(rowOf(change).id) !== null).length;
   const newAnswers = answers.flatMap(({ additions }) => additions);
@@ -65,6 +65,10 @@ export const importChanges = ({ additions, disputes }: ImportPlan, theirs: Reado
   ...additions,
   ...disputes.flatMap(({ keepMine, takeTheirs }, place) => (theirs.has(place) ? takeTheirs : keepMine)),
 ];
+
+/** A mark without a receipt must not keep out one that has a receipt. */
+const addsTo = (mine: Done | undefined, theirs: Done): boolean =>
+  mine === undefined || (mine.receipt === null && theirs.receipt !== null);
 
 type Plan = { readonly additions: readonly Change[]; readonly dispute: Dispute | null };
 
