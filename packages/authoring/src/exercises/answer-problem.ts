@@ -42,7 +42,11 @@ export function problemOf(
   if (error !== null) {
     if (role === "start" && error.cell === id) return null; // unfinished code may throw
     const message = `${nouns[role]} of \`${id}\` cannot be judged: ${error.message}`;
-    const problem = at(file, message, error.hint ?? "Correct it.");
+    const isInScene = error.cell !== id && isJudgedByScene(exercise);
+    const remedy = isInScene
+      ? `Correct the scene \`${exercise.scene}\`, or name another one.`
+      : "Correct it.";
+    const problem = at(file, message, error.hint ?? remedy);
     return error.cell === id ? problem : { ...problem, ...placeInTest(lesson, exercise, error) };
   }
   if (judgment === null) {
