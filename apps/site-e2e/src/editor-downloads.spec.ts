@@ -65,13 +65,13 @@ test("names to import are suggested after their download was cut", async ({ cour
   await course.open();
   const editor = editorIn(course, page);
   const names = network.cut(/doors\/exports/);
-  await editor.openWith("raf");
-  await expect(editor.lines).toHaveText("raf");
+  await editor.openWith("raft");
+  await expect(editor.lines).toHaveText("raft");
   await page.keyboard.press("Control+Space");
   await expect(editor.notice).toContainText(inMonaco);
   await expect(page.locator(".suggest-widget")).toContainText("No suggestions.");
   await editor.pressAfter(names, inMonaco);
-  await page.keyboard.insertText("raf");
+  await page.keyboard.insertText("raft");
   await page.keyboard.press("Control+Space");
   await expect(page.locator(".suggest-widget")).toContainText("protocols/raft");
 });

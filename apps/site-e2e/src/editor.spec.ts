@@ -119,7 +119,7 @@ test("completion offers the exports of the checkers and adds the import, and the
     if ((await offered.count()) === 0) await page.keyboard.press("Control+Space");
     await expect(offered.first()).toBeVisible({ timeout: 2_000 });
   }).toPass();
-  await page.keyboard.press("Enter");
+  await page.keyboard.press("Tab");
   await expect(cell.locator.locator(".view-lines")).toContainText(/import\s\{\scheckLinearizability\s\}/);
   await cell.run();
   await expect(cell.value).toContainText("checkLinearizability");

@@ -2,6 +2,7 @@ import { forBrowser } from "@lightcone/lessons/catalog";
 import { withAreas, offlineMessages } from "@lightcone/base";
 import { TranslationProvider } from "@lightcone/components/language";
 import { earlyClicksScript } from "@lightcone/components/early-clicks";
+import { earlyTypingScript } from "@lightcone/components/early-typing";
 import type { Metadata, Viewport } from "next";
 import type { ReactNode } from "react";
 import { preload } from "react-dom";
@@ -93,6 +94,7 @@ export default async function Layout({ children }: { children: ReactNode }) {
       <head>
         <script dangerouslySetInnerHTML={{ __html: themeScript }} />
         <script dangerouslySetInnerHTML={{ __html: earlyClicksScript }} />
+        <script dangerouslySetInnerHTML={{ __html: earlyTypingScript }} />
         {plans.length > 0 && (
           <>
             <script dangerouslySetInnerHTML={{ __html: planScript(plans) }} />

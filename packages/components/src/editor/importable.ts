@@ -21,11 +21,8 @@ export function importables(exported: Exports, cells: readonly CellSource[], sou
   const has = importedNames(source);
   const usesRoot = cells.some((cell) => mentionsRoot(cell.source));
   return Object.entries(exported).flatMap(([name, names]) => {
-    const isUsed = cells.some((cell) =>
-      ['"', "'"].some((quote) => cell.source.includes(publicName(name) + quote)),
-    );
     const module = writtenName(name, cells);
-    const rank = isUsed ? 0 : name.split("/").length;
+    const rank = isUsed(name, cells) ? 0 : name.split("/").length;
     return names
       .filter((each) => !has.has(each.name))
       .map((each) =>
@@ -34,6 +31,22 @@ export function importables(exported: Exports, cells: readonly CellSource[], sou
           : { ...each, module, rank },
       );
   });
+}
+
+const isUsed = (module: string, cells: readonly CellSource[]) =>
+  cells.some(({ source }) => ['"', "'"].some((quote) => source.includes(publicName(module) + quote)));
+
+/** Leaves out each protocol that no cell imports, unless the word that is being typed begins with its name. */
+export function withoutOtherProtocols(
+  exported: Exports,
+  cells: readonly CellSource[],
+  word: string,
+): Exports {
+  const isRelated = (module: string) => {
+    const protocol = /^@lightcone\/protocols\/(.+)/.exec(module)?.[1]?.replaceAll("-", "");
+    return protocol === undefined || isUsed(module, cells) || word.toLowerCase().startsWith(protocol);
+  };
+  return Object.fromEntries(Object.entries(exported).filter(([module]) => isRelated(module)));
 }
 
 /** The most likely imports for an unknown name. There are several only if they are equally likely. */

@@ -123,7 +123,7 @@ function standIn(element: HTMLElement, options: EditorOptions, onStatus: OnStatu
       editor.markStep(mark);
     },
     reveal: (place) => editor.reveal(place),
-    focus: () => editor.focus(),
+    focus: (cursor) => editor.focus(cursor),
     type: (typed) => editor.type(typed),
     dispose() {
       stopLoading();

@@ -11,6 +11,9 @@ export type StepMark = { readonly line: number; readonly lastLine: number; reado
 /** A place that an editor should show and mark, up to `lastLine`. Without the focus, the cursor stays where it is. */
 export type WantedPlace = Place & { readonly takesFocus: boolean; readonly lastLine?: number };
 
+/** An index in the text, and the distance of its line from the top of the window, in pixels. */
+export type Cursor = { readonly offset: number; readonly top: number };
+
 /** An error of the compiler, with its number. */
 export type TypeProblem = Place & { readonly code: number; readonly message: string };
 
@@ -24,7 +27,8 @@ export type Editor = {
   markStep(mark: StepMark | null): void;
   /** Scrolls to a line and highlights it until the next edit. Null removes the highlight. */
   reveal(place: WantedPlace | null): void;
-  focus(): void;
+  /** Takes the focus. A given cursor keeps its place on the screen. */
+  focus(cursor?: Cursor): void;
   /** Types a text at the cursor, while the editor has the focus. */
   type(text: string): void;
   dispose(): void;
@@ -33,6 +37,8 @@ export type Editor = {
 /** All cells of the lesson, which an editor needs to check types. */
 export type Project = {
   readonly slug: string;
+  /** In a lesson, suggestions come only after a dot or on request. */
+  readonly isLesson?: boolean;
   /** The packages that cells may import. */
   readonly entryPoints: EntryPoints;
   /** All cells with their current code, in order, and with the lesson's code if the reader may have changed them. */

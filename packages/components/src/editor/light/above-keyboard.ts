@@ -78,7 +78,7 @@ export function keepAboveKeyboard(area: HTMLTextAreaElement, copy: HTMLElement):
 }
 
 /** The rectangle of the character with this index in an element's text; null if the text is shorter. */
-function placeOfLetter(element: HTMLElement, index: number): DOMRect | null {
+export function placeOfLetter(element: HTMLElement, index: number): DOMRect | null {
   const texts = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
   let offset = index;
   for (let text = texts.nextNode(); text instanceof Text; text = texts.nextNode()) {

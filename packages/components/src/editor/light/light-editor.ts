@@ -8,9 +8,10 @@ import {
   type WantedPlace,
 } from "../../ui/editor.ts";
 import { offsetOf, placeAt } from "../../session/syntax/place.ts";
-import { keepAboveKeyboard, keepCaretInPane } from "./above-keyboard.ts";
+import { keepAboveKeyboard, keepCaretInPane, placeOfLetter } from "./above-keyboard.ts";
 import { coloredCopy, span } from "./colored-copy.ts";
 import { showFrameAround } from "../frame.ts";
+import { holdLine } from "../hold-line.ts";
 import { drawStepBand, scrollToBand } from "../step-band.ts";
 
 /**
@@ -108,7 +109,18 @@ export const lightEditor: EditorKind<Editor & { view(): View }> = {
           element.scrollTop = (revealed?.offsetTop ?? 0) - element.clientHeight / 5;
         else revealed?.scrollIntoView({ block: "center", behavior: "instant" });
       },
-      focus: () => area.focus(),
+      focus(cursor) {
+        if (cursor === undefined) return area.focus();
+        area.setSelectionRange(cursor.offset, cursor.offset);
+        area.focus({ preventScroll: true });
+        const { line } = placeAt(area.value, cursor.offset);
+        const top = () => (copy.children[line - 1] ?? copy).getBoundingClientRect().top;
+        holdLine(element, { top, scrollBy: (pixels) => (element.scrollTop += pixels) }, cursor.top);
+        // The listing has wrapped a long line, and this editor may not.
+        const letter = placeOfLetter(copy, cursor.offset);
+        const beyond = (letter?.right ?? 0) - area.getBoundingClientRect().right;
+        if (beyond > 0) area.scrollLeft += beyond + area.clientWidth / 4;
+      },
       type: (text) => void document.execCommand("insertText", false, text),
       view() {
         const { selectionStart, selectionEnd, selectionDirection, scrollLeft } = area;

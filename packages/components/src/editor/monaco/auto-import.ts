@@ -1,7 +1,7 @@
 /** Completes names that packages export. Choosing one also adds its import. */
 import { rootModule } from "@lightcone/notebook/root-module";
 import { importEdit } from "../import-edit.ts";
-import { importables, writtenName, type Importable } from "../importable.ts";
+import { importables, withoutOtherProtocols, writtenName, type Importable } from "../importable.ts";
 import { monaco } from "./load-monaco.ts";
 import { cellAt } from "./virtual-project.ts";
 
@@ -18,8 +18,11 @@ export function provideAutoImport(): void {
 async function provideCompletionItems(
   model: monaco.editor.ITextModel,
   { lineNumber, column }: monaco.Position,
+  { triggerKind }: monaco.languages.CompletionContext,
 ): Promise<monaco.languages.CompletionList> {
   const project = cellAt(model.uri)?.project;
+  const isUnasked = triggerKind === monaco.languages.CompletionTriggerKind.TriggerCharacter;
+  if (isUnasked && project?.of.isLesson) return { suggestions: [] };
   const exported = await project?.exports();
   if (exported == null || model.isDisposed()) return { suggestions: [] };
   const before = model.getLineContent(lineNumber).slice(0, column - 1);
@@ -37,8 +40,10 @@ async function provideCompletionItems(
   if (word === undefined || /^\s*(?:\/\/|\*|import\b)/.test(before)) return { suggestions: [] };
   const range = new monaco.Range(lineNumber, column - word.length, lineNumber, column);
   const source = model.getValue();
+  const related = withoutOtherProtocols(exported, [...lesson, ...(project!.of.implied ?? [])], word);
   return {
-    suggestions: importables(exported, lesson, source).map((each) => nameItem(each, source, model, range)),
+    suggestions: importables(related, lesson, source).map((each) => nameItem(each, source, model, range)),
+    incomplete: true, // the next letter may complete the name of a protocol
   };
 }
 

@@ -256,20 +256,20 @@ describe("completion", () => {
     await cell("free").write("");
     await page.keyboard.type("hal");
     await pressUntil("Control+Space", async () => (await list().getByText("half").count()) > 0);
-    await page.keyboard.press("Enter");
+    await page.keyboard.press("Tab");
     await expect.poll(() => cell("free").text()).toBe('import { half } from "@lightcone/simulation";\nhalf');
     await page.keyboard.type('("8");');
     await cell("free").root.locator(".squiggly-error").first().waitFor();
   });
 
-  test("offers names of whole packages before those of their parts", { tags: "deep" }, async () => {
+  test("offers no names of a protocol that the lesson does not use", { tags: "deep" }, async () => {
     await showNew(page, "alone");
     await cell("free").open();
     await cell("free").write("");
     await page.keyboard.type("ha");
-    await pressUntil("Control+Space", async () => (await list().getByText("habit").count()) > 0);
+    await pressUntil("Control+Space", async () => (await list().getByText("half").count()) > 0);
     const names = await list().locator(".monaco-list-row .label-name").allTextContents();
-    expect(names.filter((name) => /^ha/.test(name))).toEqual(["half", "habit"]);
+    expect(names.filter((name) => /^ha/.test(name))).toEqual(["half"]);
   });
 
   test("extends an existing import", { tags: "deep" }, async () => {
@@ -277,7 +277,7 @@ describe("completion", () => {
     await page.keyboard.press("ControlOrMeta+End");
     await page.keyboard.type("\nrul");
     await pressUntil("Control+Space", async () => (await list().getByText("rule").count()) > 0);
-    await page.keyboard.press("Enter");
+    await page.keyboard.press("Tab");
     await expect
       .poll(() => cell("share").text())
       .toMatch(/^import \{ quarter, rule \} from "@lightcone\/protocols\/toy";[^]*\nrule$/);

@@ -1,5 +1,6 @@
 import {
   inlineText,
+  type Cursor,
   type Editor,
   type EditorKind,
   type Mark,
@@ -8,16 +9,19 @@ import {
   type WantedPlace,
 } from "../../ui/editor.ts";
 import { showFrameAround } from "../frame.ts";
+import { holdLine } from "../hold-line.ts";
 import type { NextStep } from "../pauses.ts";
 import type { UndoHistory } from "../undo-history.ts";
 import { provideAutoImport } from "./auto-import.ts";
 import { provideDefinitions } from "./definitions.ts";
+import { markExtraBrackets } from "./extra-bracket-marker.ts";
 import { followTheme } from "./follow-theme.ts";
 import { provideHovers } from "./hovers.ts";
 import { provideImportFixes } from "./import-fixes.ts";
 import { downloadLibrary, monaco, startMonaco } from "./load-monaco.ts";
 import { provideRename } from "./rename.ts";
 import { stepMarker } from "./step-decorations.ts";
+import { keepListOffLine, suggestionOptions } from "./suggestions.ts";
 import { downloadTypes, follow, openProject, replay } from "./virtual-project.ts";
 
 export { watchMissingParts } from "./missing-parts.ts";
@@ -67,6 +71,7 @@ async function addFeatures(nextStep: NextStep): Promise<void> {
   provideAutoImport();
   provideImportFixes();
   provideRename();
+  markExtraBrackets();
   // Ctrl+. stops a run, so Quick Fix needs a key of its own.
   monaco.editor.addKeybindingRule({
     keybinding: monaco.KeyMod.Alt | monaco.KeyCode.Enter,
@@ -115,6 +120,7 @@ export const monacoEditor: EditorKind<Editor & { resume(view: View): void }> = {
     const editor = monaco.editor.create(element, {
       ...appearance(element),
       ...input,
+      ...suggestionOptions(project),
       ...(fillsPane && forLongCode),
       model,
       ariaLabel: label,
@@ -125,6 +131,7 @@ export const monacoEditor: EditorKind<Editor & { resume(view: View): void }> = {
     const revealed = editor.createDecorationsCollection();
 
     if (!fillsPane) fitHeight(editor, element);
+    keepListOffLine(editor);
     editor.restoreViewState(views.get(model) ?? null);
     // After a paste of several lines, the cursor is often far to the right, and the start of all lines out of view.
     editor.onDidPaste(({ range }) => {
@@ -176,7 +183,7 @@ export const monacoEditor: EditorKind<Editor & { resume(view: View): void }> = {
         if (fillsPane) editor.revealRangeNearTop(range, monaco.editor.ScrollType.Immediate);
         else showCursor(editor);
       },
-      focus: () => editor.focus(),
+      focus: (cursor) => (cursor === undefined ? editor.focus() : focusAt(editor, element, cursor)),
       type: (text) => editor.trigger("keyboard", "type", { text }),
       dispose() {
         document.body.append(...announcements);
@@ -207,12 +214,35 @@ function resume(
   scrollTo({ left: scrollX, top: scrollY, behavior: "instant" }); // the reader may have scrolled away from the focus
 }
 
+function focusAt(editor: monaco.editor.IStandaloneCodeEditor, element: HTMLElement, cursor: Cursor): void {
+  const position = editor.getModel()!.getPositionAt(cursor.offset);
+  const { Immediate } = monaco.editor.ScrollType;
+  editor.setPosition(position);
+  editor.render(); // Monaco scrolls sideways only as far as the lines that it has drawn
+  editor.revealPosition(position, Immediate);
+  editor.focus();
+  const inEditor = () => editor.getTopForLineNumber(position.lineNumber) - editor.getScrollTop();
+  const line = {
+    top: () => element.getBoundingClientRect().top + inEditor(),
+    scrollBy(pixels: number) {
+      editor.layout(); // the box may have changed since Monaco measured it
+      editor.setScrollTop(editor.getScrollTop() + pixels, Immediate);
+    },
+  };
+  holdLine(element, line, cursor.top);
+}
+
 const input: monaco.editor.IEditorOptions = {
   // A page cannot detect a screen reader, so Monaco must always expose its text.
   accessibilitySupport: "on",
   // Keyboard extensions such as Vimium leave the keys to a text area, but not to a `div` with an edit context.
   editContext: false,
   pasteAs: { enabled: false }, // code is always pasted as plain text, and at once
+  // The light editor closes nothing, and the reader cannot know which of the two takes the next key.
+  autoClosingBrackets: "never",
+  autoClosingQuotes: "never",
+  autoClosingComments: "never",
+  autoSurround: "never",
 };
 
 /** Code in the editor looks as it did on the page: same font, size, line height and margins. */

@@ -11,6 +11,7 @@ import { marksOf } from "./marks.ts";
 import { showInListing, useLineLinks } from "../../ui/page/show-line.ts";
 import { useStepMark } from "../../ui/page/step-marks.ts";
 import { drawStepBand, scrollToBand } from "../../editor/step-band.ts";
+import { type Entry, useClickToEdit } from "./use-click-to-edit.ts";
 import { UsedCells } from "./used-cells.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
 
@@ -44,11 +45,17 @@ export function Code({ id, name, imports, fold, onLeave }: CodeProps) {
   useLayoutEffect(() => {
     if (shown !== null) showInListing(root.current!, shown);
   }, [shown]);
+  const [entry, setEntry] = useState<Entry | null>(null);
+  useClickToEdit(root, (clicked) => {
+    session.open(id);
+    setEntry(clicked);
+  });
   // An editor that opened behind a workbench would replace the text that the two share by its older one.
   const [hasEditor, setHasEditor] = useState(false);
   if (cell.editing && !isCovered && !hasEditor) setHasEditor(true);
   if (!cell.editing && hasEditor) setHasEditor(false);
   if (!cell.editing && wanted !== null) setWanted(null);
+  if (!cell.editing && entry !== null) setEntry(null);
   const { cells, checks } = state;
   const marks = useMemo(() => marksOf({ cells, checks }, id), [cells, checks, id]);
   const isListing = !(cell.editing && hasEditor);
@@ -64,9 +71,9 @@ export function Code({ id, name, imports, fold, onLeave }: CodeProps) {
   return (
     <>
       {(cell.editing || fold === "open") && <UsedCells id={id} />}
-      <div className="lc-code" {...t.english} translate="no" ref={root}>
+      <div className="lc-code" {...t.english} translate="no" data-opens="later" ref={root}>
         {!isListing ? (
-          <EditorSlot cell={id} name={name} source={source} wanted={wanted} onLeave={onLeave} />
+          <EditorSlot cell={id} name={name} source={source} wanted={wanted} entry={entry} onLeave={onLeave} />
         ) : isOwn || marks.length > 0 ? (
           <CodeLines source={source} marks={marks} mayScroll={isOwn} />
         ) : (

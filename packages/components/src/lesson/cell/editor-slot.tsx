@@ -8,6 +8,7 @@ import { useStepMark } from "../../ui/page/step-marks.ts";
 import { useIsPrinting } from "../../ui/use-printing.ts";
 import { CodeLines } from "./code-lines.tsx";
 import { marksOf } from "./marks.ts";
+import type { Entry } from "./use-click-to-edit.ts";
 import { useMessages } from "../../ui/page/language.tsx";
 
 export type EditorSlotProps = {
@@ -16,13 +17,23 @@ export type EditorSlotProps = {
   readonly source: string;
   /** The editor shows this place whenever it is a new object. */
   readonly wanted: WantedPlace | null;
+  /** The click that has opened the editor. */
+  readonly entry?: Entry | null;
   /** Whether the editor fills a pane of the workbench. */
   readonly fillsPane?: boolean;
   readonly onLeave: () => void;
 };
 
 /** Opens an editor, and keeps it up to date. Paper gets a listing, because an editor draws only the lines in view. */
-export function EditorSlot({ cell, name, source, wanted, fillsPane = false, onLeave }: EditorSlotProps) {
+export function EditorSlot({
+  cell,
+  name,
+  source,
+  wanted,
+  entry = null,
+  fillsPane = false,
+  onLeave,
+}: EditorSlotProps) {
   const t = useMessages(cellMessages);
   const { session, project, state } = useNotebook(cell);
   const { cells, checks } = state;
@@ -48,10 +59,13 @@ export function EditorSlot({ cell, name, source, wanted, fillsPane = false, onLe
     };
     return openEditor(element, options, setStatus);
   });
+  const unusedEntry = useRef(entry);
   const takeFocus = useEffectEvent(() => {
-    if (wanted !== null || !isAwaited(host.current!, fillsPane)) return;
-    editor.current!.focus();
-    const typed = takeEarlyKeys();
+    const click = unusedEntry.current;
+    unusedEntry.current = null; // an editor that opens again must not type the same text again
+    if (wanted !== null || (click === null && !isAwaited(host.current!, fillsPane))) return;
+    editor.current!.focus(click ?? undefined);
+    const typed = click?.typed ?? takeEarlyKeys();
     // In a narrow window, the task may hide the code, which then cannot take the focus.
     if (typed !== "" && host.current!.contains(document.activeElement)) editor.current!.type(typed);
   });

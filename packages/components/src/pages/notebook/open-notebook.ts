@@ -24,7 +24,10 @@ export const openNotebook = (
   urls: Urls,
   keepsWork: boolean,
   translation?: Translation,
-): NotebookParts => openSession((parts) => createLessonSession(lesson, parts), urls, keepsWork, translation);
+): NotebookParts => {
+  const opened = openSession((parts) => createLessonSession(lesson, parts), urls, keepsWork, translation);
+  return { ...opened, project: { ...opened.project, isLesson: true } };
+};
 
 /** The same for a lesson or a lab. */
 export function openSession<Own extends CourseSession>(
