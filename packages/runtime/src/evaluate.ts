@@ -12,6 +12,7 @@ import { link } from "./link.ts";
 import type { Marks } from "./locate/marks.ts";
 import { type LoopWatch, watchLoop, watchName } from "./loops/watch.ts";
 import type { Budget } from "./meter.ts";
+import { hooksName, type Names, openNodeMemory } from "./node-memory.ts";
 import type { Outputs } from "./outputs.ts";
 import type { Prepared } from "./prepare.ts";
 import { descriptorOf, valuesOf } from "./pristine.ts";
@@ -107,8 +108,15 @@ function evaluateIn(prepared: Prelude, cells: readonly Prepared[], context: Cont
   return runCells(prepared, linkedCells, context);
 }
 
-function runCells(prepared: Prelude, cells: readonly Prepared[], context: Context): CellError | null {
+function runCells(prepared: Prelude, given: readonly Prepared[], context: Context): CellError | null {
   const { realm, seed, outputs, budget, loops, warmRealm, works, isSuspended, marks, bindings } = context;
+  const freeze = (values: readonly unknown[]) => freezeDeeply(values, prepared.intrinsics);
+  const nodeMemories = given.map((cell, place) =>
+    cell.isNodeMemory && place < given.length - 1
+      ? openNodeMemory(cell, { later: given.slice(place + 1), helper: helperIn(bindings), freeze })
+      : null,
+  );
+  const cells = given.map((cell, place) => nodeMemories[place]?.cell ?? cell);
   const functionOf: typeof functionIn = (realm, ...code) =>
     warmRealm === null || marks !== null ? functionIn(realm, ...code) : warmRealm.body(...code);
   // The same cell has other values when it is compiled for services.
@@ -116,7 +124,7 @@ function runCells(prepared: Prelude, cells: readonly Prepared[], context: Contex
     marks === null && bindings === null ? (warmRealm?.memory(cells, seed, context.setting) ?? null) : null;
   const above = linesBefore(realm);
   const defined = new Map<string, unknown>();
-  const share = ({ shares }: Prepared, names: Readonly<Record<string, unknown>>) => {
+  const share = ({ shares }: Prepared, names: Names) => {
     for (const [name, value] of Object.entries(names)) if (shares(name)) defined.set(name, value);
   };
   const fail = (failure: Failure, frame: Frame | null, place: number): CellError => {
@@ -166,6 +174,8 @@ function runCells(prepared: Prelude, cells: readonly Prepared[], context: Contex
     const scope = scopeOf(transpiled, [imported, defined, provided, bindings ?? new Map()]);
     if (bindings !== null) scope.set(helperName, bindings.get(helperName));
     scope.set(watchName, watchLoop);
+    const nodeMemory = nodeMemories[place] ?? null;
+    if (nodeMemory !== null) scope.set(hooksName, nodeMemory.hooks);
     marks?.scope.forEach((value, name) => scope.set(name, value));
     const code = () => marks?.mark(transpiled.code, place, above) ?? transpiled.code;
     const body = attempt(() => functionOf(realm, [...scope.keys()], code(), place));
@@ -173,9 +183,10 @@ function runCells(prepared: Prelude, cells: readonly Prepared[], context: Contex
 
     const values = [...scope.values()];
     prepared.seed(transpiled.id, seed);
-    const outcome = attempt(() => body.value(...values));
+    const run = () => body.value(...values);
+    const outcome = attempt(() => (nodeMemory === null ? run() : nodeMemory.evaluate(run)));
     // Restoring takes longer than most cells. It comes after freezing, in which a proxy may run the cell's code again.
-    if (!isLast && isDone(outcome)) freezeDeeply(valuesOf(outcome.value[1]), prepared.intrinsics);
+    if (!isLast && isDone(outcome)) freeze(valuesOf(outcome.value[1]));
     prepared.restore();
 
     const endless = loops.endless();

@@ -15,6 +15,7 @@ export type Prepared = {
   readonly ownImports: readonly Import[];
   /** Whether other cells can use this name of the cell. */
   shares(name: string): boolean;
+  readonly isNodeMemory: boolean;
 };
 
 /** Parses all cells of a chain before any of them runs. Returns the first error, if there is one. */
@@ -59,6 +60,7 @@ export function prepare(
       imported: linked.scope,
       ownImports,
       shares,
+      isNodeMemory: source.isNodeMemory === true,
     });
   }
   const bindings = bindingsFor(

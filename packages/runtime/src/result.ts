@@ -10,6 +10,8 @@ export type CellSource = {
   readonly imports?: readonly string[] | undefined;
   /** The names of other cells that it may not use. */
   readonly forbids?: readonly string[] | undefined;
+  /** Whether each node of a run of services evaluates the cell for itself, so that its variables are that node's memory. */
+  readonly isNodeMemory?: boolean | undefined;
 };
 
 /** A value that the library knows how to draw. The runtime does not look inside. */

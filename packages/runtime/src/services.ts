@@ -34,7 +34,12 @@ export function bindingsFor(
 }
 
 /** The functions of the services that the runtime itself calls. */
-type Helper = { listenToCaught(listener: (error: unknown) => void): void; owner(): object | null };
+export type Helper = {
+  listenToCaught(listener: (error: unknown) => void): void;
+  /** The running node, as an object that is new after each restart; null outside of services. */
+  owner(): object | null;
+  needsNode(error: unknown): boolean;
+};
 
 export const helperIn = (bindings: Bindings | null) => bindings?.get(helperName) as Helper | undefined;
 

@@ -2,6 +2,7 @@
 import { type Effect, effects, type Request as ClientRequest } from "@lightcone/simulation";
 import { isRecord } from "@lightcone/simulation/parts";
 import type { Process } from "./process.ts";
+import { parsedBody } from "./scenes/bodies.ts";
 import { Stream } from "./web/body.ts";
 import type { Response } from "./web/messages.ts";
 import { becomesGet } from "./web/redirects.ts";
@@ -45,8 +46,10 @@ export const sceneClients: Clients = {
       );
     return { method, path, body, headers: { "idempotency-key": id } };
   },
-  outcomeOf: (id, response) =>
-    response.status < 400 ? outcomeOf(id, response) : [refuse(id, resultOf(response) ?? response.status)],
+  outcomeOf(id, response) {
+    const result = resultOf(response, parsedBody);
+    return [response.status < 400 ? reply(id, result) : refuse(id, result ?? response.status)];
+  },
 };
 
 function requestOf(process: Process, { id, operation }: ClientRequest): Incoming {
@@ -89,8 +92,8 @@ function outcomeOf(id: string, response: Response): Effect[] {
   return status < 500 || status === 503 ? [refuse(id, resultOf(response) ?? status)] : [];
 }
 
-function resultOf(response: Response): unknown {
+function resultOf(response: Response, parse: (text: string) => unknown = JSON.parse): unknown {
   const text = response.body && Stream.take(response.body);
   if (text === null || text === "") return null;
-  return response.headers.get("content-type")?.includes("json") ? JSON.parse(text) : text;
+  return response.headers.get("content-type")?.includes("json") ? parse(text) : text;
 }

@@ -18,10 +18,17 @@ export function setRunning(process: Process | null): Process | null {
 
 export function running(what: string): Process {
   if (current !== null) return current;
-  throw new Mistake(
+  const mistake = new Mistake(
     `${what} works only while a service runs: use it inside a function that you give to defineServices.`,
   );
+  outsideOfNodes.add(mistake);
+  throw mistake;
 }
+
+const outsideOfNodes = new WeakSet<object>();
+
+/** Whether code has thrown this error only because no node was running it. */
+export const needsNode = (error: unknown): boolean => outsideOfNodes.has(error as object);
 
 /** Refuses a part of the web that is not simulated. */
 export function unsupported(what: string, advice: string): never {

@@ -16,6 +16,7 @@ import {
   isAsyncMethod,
   isFunction,
   isMethod,
+  isWrite,
   namedBy,
   nameOf,
   type Node,
@@ -25,6 +26,7 @@ import {
 export { helperName };
 export { type Change, originalOffset } from "./edits.ts";
 export { placeInStack } from "./place-in-stack.ts";
+export { type TopLevel, topLevelOf } from "./top-level.ts";
 
 export type CompileOptions = {
   /** The words for a line in the user's code, such as "line 7 of front"; null for the code of a package. */
@@ -64,6 +66,12 @@ export function compile(code: string, { siteOf, isShared, rewrite }: CompileOpti
   const rewritten = rewrite?.(program) ?? code;
   const edits = new Edits(rewritten);
   const positionOf = positionsIn(code);
+  // The runtime may evaluate a cell again inside a node, which then owns its variables.
+  const top = {
+    names: isShared ? declaredIn(program) : new Set<string>(),
+    depth: 0,
+    owner: edits.insert(0, ""),
+  };
   const functionNames = new Map<Node, string>();
   const site = (node: Node) => {
     const { line, column } = positionOf(node.start);
@@ -258,7 +266,7 @@ export function compile(code: string, { siteOf, isShared, rewrite }: CompileOpti
     return wrap(
       node,
       ` ${helperName}.assign(`,
-      `,${ownerOf(name, scope)},"${name}",${site(node)})`,
+      `,${ownerOf(name, scope, top)},"${name}",${site(node)})`,
       visitAll,
     );
   }
@@ -272,7 +280,7 @@ export function compile(code: string, { siteOf, isShared, rewrite }: CompileOpti
     while (root.type === "MemberExpression") root = child(root, "object");
     const variable = nameOf(root);
     const isCaptured = variable !== null && variable !== "arguments" && !scope.names.has(variable);
-    const owner = isCaptured ? ownerOf(variable, scope) : "void 0";
+    const owner = isCaptured ? ownerOf(variable, scope, top) : "void 0";
     const name = JSON.stringify(text.replace(/\s+/g, " ").slice(0, 40));
     wrap(object, ` ${helperName}.${check}(`, `,${owner},${name},${site(member)})`, () =>
       visit(object, scope),
@@ -287,15 +295,13 @@ export function compile(code: string, { siteOf, isShared, rewrite }: CompileOpti
 const unlabeled = (node: Node): Node =>
   node.type === "LabeledStatement" ? unlabeled(child(node, "body")) : node;
 
-const isWrite = (node: Node) =>
-  node.type === "AssignmentExpression" || node.type === "UpdateExpression" || node["operator"] === "delete";
-
-/** The code for the node that declared a variable; null stands for code outside all functions. */
-function ownerOf(name: string, scope: Scope | null): string {
-  if (scope === null) return "null";
-  if (!scope.names.has(name)) return ownerOf(name, scope.outer);
-  const variable = `${helperName}owner${scope.depth}`;
-  scope.owner.text = `const ${variable}=${helperName}.owner();`;
+/** The code for the node that declared a variable. Its value is null if no node did. */
+function ownerOf(name: string, scope: Scope | null, top: Pick<Scope, "names" | "depth" | "owner">): string {
+  if (scope !== null && !scope.names.has(name)) return ownerOf(name, scope.outer, top);
+  const { names, depth, owner } = scope ?? top;
+  if (!names.has(name)) return "null";
+  const variable = `${helperName}owner${depth}`;
+  owner.text = `const ${variable}=${helperName}.owner();`;
   return variable;
 }
 

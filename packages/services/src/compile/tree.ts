@@ -74,7 +74,7 @@ export function namedBy(node: Node): readonly [value: Node, name: string] | null
 
 /** The parameters and variables of a function, in all its blocks. */
 export function declaredIn(owner: Node): Set<string> {
-  const names = new Set((owner["params"] as Node[]).flatMap(boundBy));
+  const names = new Set(((owner["params"] ?? []) as Node[]).flatMap(boundBy));
   const visit = (node: Node): void => {
     const declares = /Declarat(?:or|ion)$/.test(node.type)
       ? "id"
@@ -84,6 +84,9 @@ export function declaredIn(owner: Node): Set<string> {
     if (declares !== null) for (const name of boundBy(child(node, declares))) names.add(name);
     if (!isFunction(node)) childrenOf(node).forEach(visit);
   };
-  visit(child(owner, "body"));
+  visit(owner.type === "Program" ? owner : child(owner, "body"));
   return names;
 }
+
+export const isWrite = (node: Node): boolean =>
+  node.type === "AssignmentExpression" || node.type === "UpdateExpression" || node["operator"] === "delete";

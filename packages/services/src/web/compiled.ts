@@ -2,7 +2,7 @@
 import { listenToCaught } from "../caught.ts";
 import { countError } from "../errors.ts";
 import { isBug, type Process } from "../process.ts";
-import { running, runningIfAny, type Site } from "../running.ts";
+import { needsNode, running, runningIfAny, type Site } from "../running.ts";
 import { type Body, drive, stepsOf, tagFunction, tagMethods } from "./async-functions.ts";
 import { asyncIterator, SimulatedAsyncGenerator } from "./async-generators.ts";
 import { Stream } from "./body.ts";
@@ -91,6 +91,7 @@ export const compiled: object = {
   },
   /** For the runtime, which gets this package only as a module of its library. */
   listenToCaught,
+  needsNode,
 
   /** For the console of `loadService`. A logged bug ends the run if the status 500 follows in the same event. */
   stopAtBug(value: unknown): void {
