@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { releases } from "@lightcone/config/releases";
 import { anchorsOf, formerLessonsOf } from "@lightcone/lessons";
-import { cutCellsOf } from "@lightcone/lessons/successors";
+import { cutCellsOf, replacedCellsOf } from "@lightcone/lessons/successors";
 import { expect, test } from "vitest";
 import { namesIn, partsOf, wordsIn } from "../tasks/released/parts.ts";
 import { embedAddresses, findEmbed, movedEmbeds } from "./embed/pages.ts";
@@ -43,6 +43,9 @@ function isCutInput(slug, name) {
   return readers.length > 0 && readers.every(([[id]]) => cutCells.includes(id));
 }
 
+/** A cell may become an exercise, which has its anchor, its embed and its saved edits. The reverse would lose receipts. */
+const heirsOf = (parts, kind) => (kind === "cells" ? [...parts.cells, ...parts.exercises] : parts[kind]);
+
 test("every part of a released lesson can still be found under its old address, also if the lesson was renamed or split", () => {
   for (const [slug, parts] of Object.entries(released.lessons)) {
     const successors = successorsOf(slug);
@@ -50,7 +53,7 @@ test("every part of a released lesson can still be found under its old address, 
     const today = successors.map(partsOf);
     for (const [kind, ids] of Object.entries(parts)) {
       const missing = wordsIn(ids)
-        .filter((id) => !today.some((lesson) => lesson[kind].includes(id)))
+        .filter((id) => !today.some((lesson) => heirsOf(lesson, kind).includes(id)))
         .filter((id) => kind !== "inputs" || !isCutInput(slug, id));
       expect({ slug, kind, missing }, keepIds).toEqual({ slug, kind, missing: [] });
     }
@@ -73,7 +76,10 @@ test("every released cell and exercise keeps its embed and its oEmbed file", () 
   const embedded = releasedParts("cells", "exercises").filter(({ slug }) => slug !== course.opening.slug);
   for (const { slug, id } of embedded) {
     const path = `/embed/${slug}/${id}/`;
-    expect.soft(findEmbed(course, slug, id) ?? moved.get(path), path).toMatchObject({ id });
+    const replaced = Object.assign({}, ...successorsOf(slug).map(replacedCellsOf));
+    expect
+      .soft(findEmbed(course, slug, id) ?? moved.get(path), path)
+      .toMatchObject({ id: replaced[id] ?? id });
     expect.soft(files.includes(`${path}oembed.json`), path).toBe(true);
   }
   expect(moved.get("/embed/fallacies/harden/").path).toBe("/embed/diagnosing-the-shop/harden/");
@@ -102,7 +108,9 @@ test("only one page shows the saved edit of a cut cell, and no cell runs it", ()
   for (const { slug, id } of cut) {
     const pages = successorsOf(slug).flatMap((lesson) => {
       const former = formerLessonsOf(lesson, course.successors).find((each) => each.slug === slug);
-      const ids = partsOf(lesson).cells.filter((each) => each === id && !former?.unrelated?.includes(id));
+      const ids = heirsOf(partsOf(lesson), "cells").filter(
+        (each) => each === id && !former?.unrelated?.includes(id),
+      );
       return ids.map(() => lesson.slug);
     });
     expect.soft(pages, `${slug}/${id}`).toHaveLength(1);

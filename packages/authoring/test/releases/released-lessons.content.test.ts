@@ -8,7 +8,7 @@ import {
   type LessonIR,
   type LessonQuestion,
 } from "@lightcone/lessons";
-import { cutCellsOf } from "@lightcone/lessons/successors";
+import { cutCellsOf, replacedCellsOf } from "@lightcone/lessons/successors";
 import { parseCell } from "@lightcone/notebook";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { loadLesson, openCourseAt } from "../../src/course/load.ts";
@@ -19,7 +19,7 @@ import { editsOf, openRunner, type SavedEdit } from "./saved-edits.ts";
 
 const reader = openCourseAt(folder);
 const course = valueOf(await reader.course());
-const { failuresOf, end } = openRunner();
+const { failuresOf, verdictOn, end } = openRunner();
 afterAll(end);
 
 const today = async (slug: string) => valueOf(await loadLesson(folder, slug));
@@ -73,6 +73,15 @@ describe("a sample that needs no history", () => {
     expect(await failuresOf(lesson, emptied)).toContain("lose-the-photo: upload is not defined.");
     expect((await failuresOf(lesson, { id, source: start.text })).join()).toContain(`${id}: ✗`);
   });
+
+  test("the code of a cell that has become an exercise may fail its checks, but must run", async () => {
+    const lesson = await today("introduction");
+    const { id, start } = lesson.exercises[0]!;
+    const ofTest = async (source: string) =>
+      (await failuresOf(lesson, { id, source, isUntested: true })).filter((one) => one.startsWith(`${id}:`));
+    expect(await ofTest(start.text)).toEqual([]);
+    expect(await ofTest(`${start.text}\nlostHelper();`)).toEqual([`${id}: lostHelper is not defined.`]);
+  });
 });
 
 test("a missing release is an error, so a shallow clone cannot pass the deep tests", async () => {
@@ -124,6 +133,21 @@ describe("all releases", { tags: "deep" }, () => {
           expect
             .soft(shapeOf(question), `${old.slug}/${earlier.id} of ${old.release}`)
             .toEqual(shapeOf(earlier));
+  });
+
+  test("the stored repairs of a game keep their verdicts in the exercise that it has become", async () => {
+    for (const old of released)
+      for (const lesson of await successorsOf(old.slug))
+        for (const { game, solution, right, wrong } of old.repairs ?? []) {
+          const scene = replacedCellsOf(lesson)[game] ?? game;
+          const exercise = lesson.exercises.find((each) => each.scene === scene);
+          if (exercise === undefined) continue;
+          const passing = [...(solution ? [solution] : []), ...right];
+          for (const repair of [...passing, ...wrong])
+            expect
+              .soft(await verdictOn(lesson, exercise, repair.text), `${repair.file} of ${old.release}`)
+              .toBe(passing.includes(repair));
+        }
   });
 
   test.for(slugs)("the released cells and solutions work as saved edits in %s", async (slug, { skip }) => {

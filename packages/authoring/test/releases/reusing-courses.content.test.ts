@@ -124,6 +124,32 @@ test("a copy of a lesson that was split since then passes its check", async ({ s
   }
 });
 
+/** The released lessons in which a cell is an exercise today. */
+async function convertedLessons(): Promise<LessonIR[]> {
+  const converted: LessonIR[] = [];
+  for (const old of changed) {
+    const { exercises } = valueOf(await reader.lesson(findSuccessors(today, old.slug)[0]!));
+    if (exercises.some(({ id }) => old.cells.some((cell) => cell.id === id))) converted.push(old);
+  }
+  return converted;
+}
+
+test.for([
+  ["includes", courseUsing],
+  ["has copied", courseCopying],
+] as const)(
+  "a course that %s a lesson whose cells became exercises passes its check",
+  async ([, make], { skip }) => {
+    const converted = await convertedLessons();
+    // The test is skipped because no cell has become an exercise since the release.
+    skip(converted.length === 0);
+    for (const old of converted) {
+      const { status, printed } = await courseIn(make(old), ["check", "--quick"]);
+      expect.soft(status, printed.join("\n")).toBe(0);
+    }
+  },
+);
+
 test("an exam finds a moved question under its released name, with the same seed", async ({ skip }) => {
   // The test is skipped because no lesson was split since the release.
   skip(splitLessons().length === 0);

@@ -1,6 +1,6 @@
 /** Runs saved edits in today's lessons, as the page does. */
 import { join } from "node:path";
-import { exerciseTest, piecesOf, type LessonIR } from "@lightcone/lessons";
+import { exerciseTest, piecesOf, type LessonExercise, type LessonIR } from "@lightcone/lessons";
 import { answerRequest, notebook } from "@lightcone/notebook";
 import type { CellResult, RunRequest } from "@lightcone/runtime";
 import { resultProblems } from "../../src/cells/cell-problems.ts";
@@ -18,10 +18,12 @@ export type SavedEdit = {
   readonly source: string;
   /** The error that this code was written to show. */
   readonly expectThrows?: string | null;
+  /** The code of a cell has passed no test. If the cell is an exercise today, this code must be judged, but may fail. */
+  readonly isUntested?: boolean;
 };
 
 export const editsOf = ({ cells, exercises }: LessonIR): SavedEdit[] => [
-  ...cells,
+  ...cells.map((cell) => ({ ...cell, isUntested: true })),
   ...exercises.map(({ id, solution }) => ({ id, source: solution.text })),
 ];
 
@@ -30,10 +32,15 @@ const editedPieces = (lesson: LessonIR, edit: SavedEdit) =>
     piece.id === edit.id ? { ...piece, source: edit.source, original: piece.source } : piece,
   );
 
-function requestFor(edited: ReturnType<typeof notebook>, cell: LessonIR["cells"][number]): RunRequest {
+function requestFor(
+  lesson: LessonIR,
+  edited: ReturnType<typeof notebook>,
+  cell: LessonIR["cells"][number],
+): RunRequest {
   const chain = edited.chainOf(cell.id).map((id) => {
     const { source, privateNames } = edited.cells.find((each) => each.id === id)!;
-    return { id, source, privateNames };
+    const isNodeMemory = lesson.exercises.some((exercise) => exercise.id === id && exercise.scene);
+    return { id, source, privateNames, ...(isNodeMemory && { isNodeMemory }) };
   });
   return { chain, seed: cell.seed, budget: cell.budget };
 }
@@ -58,7 +65,7 @@ export function openRunner() {
     const affected = [edit.id, ...notebook(pieces).dependentsOf(edit.id), ...edited.dependentsOf(edit.id)];
     const failures = edited.problems.map(({ cell, message }) => `${cell}: ${message}`);
     for (const cell of lesson.cells.filter(({ id }) => affected.includes(id))) {
-      const result = await run(requestFor(edited, cell));
+      const result = await run(requestFor(lesson, edited, cell));
       const shown = cell.id === edit.id ? { ...cell, expectThrows: null, ...edit } : cell;
       // Any edit may change a run so that a caption finds no event. The run is still shown.
       const lost = lostCaptions(shown.source, result.outputs).map(({ message }) => message);
@@ -75,15 +82,22 @@ export function openRunner() {
       const result = await run(request);
       const judgment = judgmentIn(result);
       const reason = judgment ? complaintsOf(judgment).join(" ") : result.error?.message;
-      if (!judgment?.passes) failures.push(`${exercise.id}: ${reason}`);
+      const mayFail = exercise.id === edit.id && edit.isUntested === true;
+      if (!judgment || !(judgment.passes || mayFail)) failures.push(`${exercise.id}: ${reason}`);
     }
     return failures;
   }
 
   function resultOf(lesson: LessonIR, edit: SavedEdit, id: string): Promise<CellResult> {
     const cell = lesson.cells.find((each) => each.id === id)!;
-    return run(requestFor(notebook(editedPieces(lesson, edit)), cell));
+    return run(requestFor(lesson, notebook(editedPieces(lesson, edit)), cell));
   }
 
-  return { failuresOf, resultOf, end: () => Promise.all(runners.map((runner) => runner.end())) };
+  /** Whether an answer passes; the message of the error if it cannot be judged. */
+  async function verdictOn(lesson: LessonIR, exercise: LessonExercise, answer: string) {
+    const result = await run(judgeRequest(lesson, exercise, answer));
+    return judgmentIn(result)?.passes ?? result.error?.message;
+  }
+
+  return { failuresOf, resultOf, verdictOn, end: () => Promise.all(runners.map((runner) => runner.end())) };
 }

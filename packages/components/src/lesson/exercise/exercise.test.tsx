@@ -107,6 +107,16 @@ test("a solved exercise says so if its test has changed since", async () => {
   earlier.close();
 });
 
+test("a mark without a receipt is shown as an earlier success, and asks for a check", async () => {
+  const { savedWork, calm, text, close } = await solvedWith("const double = (n) => n + n;");
+  savedWork.complete("double", null);
+  await calm();
+  expect(text()).toContain("✓ Solved earlier");
+  expect(text()).toContain("Check your answer again.");
+  expect(text()).not.toMatch(/receipt|Twice is two times|Uses your own solution/i);
+  close();
+});
+
 test("feedback is found by a recording of the first release", ({ onTestFinished }) => {
   // Node has no parser for the spoken copy of the feedback.
   const body = { textContent: "", querySelectorAll: () => [] };
