@@ -145,7 +145,7 @@ function functionsUsedBy(
 /** Replaces the functions among these names, also those in a table of routes. `own` gives the running node's names. */
 function withStandIns(names: Names, own: () => Names): Names {
   const entries = Object.entries(names).map(([name, value]) => {
-    if (typeof value === "function") return [name, standInFor(value, () => own()[name] as Function)];
+    if (typeof value === "function") return [name, standInFor(value, () => own()[name])];
     return [name, isTable(value) ? withStandIns(value, () => own()[name] as Names) : value];
   });
   return Object.fromEntries(entries) as Names;
@@ -159,8 +159,8 @@ const isTable = (value: unknown): value is Names =>
     ([key, part]) => typeof part === "function" && /^(?:[A-Z]+ \/|start$)/.test(key),
   );
 
-const standInFor = (first: Function, own: () => Function): Function =>
+const standInFor = (first: object, own: () => unknown): object =>
   new Proxy(first, {
-    apply: (_, self, values: unknown[]) => apply(own(), self, values),
-    construct: (_, values: unknown[]) => Reflect.construct(own(), values) as object,
+    apply: (_, self, values: unknown[]) => apply(own() as () => unknown, self, values),
+    construct: (_, values: unknown[]) => Reflect.construct(own() as new () => object, values) as object,
   });
