@@ -11,7 +11,7 @@ type Edit = {
 };
 
 /**
- * The first edit that changes a goal, a duty or the buttons beside a goal, or that draws another game. If a second round names another
+ * The first edit that changes a goal, a duty, or the buttons, checks and cases beside a goal, or that draws another game. If a second round names another
  * cell to repair, all code of a goal's cell or a setup cell counts, because it usually has the model and the goal's helper functions.
  */
 export function editOfRules(edits: readonly Edit[], repairCell: string | undefined): Edit | undefined {
@@ -46,7 +46,7 @@ function rulesIn(node: Node): Node[] {
     properties.filter((property) => keys.includes(keyOf(property) ?? ""));
   const isTask = withKey("text").length > 0 && withKey("repair", "solution").length > 0;
   if (isTask || withKey("atEnd", "duty").length > 0) return [node];
-  if (withKey("goal").length > 0) return withKey("goal", "moves");
+  if (withKey("goal").length > 0) return withKey("goal", "moves", "checks", "cases");
   return Object.keys(node).flatMap((key) => children(node, key).flatMap(rulesIn));
 }
 

@@ -15,7 +15,7 @@ import { lessonNameFindings } from "./names.ts";
 import { playGame } from "./play-game.ts";
 import { sequenceFindings } from "./sequence-findings.ts";
 
-/** The quick tests of our own course search nothing, so they would not play such a game at all. */
+/** The quick tests of our own course search nothing, so they would not play such a game at all. One with checks is always searched. */
 const unsolved: Finding = {
   at: ["goal"],
   message: "the game has no solution",
@@ -61,7 +61,8 @@ export async function checkGames(
       };
       const played = await playGame(game, depth, options);
       findings.push(...lessonNameFindings(game, lesson), ...played.findings);
-      if (isOwn && game.goal !== undefined && game.goal.solution === undefined) findings.push(unsolved);
+      if (isOwn && game.goal !== undefined && !game.goal.solution && !game.goal.hasChecks)
+        findings.push(unsolved);
       if (depth.listsEndings) endings.push(...endingLines(cell, game, played.trials));
     }
     const cells = ids.flatMap((id) => lesson.cells.filter((one) => one.id === id));

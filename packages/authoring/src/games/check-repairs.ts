@@ -154,7 +154,7 @@ async function answerProblem(
     : inFile(
         answer,
         `${subject} survives the opponent`,
-        "Allow the attack that breaks it, or make the duty stricter.",
+        `Allow the attack that breaks it, or ${goal.hasChecks ? "add a check or a case" : "make the duty stricter"}.`,
         details,
       );
 }

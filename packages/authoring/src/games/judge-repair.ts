@@ -52,9 +52,11 @@ function verdictOn(finding: Finding, goal: StoredGoal): RepairVerdict {
   }
   const { kind, choiceSeed } = finding;
   const seedNote = `The code draws random numbers, and this play has the seed ${choiceSeed} for them (\`choiceSeed: ${choiceSeed}\`).`;
+  const caseNote =
+    finding.case === undefined ? [] : [`This happens in run ${finding.case + 1} of the scene's \`cases\`.`];
   return {
     kind: kind === "won" || kind === "idle" ? "refuted" : "broken",
-    details: [failureIn(finding), ...(choiceSeed === undefined ? [] : [seedNote])],
+    details: [failureIn(finding), ...caseNote, ...(choiceSeed === undefined ? [] : [seedNote])],
   };
 }
 
@@ -62,7 +64,7 @@ function failureIn(found: FoundPlay): string {
   const play = playText(found.setting, found.script);
   switch (found.kind) {
     case "idle":
-      return `${play === "[]" ? "Without a move" : `In the play ${play}`}, it fails the duty: ${found.duty}`;
+      return `${play === "[]" ? "Without a move" : `In the play ${play}`}, it fails ${found.failedChecks ? "a check" : "the duty"}: ${found.duty}`;
     case "won":
       return `It loses to ${play}.`;
     case "threw":

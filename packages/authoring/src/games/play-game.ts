@@ -39,7 +39,8 @@ export async function playGame(
   if (failures.some(({ at: [option] }) => endsPlay.includes(option)))
     return { findings: [...earlyWin(game), ...failures], trials };
   const winner = trials.find(({ win }) => win !== null);
-  const needsSearch = searches && winner === undefined && game.goal !== undefined;
+  const reliesOnSearch = game.goal?.hasChecks === true && game.goal.solution === undefined;
+  const needsSearch = (searches || reliesOnSearch) && winner === undefined && game.goal !== undefined;
   const found = needsSearch ? await searchWin(game, changes, isComplete, options) : {};
   const win = winner ? playText(winner.changed, winner.win!) : found.win;
   const solving = trials.filter(({ changed }) => changed === changes[0]);
@@ -55,7 +56,7 @@ export async function playGame(
 }
 
 /** The places of exceptions in the protocol and in the goal. */
-const endsPlay = ["drawn", "goal", "when", "atEnd"];
+const endsPlay = ["drawn", "goal", "when", "atEnd", "checks"];
 
 /** If no play reaches the goal, the solution fails for the same reason. */
 function joinFindings(unsolved: Finding | undefined, searched: Finding | undefined): Finding[] {
@@ -112,7 +113,10 @@ async function searchWin(
       if (result.kind !== "survived") {
         const why = result.kind === "threw" ? "throws" : "the goal cannot judge";
         return {
-          finding: unreached(`The search stopped at ${playText(changed, result.script)}, which ${why}.`),
+          finding: unreached(
+            game,
+            `The search stopped at ${playText(changed, result.script)}, which ${why}.`,
+          ),
         };
       }
       isFinished &&= result.isFinished;
@@ -123,19 +127,21 @@ async function searchWin(
   const extent = isFinished
     ? `The search finished: it tried every play of up to ${counted(moves, "move")}${settings}.`
     : `The search did not finish: it stopped after ${counted(plays, "play")}${settings}.`;
-  return { finding: unreached(extent) };
+  return { finding: unreached(game, extent) };
 }
 
-const unreached = (extent: string): Finding => ({
+const unreached = ({ goal }: Game, extent: string): Finding => ({
   at: ["goal"],
   message: "no play was found that reaches the goal",
   details: [extent],
-  hint: "If you know one, write it as `solution`. Otherwise correct `when` or `atEnd`, or allow more moves or faults.",
+  hint: `If you know one, write it as \`solution\`. Otherwise correct ${goal?.hasChecks ? "the first check, which a win must break" : "`when` or `atEnd`"}, or allow more moves or faults.`,
 });
 
-function earlyWin({ goals }: Game): Finding[] {
-  if (!goals.some((goal) => goal?.reached)) return [];
-  const hint = "Make `when` or `atEnd` stricter, or start from a run that does not reach the goal.";
+function earlyWin({ goal, goals }: Game): Finding[] {
+  if (!goals.some((one) => one?.reached)) return [];
+  const hint = goal?.hasChecks
+    ? "The first check must hold until the reader makes a move. Put another check first, or remove the goal."
+    : "Make `when` or `atEnd` stricter, or start from a run that does not reach the goal.";
   return [{ at: ["goal"], message: "the game is won without a move", hint }];
 }
 

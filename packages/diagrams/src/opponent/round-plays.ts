@@ -143,7 +143,9 @@ export class RoundPlays {
     const ends = [...earlier, strike].flatMap(({ now, edits }) =>
       edits.map((edit) => endOfFault(position.execution, now, edit)),
     );
-    const until = Math.max(...ends) + horizonOf(this.viewed.start);
+    // Checks are about the whole scene, whose own requests and faults may come after the horizon of a move.
+    const least = this.rules.hasChecks ? this.start.execution.endedAt : 0;
+    const until = Math.max(least, Math.max(...ends) + horizonOf(this.start));
     try {
       const next = this.after([...earlier, { ...strike, until }], patience);
       return objectionTo(position, strike.now, next.execution) === null ? next : null;

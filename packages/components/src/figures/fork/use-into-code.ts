@@ -50,7 +50,8 @@ export function useIntoCode({ play, player }: PlayProps): IntoCode {
     if (code === null) return tell({ text: "The page cannot write these faults as code. Add them again." });
     const offer = (why: string) =>
       tell({ text: `${why} ${byHand}`, code: standalone(code), fingerprint: fork.execution.fingerprint });
-    if (play.picture.origin === "inner" || (play.part?.of && choiceSeed === undefined) || name !== "")
+    const isOtherRun = play.part?.of && (choiceSeed === undefined || play.part.of.case !== undefined);
+    if (play.picture.origin === "inner" || isOtherRun || name !== "")
       return offer("The cell has no line for this run, so first write one with simulate or shrink.");
     if (session === undefined || cell === undefined) return offer("This picture belongs to no cell.");
     if (!runsCells(session)) return offer("The page cannot find the line that shows this run.");

@@ -150,7 +150,7 @@ export type GameVersion = { readonly edits: string; readonly setting: FoundPlay[
 export type Search = GameVersion & { readonly purpose: Purpose; readonly status: string };
 
 /** An attack that won against the lesson's code, and fails against the reader's. */
-export type FailedAttack = Pick<FoundPlay, "run" | "setting" | "turns" | "script" | "choiceSeed"> & {
+export type FailedAttack = Pick<FoundPlay, "run" | "setting" | "turns" | "script" | "case" | "choiceSeed"> & {
   readonly kind: "repelled";
   readonly owner: "reader" | "author";
   /** Its moves that are no longer possible. */
@@ -178,4 +178,6 @@ export type CellStatus = {
   /** The opponent is attacking or has chosen the inputs, so a win without a move is not the reader's. */
   readonly isClaimed: boolean;
   readonly isSecondRound: boolean;
+  /** The game runs the reader's answer to an exercise, so a win without a move is a failure of that answer. */
+  readonly runsAnswer?: true;
 };

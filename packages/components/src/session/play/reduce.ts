@@ -18,7 +18,7 @@ import {
   startAgain,
   withRequest,
 } from "./requests.ts";
-import { type Scene, sceneOf, sceneOfPicture } from "./scene.ts";
+import { isOtherRun, type Scene, sceneOf, sceneOfPicture } from "./scene.ts";
 
 export type Action =
   | { readonly type: "pressed"; readonly press: Press }
@@ -90,8 +90,8 @@ function applyAction(play: Play, action: Action): Play {
     }
     case "searched":
       return {
-        // Only the verdict says that a run has another seed, so that run must not outlast it.
-        ...(play.result?.found?.choiceSeed === undefined ? play : { ...startAgain(play), kept: play.kept }),
+        // Only the verdict says that a run is a case or has another seed, so that run must not outlast it.
+        ...(isOtherRun(play.result?.found) ? { ...startAgain(play), kept: play.kept } : play),
         search: action.search,
         result: action.result,
         hasAttacked: play.hasAttacked || action.search?.purpose === "attack",

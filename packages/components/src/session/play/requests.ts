@@ -10,7 +10,7 @@ import { editsOf, keepsModel, objectionTo, resumed } from "@lightcone/diagrams/g
 import type { Instant, Staging } from "@lightcone/diagrams/scene";
 import { atEvent, atStep, type Cursor, playingFrom, restingAt } from "./cursor.ts";
 import type { Changes, MoveRequest, OpenRequest, Play, PlayedTurn, PlayRefusal } from "./play.ts";
-import { choiceSeedOf, originalScene, type Scene, sceneOf } from "./scene.ts";
+import { isOtherRun, isSameRun, originalScene, type Scene, sceneOf } from "./scene.ts";
 import { isNotLoaded } from "../loading/not-loaded.ts";
 
 const beginning: Instant = { micros: 0, event: 0 };
@@ -58,7 +58,7 @@ export const firstCursor = ({ story, isGame, runsOn, untouched }: Scene): Cursor
 
 /** The reader always plays with the scene's own seed. */
 export function startAgain(before: Play): Play {
-  const play = choiceSeedOf(before) === undefined ? before : { ...before, part: null };
+  const play = isOtherRun(before.part?.of) ? { ...before, part: null } : before;
   return {
     ...play,
     changes: null,
@@ -71,11 +71,15 @@ export function startAgain(before: Play): Play {
   };
 }
 
-/** Shows the play that a search has found. If it needs another seed, that run is opened first. */
+/** Shows the play that a search has found. If it needs a case or another seed, that run is opened first. */
 export function showFound(play: Play): Play {
-  const { run: panel, turns, choiceSeed } = play.result!.found!;
-  if (choiceSeed !== undefined && choiceSeed !== choiceSeedOf(play))
-    return withRequest(play, { kind: "open", panel, of: { choiceSeed } });
+  const found = play.result!.found!;
+  const { run: panel, turns, choiceSeed } = found;
+  const of = {
+    ...(found.case !== undefined && { case: found.case }),
+    ...(choiceSeed !== undefined && { choiceSeed }),
+  };
+  if (isOtherRun(of) && !isSameRun(of, play.part?.of)) return withRequest(play, { kind: "open", panel, of });
   return withTurns(play, { kind: "show", playedBy: "opponent", now: beginning, ...movesOf(panel, turns) });
 }
 
@@ -195,7 +199,7 @@ export function receivePart(play: Play, { panel, of, at }: OpenRequest, answer: 
   const failure = of === null && event !== undefined ? { event, says } : answer.failure;
   const part = of === null && at === undefined ? null : { panel, of, execution: answer.execution, failure };
   const next = { ...play, part, request: null, notice: answer.note ? { english: answer.note } : null };
-  if (of?.choiceSeed !== undefined && at === undefined) return showFound(next);
+  if (isOtherRun(of) && at === undefined) return showFound(next);
   const scene = sceneOf(next);
   const selected = part && cursorAtNumber(scene, panel, answer.event);
   return { ...next, cursor: selected ?? atStep(scene.story, scene.story.decisive) };

@@ -138,16 +138,24 @@ export function captionOfSelection(play: Play): string | null {
 /** The seed that the opponent has given the code on the screen; undefined for the scene's own. */
 export const choiceSeedOf = ({ part }: Pick<Play, "part">): number | undefined => part?.of?.choiceSeed;
 
+type OtherRun = { readonly case?: number; readonly choiceSeed?: number } | null | undefined;
+
+/** Whether the opponent plays in a case of the scene, or with another seed. */
+export const isOtherRun = (run: OtherRun): boolean => (run?.case ?? run?.choiceSeed) !== undefined;
+
+export const isSameRun = (a: OtherRun, b: OtherRun): boolean =>
+  a?.case === b?.case && a?.choiceSeed === b?.choiceSeed;
+
 /** The play that the last search has found, if it is the one on the screen. */
 export function stagedPlay({ result, changes, part }: Play): ShownPlay | undefined {
   if (!result?.isStaged || changes?.playedBy === "reader") return undefined;
-  if (result.found!.choiceSeed !== choiceSeedOf({ part })) return undefined;
+  if (!isSameRun(result.found, part?.of)) return undefined;
   return (changes?.turns.length ?? 0) === result.found!.turns.length ? result.found : undefined;
 }
 
 /** Whether the reader only watches. */
 export function isPlayedByOpponent(play: Play): boolean {
-  if (choiceSeedOf(play) !== undefined) return true;
+  if (isOtherRun(play.part?.of)) return true;
   if (play.changes !== null) return play.changes.playedBy === "opponent";
   return stagedPlay(play) !== undefined || (play.cell.isClaimed && sceneOf(play).story.isWon);
 }
@@ -183,6 +191,8 @@ function endingOf(play: Play, { isWon }: SharedStory): Step["stress"] {
   if (found?.kind === "unjudged") return { text: t("noVerdict"), tone: "plain" };
   if (found?.kind === "won" && play.result!.purpose === "attack")
     return { text: t("opponentWins"), tone: "bad" };
+  if (isWon && found === undefined && play.cell.runsAnswer)
+    return { text: t("codeLost", { how: t("withoutMove") }), tone: "bad" };
   return isWon ? { text: t("reachesGoal"), tone: "good" } : undefined;
 }
 
