@@ -17,10 +17,9 @@ export const firstLesson = (course: Course): Promise<Buffer> =>
     const served = await previewCourse({ folder: join(folder, "my-course") });
     try {
       await page.goto(`${served.url}lessons/first-lesson/`);
-      const { scene } = course.cell("conversation");
+      const { scene } = course.cell("lost-message");
       await scene.wake();
-      await expect(page.getByRole("slider", { name: /patience/ })).toBeEnabled();
-      await expect(scene.caption).toContainText("Ada asks");
+      await expect(scene.locator).toContainText("GET /lunch");
       return await closeUp(page.locator("h1"), scene.locator);
     } finally {
       // An open page would report the missing server as an error.

@@ -91,8 +91,8 @@ function addExtras({ path }) {
     delete course.assignments; // the tutorial grades an assignment, and this part a single exercise
     return JSON.stringify(course);
   });
-  for (const slug of ["first-lesson", "backups"])
-    edit(`lessons/${slug}/lesson.mdx`, (text) => text.replace("<Exercise ", "<Exercise graded "));
+  for (const slug of ["first-lesson", "payments"])
+    edit(`lessons/${slug}/lesson.mdx`, (text) => text.replaceAll("<Exercise ", "<Exercise graded "));
   edit(`${exercise}/solution.ts`, (text) => `${text}// ${secret}\n`);
   edit(`${exercise}/explanation.md`, (text) => `${text}\n${secret}\n`);
   writeFileSync(

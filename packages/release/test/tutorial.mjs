@@ -11,6 +11,8 @@ import { section } from "./manual.mjs";
 /** @typedef {import("./terminal.mjs").Terminal} Terminal */
 /** @typedef {import("./browser.mjs").Page} Page */
 
+const solution = "lessons/payments/exercises/pay/solution.ts";
+
 /** Leaves the terminal in the folder of the new course. @param {Terminal} terminal @param {string} source */
 export async function proveTutorial(terminal, source) {
   cpSync(source, terminal.path(basename(source)));
@@ -18,9 +20,7 @@ export async function proveTutorial(terminal, source) {
     async use(url) {
       await visit(url, (page) => writeLesson(terminal, page));
       await proveNames(terminal);
-      await follow(terminal, "Find the solution", { waitsForDev: true });
-      await follow(terminal, "Add an exercise");
-      await follow(terminal, "Test the test", { adapt: expectFailure });
+      await follow(terminal, "Test the test", { adapt: expectFailure, waitsForDev: true });
       await follow(terminal, "Set an assignment", { waitsForDev: true });
     },
   });
@@ -29,9 +29,9 @@ export async function proveTutorial(terminal, source) {
   await follow(terminal, "Hand in as a student", {
     use: (url) => visit(url, (page) => handIn(terminal, page)),
   });
-  await follow(terminal, "Grade the receipt", { adapt: expectFailure });
+  await follow(terminal, "Grade the receipt");
   const [feedback] = readdirSync(terminal.path("grading/feedback")).filter((name) => name.endsWith(".html"));
-  assert.match(readFileSync(terminal.path(`grading/feedback/${feedback}`), "utf8"), /5 of 10 points/);
+  assert.match(readFileSync(terminal.path(`grading/feedback/${feedback}`), "utf8"), /10 of 10 points/);
 }
 
 /** @param {string} command */
@@ -43,11 +43,11 @@ async function writeLesson(terminal, page) {
   await beginCourse(page);
   await follow(terminal, "Start a lesson");
   await page.goto(home);
-  await page.locator("#contents").getByRole("link", { name: "Backups" }).click();
+  await page.locator("#contents").getByRole("link", { name: "Payments" }).click();
   await page.locator("#cell-first-cell").waitFor();
-  for (const heading of ["Write a protocol", "Caption a scene", "Make it a game"])
+  for (const heading of ["Add an exercise", "Make it a game", "Caption a scene"])
     await follow(terminal, heading);
-  await page.locator("#cell-lose-it .lc-scene-caption", { hasText: "A takes the order" }).waitFor();
+  await page.locator("#cell-lost-answer", { hasText: "Make Ann pay twice." }).waitFor();
 }
 
 /** The tutorial builds the site, and links to the commands that push it. @param {Terminal} terminal */
@@ -57,7 +57,7 @@ async function publish(terminal) {
   const commands = section("GitHub Pages from a branch").commands();
   for (const command of commands.filter((each) => each.startsWith("git ")))
     await terminal.run(command.replace(/https:\/\/github\.com\/\S+/, "../../pages.git"));
-  await terminal.run("git --git-dir=../pages.git cat-file -e gh-pages:lessons/backups/index.html");
+  await terminal.run("git --git-dir=../pages.git cat-file -e gh-pages:lessons/payments/index.html");
 }
 
 /** `dev` gives the names of a new cell to the lesson's exercises. @param {Terminal} terminal */
@@ -77,13 +77,13 @@ async function handIn(terminal, page) {
   // With Save-Data, the page keeps its light editor, which is a plain text field.
   await page.addInitScript('Object.defineProperty(navigator, "connection", { value: { saveData: true } })');
   await page.reload();
-  await page.locator("#contents").getByRole("link", { name: "Backups" }).click();
-  const exercise = page.locator("#exercise-acks");
+  await page.locator("#contents").getByRole("link", { name: "Payments" }).click();
+  const exercise = page.locator("#exercise-pay");
   const check = exercise.getByRole("button", { name: "Check", exact: true });
   await exercise.getByRole("button", { name: "Edit", exact: true }).click();
   await check.click();
-  await exercise.locator(".lc-scene-caption").waitFor();
-  await exercise.locator(".lc-light-input").fill(codeAfter("the answer to"));
+  await exercise.getByText("The bank has charged twice for one order.").first().waitFor();
+  await exercise.locator(".lc-light-input").fill(readFileSync(terminal.path(solution), "utf8"));
   await check.click();
   await exercise.getByRole("link", { name: "Week 1" }).first().click();
   await page.locator(".lc-assignment-total", { hasText: "10 of 10 points" }).waitFor();
@@ -95,12 +95,12 @@ async function handIn(terminal, page) {
 
 /** The compiler that comes with the package finds two planted mistakes, and nothing else. @param {Terminal} terminal */
 async function proveTypes({ path, run }) {
-  const file = path("lessons/backups/exercises/acks/test.ts");
-  const test = readFileSync(file, "utf8");
+  const file = path(solution);
+  const code = readFileSync(file, "utf8");
   const older = 'import { simulate } from "@lightcone/simulation";\nimport "@lightcone/checkers/judge";';
-  writeFileSync(file, `${older}\nsimulate();\ntakeOrder(3, "2");\n${test}`);
+  writeFileSync(file, `${older}\nsimulate();\npay(2);\n${code}`);
   assert.deepEqual((await run("npx tsc; test $? != 0")).match(/TS\d+/g), ["TS2554", "TS2345"]);
-  writeFileSync(file, test);
+  writeFileSync(file, code);
 }
 
 /** @param {Terminal} terminal In a project that has the package. @param {string} install */

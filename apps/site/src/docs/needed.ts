@@ -5,7 +5,7 @@ import { guideGroups } from "./groups.ts";
 /** Readers can write protocols in the notebook of every course. */
 const forAllReaders = [
   ...guideGroups.filter(({ id }) => id === "start" || id === "learn").flatMap(({ slugs }) => slugs),
-  ...["simulation-model", "protocols", "scenes", "games", "package", "file-formats"],
+  ...["simulation-model", "protocols", "scenes", "games", "game-reference", "package", "file-formats"],
   "exploration", // every course has the released address `/docs/impossibility/`, which leads there
   ...["globals", "simulation", "simulation/draft", "checkers"],
 ];

@@ -6,6 +6,7 @@
  */
 export const movedGuides: ReadonlyMap<string, readonly [string, ...string[]]> = new Map([
   ["agreement-matrix", ["protocols"]],
+  ["async-code", ["async-code", "testing-async-code"]],
   ["checking", ["overview"]],
   ["claims", ["writing-lessons"]],
   ["classes", ["grading", "managing-a-course"]],
@@ -14,6 +15,7 @@ export const movedGuides: ReadonlyMap<string, readonly [string, ...string[]]> = 
   ["drills", ["drills", "practice"]],
   ["embedding", ["presenting"]],
   ["exercises", ["exercises", "writing-labs"]],
+  ["games", ["games", "game-reference"]],
   ["grading", ["grading", "exams", "managing-a-course"]],
   ["histories", ["check-history"]],
   ["history-files", ["file-formats"]],
@@ -46,6 +48,8 @@ export const movedGuides: ReadonlyMap<string, readonly [string, ...string[]]> = 
       "themes-and-components",
       "languages",
       "publishing",
+      "game-reference",
+      "write-a-protocol",
     ],
   ],
 ]);
