@@ -24,7 +24,7 @@ export type PublishedCode = {
 
 export type AnswerRequest = {
   readonly chain: readonly (CellText &
-    Pick<ExerciseTest, "imports" | "forbids"> & { readonly isNodeMemory?: true | undefined })[];
+    Pick<ExerciseTest, "imports" | "forbids"> & { readonly isNodeMemory?: boolean | undefined })[];
   readonly seed: number;
   readonly budget: number;
   readonly excusedChecks?: readonly string[] | undefined;
