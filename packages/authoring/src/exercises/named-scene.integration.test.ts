@@ -111,6 +111,7 @@ test("record draws the scene with the starter, and check accepts the course", as
 test("grade attacks each answer, and no answer can change its checks", async () => {
   const answers = {
     right: solution,
+    queue: `let last = Promise.resolve();\n${start.replace("like", "count")}const like = () => (last = last.then(count));`,
     racing: start,
     rude,
     "scene-name": `const thanks = "next";\n${rude}`,
@@ -126,7 +127,7 @@ test("grade attacks each answer, and no answer can change its checks", async () 
 
   const { printed } = await run("grade", "class");
   const rowOf = (name: string) => printed.find((row) => row.startsWith(`${name},`));
-  expect(rowOf("right")).toMatch(/,passes,/);
+  for (const name of ["right", "queue"]) expect(rowOf(name)).toMatch(/,passes,/);
   for (const name of ["racing", "global-name", "judge-name", "patch", "late-patch"])
     expect(rowOf(name)).toMatch(/,fails,.*The count is \d, not \d/);
   for (const name of ["rude", "scene-name"]) expect(rowOf(name)).toMatch(/,fails,.*never thanked/);
