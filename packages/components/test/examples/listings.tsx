@@ -13,7 +13,7 @@ const exercise = {
   title: "Twice",
   seed: 1,
   budget: 100,
-  position: 2,
+  position: { line: 2, column: 1 },
   usedBy: [],
   start: sources.double,
   test: "double;",

@@ -3,6 +3,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from "react";
 import type { WantedPlace } from "../../ui/editor.ts";
 import { useNotebook } from "../../ui/page/context.ts";
 import { isEdited } from "../../session/saved-work/cell-work.ts";
+import { runsCells } from "../../session/session.ts";
 import { useIsCovered } from "../../ui/page/covered.ts";
 import { CodeLines } from "./code-lines.tsx";
 import { EditorSlot } from "./editor-slot.tsx";
@@ -47,7 +48,7 @@ export function Code({ id, name, imports, fold, onLeave }: CodeProps) {
   }, [shown]);
   const [entry, setEntry] = useState<Entry | null>(null);
   useClickToEdit(root, (clicked) => {
-    session.open(id);
+    if (runsCells(session)) session.open(id);
     setEntry(clicked);
   });
   // An editor that opened behind a workbench would replace the text that the two share by its older one.
