@@ -85,8 +85,16 @@ async function warningsAfter(edits: Edits, quick = false): Promise<string[]> {
   return outcome.warnings.map(formatProblem);
 }
 
+/** The same game with only checks. */
+const checked = (check: string): Edits => ({
+  [sound.slice(sound.indexOf("    faults: { crash"), sound.indexOf("});\nshow(game)"))]:
+    `inputs: [] }, checks: { "B hears it at most once": ${check} },`,
+});
+const atMostOnce = '({ B }) => B.heard < 2 || "B hears it twice."';
+
 test.each<[string, Edits]>([
   ["a sound game", {}],
+  ["a game with only checks", checked(atMostOnce)],
   ["a sequence diagram that fits", { "  narrate:": '  as: "sequence", narrate:' }],
   ["a game that only the search wins", { [solution]: "" }],
   [
@@ -119,7 +127,18 @@ test.each<[string, Edits, RegExp]>([
         'const many = scripted([..."CDEFGHIJ"].map((client) => ({ client, atMs: 0, at: "A", operation: {} }))); const model',
       "simulate, steady": "scripted, simulate, steady",
     },
-    /:39:\d+ .*does not fit into a sequence diagram/,
+    /:37:\d+ .*does not fit into a sequence diagram/,
+  ],
+  ["a check that no play breaks", checked("() => true"), /no play.*\n.*\n.*correct the first check/],
+  [
+    "a check that fails from the start",
+    checked('() => "No."'),
+    /won without a move\n.*first check must hold/,
+  ],
+  [
+    "a check that returns nothing after a move",
+    checked("({ B }) => B.heard === 0 || undefined"),
+    /`checks` fails in the play \["Tell"\]\n.*returned nothing/,
   ],
   ["an impossible step", { [solution]: 'solution: ["Tel"],' }, /“Tel” is impossible. Step 1 offers Tell;/],
   [

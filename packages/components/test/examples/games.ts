@@ -66,6 +66,16 @@ const planned = loss.replace(
   'cell: "courier", attacks: [["Lose a message", "Lose a message"]]',
 );
 
+/** On another day, the first copy is lost without a move. */
+const checked = `
+import { drop, replay } from "@lightcone/simulation";
+sent(10).drawn({
+  moves: { "Lose a message": { lose: "News" } },
+  goal: { text: "Can you keep the news from B?", moves: 1, repair: { text: "Repair it.", cell: "courier" } },
+  checks: { "B hears the news": ({ B }) => B.knows || "B never hears it." },
+  cases: { "On another day": replay(sent(10), { faults: [drop("A", "B", { nth: 1 })] }) },
+});`;
+
 const twins = "({ runs: { One: sent(10, {}), Twin: sent(10, {}) } });";
 
 export const gameCells = Object.entries({
@@ -77,6 +87,7 @@ export const gameCells = Object.entries({
   homework,
   planned,
   twins,
+  checked,
 }).map(([id, source]) => ({
   ...cellOf(id, source),
   budget: 100_000,

@@ -24,23 +24,25 @@ export type ChecksAttack = {
 const EFFORT = {
   /** For each run, with all timings. A larger run is then searched with fewer of them, and that search must finish. */
   fine: 60_000,
-  coarse: 600_000,
+  /** If all timings would clearly take longer, this covers the plays with one move. */
+  beginning: 12_000,
+  coarse: 300_000,
   /** Once a check has failed, the verdict is known, and the other checks are worth only a short wait. */
-  afterBreach: 60_000,
-  seeds: 60_000,
+  afterBreach: 40_000,
+  seeds: 40_000,
 };
 
 export function attackChecks(scene: Run, meter: Meter): ChecksAttack {
   const runs = [scene, ...casesOf(scene)];
   const search = new Search(runs, meter);
-  const survivals = search.attackAll();
+  const searched = search.attackAll();
   const otherSeeds = search.isUnbroken ? search.attackWithOtherSeeds() : 0;
-  const [own] = survivals as [Survival];
-  const impossibleMove = survivals.find((one) => one.impossibleMove)?.impossibleMove;
+  const [own] = searched as [Survival];
+  const impossibleMove = searched.find((one) => one.impossibleMove)?.impossibleMove;
   const survival = {
     ...own,
     tried: { ...own.tried, everything: { plays: search.plays, moves: 0 } },
-    isFinished: survivals.every(({ isFinished }) => isFinished),
+    isFinished: searched.length === runs.length && searched.every(({ isFinished }) => isFinished),
     events: { spent: search.spent, limit: runs.length * EFFORT.fine + EFFORT.coarse },
     ...(impossibleMove && { impossibleMove }),
     ...(otherSeeds > 0 && { otherSeeds }),
@@ -50,8 +52,7 @@ export function attackChecks(scene: Run, meter: Meter): ChecksAttack {
 
 class Search {
   readonly breaches: (Breach | undefined)[];
-  plays = 0;
-  spent = 0;
+  private readonly rounds: Round[] = [];
   private spentAtBreach = Infinity;
   private readonly runs: readonly Run[];
   private readonly meter: Meter;
@@ -68,11 +69,23 @@ class Search {
     return !this.breaches.some(Boolean);
   }
 
-  /** Every run is judged without a move before any is attacked, because such a failure is the easiest to understand. */
+  get plays(): number {
+    return this.rounds.reduce((sum, { plays }) => sum + plays, 0);
+  }
+
+  get spent(): number {
+    return this.rounds.reduce((sum, { spent }) => sum + spent, 0);
+  }
+
+  /** What was tried in each run that the search has reached. */
   attackAll(): Survival[] {
-    const rounds = this.runs.map((_, place) => this.open(place, false));
-    for (const [place, round] of rounds.entries()) this.note(place, round.unprovoked());
-    const fine = rounds.map((round, place) => this.attack(place, round, EFFORT.fine));
+    // Judging a run without a move is cheap and refutes most wrong answers, so it comes before all attacks.
+    for (const place of this.runs.keys())
+      if (!this.isOver) this.note(place, this.open(place, false).unprovoked());
+    const fine = this.rounds.map((round, place) => {
+      const mayFinish = !this.isOver && round.estimate() <= EFFORT.fine;
+      return this.attack(place, round, mayFinish ? EFFORT.fine : EFFORT.beginning);
+    });
     const limit = this.spent + EFFORT.coarse;
     return fine.map((survival, place) =>
       survival.isFinished || this.isOver
@@ -103,7 +116,8 @@ class Search {
       onRun: ({ trace }) => trace.hasDrawn && this.random.add(place),
     };
     observer.onRun!(run);
-    return new Round(run, roundRulesOf(run)!, observer, isCoarse);
+    this.rounds.push(new Round(run, roundRulesOf(run)!, observer, isCoarse));
+    return this.rounds.at(-1)!;
   }
 
   private get isOver(): boolean {
@@ -111,15 +125,12 @@ class Search {
   }
 
   private attack(place: number, round: Round, effort: number): Survival {
-    const before = { spent: this.spent - round.spent, plays: this.plays };
-    const first = round.spent;
-    const stopped = () => this.isOver || round.spent - first > effort;
-    if (stopped() && round.hasTrials) return round.survival(false, effort);
+    const limit = round.spent + effort;
+    const mustStop = () => this.isOver || round.spent > limit;
+    if (round.hasTrials && mustStop()) return round.survival(false, effort);
     for (const defeat of round.trials()) {
-      this.spent = before.spent + round.spent;
-      this.plays = before.plays + round.plays;
       this.note(place, defeat);
-      if (stopped()) return round.survival(false, effort);
+      if (mustStop()) return round.survival(false, effort);
     }
     return round.survival(true, effort);
   }
@@ -130,11 +141,16 @@ class Search {
     const breach = { ...defeat, ...(place > 0 && { case: place - 1 }) };
     for (const check of brokenBy(defeat, this.breaches.length)) {
       const known = this.breaches[check];
-      if (known === undefined || movesIn(defeat.turns).length < movesIn(known.turns).length)
-        this.breaches[check] = breach;
+      if (known === undefined || isShorter(breach, known)) this.breaches[check] = breach;
     }
   }
 }
+
+/** In one run, fewer moves are easier to follow. Across runs, fewer events are. */
+export const isShorter = (a: Breach, b: Breach): boolean =>
+  a.case === b.case
+    ? movesIn(a.turns).length < movesIn(b.turns).length
+    : (a.events ?? Infinity) < (b.events ?? Infinity);
 
 /** A goal's own `when` or `atEnd` counts against the first check, and a duty against the last. */
 function brokenBy({ kind, failedChecks = [] }: Defeat, count: number): readonly number[] {

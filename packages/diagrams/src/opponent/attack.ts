@@ -27,11 +27,14 @@ export type Attack =
       readonly thrown?: string;
       /** The places of the scene's checks that fail after this play. */
       readonly failedChecks?: readonly number[];
+      /** The length of the run in which they fail. */
+      readonly events?: number;
     }
   /** No play wins, but after this one the code has not done its job, which `duty` names. */
   | {
       readonly kind: "idle";
       readonly duty: string;
+      readonly events?: number;
       readonly failedChecks?: readonly number[];
       readonly turns: readonly Turn[];
       readonly script: readonly string[];

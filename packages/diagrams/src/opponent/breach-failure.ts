@@ -6,6 +6,7 @@ import { type CheckFailure, isIdleTimer, unansweredIn, untilException } from "@l
 import { stagingOf } from "../scene/staging.ts";
 import { isCut } from "../space-time/end-of-run.ts";
 import { duration } from "../words/duration.ts";
+import { brief } from "../words/visible.ts";
 import type { Breach } from "./attack-checks.ts";
 import { describeMoves } from "./script-moves.ts";
 import { pendingIn } from "./settle.ts";
@@ -65,18 +66,35 @@ function playWords({ script, turns, choiceSeed }: Breach, execution: Execution):
     .join(" ");
 }
 
-/** What the sentence of a check is unlikely to mention: an error that a service has survived, and a run without an end. */
+/** What the sentence of a check is unlikely to mention: an error that a service has survived, a bad call, and a run without an end. */
 function endWords(run: Run, execution: Execution): string[] {
   const [error] = Object.values(run.services?.errors ?? {});
+  const refusal = refusalIn(execution);
   const [client] = unansweredIn(run.history);
   const goesOn = pendingIn(execution).length > 0;
   return [
     ...(error ? [`In this run, ${error.words}.`] : []),
+    ...(refusal === undefined ? [] : [refusal]),
     ...(goesOn
       ? [`After ${duration(execution.endedAt)}, the run still goes on, so it was judged there.`]
       : []),
     ...(client === undefined ? [] : [`${client} ${goesOn ? "has no answer yet" : "never gets an answer"}.`]),
   ];
+}
+
+/** The statuses that mean a mistake in the call itself. */
+const BAD_CALLS = [400, 404, 405];
+
+function refusalIn({ envelopes, messages, nodes }: Execution): string | undefined {
+  const sent = envelopes.map(({ from, to, message }) => ({ from, to, fields: Object(messages[message]) }));
+  const answer = sent.find(({ fields }) => fields.type === "Answer" && BAD_CALLS.includes(fields.status));
+  const call = sent.find(
+    ({ from, fields }) => from === answer?.to && fields.type === "Call" && fields.id === answer.fields.id,
+  );
+  if (answer === undefined || call === undefined) return undefined;
+  const { status, body } = answer.fields;
+  const reason = typeof body === "string" && body !== "" ? `: ${brief(body, 120)}` : "";
+  return `The call “${brief(String(call.fields.request), 80)}” to ${nodes[answer.from]} gets the status ${status}${reason}.`;
 }
 
 /** A run often ends with the timeout of a call that has its answer. */

@@ -4,9 +4,11 @@ import { goalOf, outcomeOf } from "../game/position.ts";
 import type { Turn } from "../scene/story/change.ts";
 import { notation } from "./notation.ts";
 import { isReplayQuestion, type Replay } from "./replay-question.ts";
+import { PATIENCE } from "./round-plays.ts";
 import { stepsMovedBy } from "./script-moves.ts";
 import { choiceFor } from "./script-of.ts";
 import { follow } from "./script.ts";
+import { settle } from "./settle.ts";
 import { type Table, tableFor } from "./table.ts";
 
 /** Null if the question is about no game among these runs, or if the play gets no verdict. */
@@ -16,8 +18,11 @@ export function answerReplay(runs: readonly Run[], question: unknown, meter: Met
   if (run === undefined) return null;
   const table = tableFor(run, { spend: () => meter.spend(0) });
   if (goalOf(table.start) === undefined) return null;
-  const { position, skipped } =
+  const { position: played, skipped } =
     question.turns === null ? repeatSolution(table) : repeatTurns(table, question.turns);
+  // A repair that is only slow must not lose to the horizon here, after it has survived the search.
+  const hasClocks = run.options.model.clocks.kind !== "none";
+  const position = goalOf(played)!.hasChecks ? settle(table, played, PATIENCE.plain, hasClocks) : played;
   const outcome = outcomeOf(position);
   if (outcome === "threw" || outcome === "unjudged") return null;
   return {

@@ -4,14 +4,14 @@ import type { StoredMove } from "@lightcone/simulation/parts";
 import { outcomeOf, type Position } from "../game/position.ts";
 import { endOfFault, horizonOf, objectionTo } from "../game/timing.ts";
 import { movesIn, type Turn } from "../scene/story/change.ts";
-import { costOf } from "./plays.ts";
+import { costOf, costOfRun } from "./plays.ts";
 import type { Duty, Plan, RoundRules } from "./round-rules.ts";
 import { type Patience, settle } from "./settle.ts";
 import { shorterStrikes, type Strike, strikesOf } from "./strikes.ts";
 import { type Observer, type Table, tableFor } from "./table.ts";
 
 /** The events for which a run may go on. A play is "plain" if each move waits for the one before it. Those are few, so they get more. */
-const PATIENCE = {
+export const PATIENCE = {
   plain: { events: 3_000, eventsForTimeout: 20_000 },
   other: { events: 100, eventsForTimeout: 100 },
   /** Checks are about the end of a run, so a timer that is still to fire gets its turn. */
@@ -103,6 +103,17 @@ export class RoundPlays {
         }
       }
     }
+  }
+
+  /** A guess at the work of all attacks, from the ways to make a first move. Each later move has fewer moments left. */
+  estimate(): number {
+    const { start, hasClocks, isCoarse } = this;
+    const { plans } = this.rules;
+    const ways = [...new Set(plans.flat(2))].flatMap((move) => [
+      ...strikesOf(start, move, { hasClocks, isCoarse }),
+    ]);
+    const playsOf = (plan: Plan) => plan.reduce((plays, _, turn) => (plays * ways.length) / (turn + 1), 1);
+    return costOfRun(start.execution.total) * Math.max(0, ...plans.map(playsOf));
   }
 
   /** After all attacks: a move that was never possible, or at which a whole plan ended. A plan may run out of messages to strike. */

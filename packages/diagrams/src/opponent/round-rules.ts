@@ -58,5 +58,9 @@ function rulesOfChecks(run: Run, goal: Goal<unknown> | undefined): RoundRules {
   const choices = allowedMoves(run, goal);
   const solving = goal.solution?.filter((step) => typeof step === "string" && stepsMovedBy(step) === 0);
   const length = goal.moves ?? Math.max(USUAL_MOVES, solving?.length ?? 0);
-  return { ...rules, goal, plans: choices.length === 0 ? [] : [Array.from({ length }, () => choices)] };
+  // Each turn begins with another move, so that two customers are tried before the same one twice.
+  const plan = Array.from({ length }, (_, turn) =>
+    choices.map((_move, place) => choices[(turn + place) % choices.length]!),
+  );
+  return { ...rules, goal, plans: choices.length === 0 ? [] : [plan] };
 }

@@ -70,6 +70,11 @@ export class Round {
     return this.rules.plans.length > 0 || this.rules.goal.duty !== undefined;
   }
 
+  /** A guess at the work of all trials, in events. */
+  estimate(): number {
+    return this.played.estimate();
+  }
+
   unprovoked(): Defeat | null {
     return defeatIn(this.played.after([]));
   }
@@ -128,7 +133,7 @@ function defeatIn(position: Position, duty = failedDuty(position)): Defeat | nul
   const play = {
     turns,
     script: movesIn(turns).map(({ name, now }) => `${name} @${now.micros / 1_000}ms`),
-    ...(failed.length > 0 && { failedChecks: failed }),
+    ...(failed.length > 0 && { failedChecks: failed, events: execution.total }),
   };
   const outcome = outcomeOf(position);
   if (outcome !== "open" && outcome !== "out of moves")

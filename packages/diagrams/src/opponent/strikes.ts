@@ -21,7 +21,7 @@ const MOST_ALIKE = { idle: 1, changing: 4 };
 /** A silence after which a memory may have expired, in microseconds. */
 const LONG_SILENCE = 86_400_000_000;
 
-/** A coarse search strikes only the first of the events that look alike, even if they change a state. */
+/** A coarse search strikes only the first of the events that look alike, even if they change a state. All clients look alike to it. */
 type Timing = { readonly hasClocks: boolean; readonly isCoarse: boolean };
 
 /** The first strike is the one of a reader who only presses the button. */
@@ -111,18 +111,19 @@ export function shorterStrikes(strike: Strike, execution: Execution, isCoarse: b
 
 /** The events from a time on, without the later ones of a series that looks alike. */
 function distinctEvents(execution: Execution, since: number, isCoarse: boolean): number[] {
-  const { events, envelopes, messages } = execution;
+  const { events, envelopes, messages, nodes, clients } = execution;
   const { sent } = linksOf(execution);
+  const lookOf = (node: number) => (isCoarse ? Math.min(node, nodes.length - clients) : node);
   const outline = (envelope: number) => {
     const { from, to, message } = envelopes[envelope]!;
-    return [from, to, messageType(messages[message]!)];
+    return [lookOf(from), lookOf(to), messageType(messages[message]!)];
   };
   const counts = new Map<string, number>();
   return events.flatMap(({ at, kind, node, envelope, before, after }, event) => {
     if (at < since) return [];
     const received = envelope === undefined ? null : outline(envelope);
     const isIdle = before === after;
-    const look = JSON.stringify([kind, node, isIdle, received, sent[event]?.map(outline)]);
+    const look = JSON.stringify([kind, lookOf(node), isIdle, received, sent[event]?.map(outline)]);
     const count = (counts.get(look) ?? 0) + 1;
     counts.set(look, count);
     return count <= (isIdle || isCoarse ? MOST_ALIKE.idle : MOST_ALIKE.changing) ? event : [];
