@@ -63,6 +63,12 @@ export function judgmentIn({ outputs, error }: CellResult): Judgment | null {
   return output?.kind === "shown" ? readJudgment(output.shown.data) : null;
 }
 
+/** The run that shows a failure; null if the check has none. The scene checks the data. */
+export function failingRunOf({ passes, shows, account }: Finding): object | null {
+  const data = account?.execution ?? (shows?.type === "execution" ? shows.data : null);
+  return !passes && typeof data === "object" ? data : null;
+}
+
 /** The result as a sentence. Checks that did not run or that are untested are not failures. */
 export function countOfFailures({
   findings,

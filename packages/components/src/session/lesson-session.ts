@@ -37,6 +37,7 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
   const following = createFollowing(given, store, savedWork.trust, later);
   const runner = createRunner(following.supervise(cellJobs(lesson.cells, store, parts, given)), store, parts);
   const relations = createRelations(lesson, store, { ...parts, later, onNews: () => autoRun.look() });
+  const plays = createPlays();
   let choices: readonly RecordedChoice[] | "loading" = parts.recordedChoices ? "loading" : [];
 
   const awaitsRecording = (id: string) =>
@@ -106,6 +107,9 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
     if (run.phase !== "ended" || store.get().cells[test]!.run !== run) return; // a newer check has begun
     const sceneRuns = isDue ? shownFingerprints(store.get(), scene) : [];
     store.dispatch({ type: "illustrated", cell: test, sceneRuns });
+    const game = plays.games().find(({ cell }) => cell === scene);
+    if (game !== undefined && sceneRuns.length > 0)
+      plays.setSearchRequest({ ...game, purpose: "attack", isReady: true });
   }
 
   /** Counts the reader's runs and stops: `runAll` ends when the reader asks for something else. */
@@ -116,7 +120,7 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
     slug: lesson.slug,
     course: lesson.course,
     store,
-    plays: createPlays(),
+    plays,
     cells: () => lesson.cells,
     edit: savedWork.type,
     save: savedWork.save,

@@ -5,7 +5,7 @@ import { failureWords } from "./failure-words.ts";
 import { readPrints } from "./finding-details.ts";
 import { WithLinks } from "../../ui/page/with-links.tsx";
 import { Scene } from "../player/scene.tsx";
-import type { Finding } from "../../session/judgment.ts";
+import { failingRunOf, type Finding } from "../../session/judgment.ts";
 import { AskRunContext } from "../context.ts";
 import { RunPrints } from "../prints/console.tsx";
 import { linesOf, PrintedLinesContext } from "../prints/event-links.tsx";
@@ -13,12 +13,6 @@ import { ShownView } from "../shown/shown-view.tsx";
 import { InnerRun } from "./inner-run.tsx";
 import { SimulateCounterexample } from "./simulate-counterexample.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
-
-/** The run that shows a failure; null if the check has none. The scene checks the data. */
-export function failingRunOf({ passes, shows, account }: Finding): object | null {
-  const data = account?.execution ?? (shows?.type === "execution" ? shows.data : null);
-  return !passes && typeof data === "object" ? data : null;
-}
 
 type FailureSceneProps = {
   readonly finding: Finding;

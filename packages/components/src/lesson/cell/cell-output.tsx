@@ -16,7 +16,6 @@ import { SweepUnderWay } from "../../figures/shown/shown-view.tsx";
 import { useNotebook } from "../../ui/page/context.ts";
 import { isLocked } from "../../session/accepted.ts";
 import { handlerErrorsIn } from "../../session/blame.ts";
-import { judgmentIn } from "../../session/judgment.ts";
 import { currentCheck } from "../../session/named-scene.ts";
 import { hasRun, hidesFailure, isBehindRun, originOf, showsError } from "../../session/origin.ts";
 import { isLesson, runsCells, type Session } from "../../session/session.ts";
@@ -66,15 +65,15 @@ function OutputContent({ id, recorded, title, inputs, code }: CellOutputProps) {
   // An output that only waits for the reader's code stays readable, and its note says so.
   const hasOldInputs = drawnOutput(state, id).changed.some((each) => each in state.inputs);
   const isMisleading = isLesson(session) && hidesFailure(state, session.lesson, id);
-  const isAwaited = useFact(session, (now) => isBehindRun(now, id, origin));
+  // The verdict of the exercise that names this scene tells the mistakes in the answer.
+  const isChecked = useFact(session, (now) => currentCheck(now, id) !== null);
+  const isAwaited = useFact(session, (now) => isBehindRun(now, id, origin)) || isChecked;
   const isMarked = hasContent && (isMisleading || (isOld && (origin === null || hasOldInputs || isAwaited)));
   const borrower = loans.useRequestTo(id)?.borrower;
   const isToldAbove = useFact(
     session,
     (now) => error !== null && borrower !== undefined && showsError(now, borrower, error),
   );
-  const check = useFact(session, (now) => currentCheck(now, id));
-  const isThrownAtAnswer = check !== null && hasException(check.result);
   const hasHintsAbove = useFact(session, (now) => borrower !== undefined && hasRun(now, borrower));
   const failure = error !== null && !isToldAbove && <Failure error={error} cell={id} />;
   const note = hasContent && origin === null ? about.oldOutputMessage(state, id) : null;
@@ -90,7 +89,7 @@ function OutputContent({ id, recorded, title, inputs, code }: CellOutputProps) {
   const hasPictures = outputs.some(({ kind }) => kind === "shown");
   const help = useLoaded(isOwnRun, () => import("./language-help.tsx"));
   const hints = !isToldAbove &&
-    check === null &&
+    !isChecked &&
     isLoaded(help) &&
     isOwnRun &&
     shownOutput(state, id).from === "run" && (
@@ -145,10 +144,8 @@ function OutputContent({ id, recorded, title, inputs, code }: CellOutputProps) {
         {isRunning && run.work !== null && <SweepUnderWay texts={run.work.texts} />}
         {/* The pictures of an exception explain it, so they come after it. */}
         {error?.during !== undefined && !isInterrupted && failure}
-        {!isOld && !isThrownAtAnswer && <HandlerFailures errors={handlerErrorsIn({ outputs })} cell={id} />}
-        {!isOld && check === null && shownOutput(state, id).from === "run" && (
-          <CaughtNames id={id} here={id} />
-        )}
+        {!isOld && !isChecked && <HandlerFailures errors={handlerErrorsIn({ outputs })} cell={id} />}
+        {!isOld && !isChecked && shownOutput(state, id).from === "run" && <CaughtNames id={id} here={id} />}
         {hasPictures && hints}
         <ShownByContext value={shownBy}>
           <AskPictureContext value={ask}>
@@ -168,13 +165,10 @@ function OutputContent({ id, recorded, title, inputs, code }: CellOutputProps) {
 }
 
 /** A fact about the runs of other cells, which `useNotebook(id)` does not follow. */
-function useFact<Fact>({ store }: Session, factIn: (state: LessonState) => Fact): Fact {
-  const read = () => factIn(store.get());
+function useFact({ store }: Session, holdsIn: (state: LessonState) => boolean): boolean {
+  const read = () => holdsIn(store.get());
   return useSyncExternalStore(store.subscribe, read, read);
 }
-
-const hasException = (check: CellResult) =>
-  judgmentIn(check)?.findings.some(({ thrown }) => thrown !== undefined) === true;
 
 /** Folded code hides the cell's own Run button. The style sheet shows this one only then. */
 function UpdateButton({ onClick }: { readonly onClick: () => void }) {

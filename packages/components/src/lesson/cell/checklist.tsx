@@ -5,8 +5,8 @@ import { Exception } from "./exception.tsx";
 import { WithLinks } from "../../ui/page/with-links.tsx";
 import { ShownByContext } from "../../figures/context.ts";
 import { EarlierSeed } from "../../figures/debug/earlier-seed.tsx";
-import { EvidencePicture, failingRunOf, FailureScene, ShowEvidence } from "../../figures/debug/evidence.tsx";
-import { countOfFailures, type Finding, type Judgment } from "../../session/judgment.ts";
+import { EvidencePicture, FailureScene, ShowEvidence } from "../../figures/debug/evidence.tsx";
+import { countOfFailures, failingRunOf, type Finding, type Judgment } from "../../session/judgment.ts";
 import { IsInPaneContext } from "../../ui/page/context.ts";
 import { readPrints, readThrown } from "../../figures/debug/finding-details.ts";
 import { useMessages, useTextLanguage } from "../../ui/page/language.tsx";
@@ -137,7 +137,7 @@ export function Checklist({
       aria-controls={listId}
       onClick={() => setListOpen(!isListOpen)}
     >
-      <Score findings={findings} />
+      {hasScene ? <Score findings={findings} /> : t.node("allChecks")}
     </button>
   );
   return (

@@ -1,5 +1,4 @@
-import { failingRunOf } from "../../figures/debug/evidence.tsx";
-import type { Finding, Judgment } from "../../session/judgment.ts";
+import { failingRunOf, type Finding, type Judgment } from "../../session/judgment.ts";
 import { fingerprintOf } from "../../session/named-scene.ts";
 import { firstFailureOf } from "../cell/checklist.tsx";
 
@@ -20,4 +19,8 @@ export function besideScene(judgment: Judgment, sceneRuns: SceneRuns): Judgment 
   return { ...judgment, findings };
 }
 
-const withoutPicture = ({ account: _, ...finding }: Finding): Finding => ({ ...finding, shows: null });
+/** The clues would stand below the picture. */
+function withoutPicture({ account, ...finding }: Finding): Finding {
+  const says = account?.clues === undefined ? finding.says : `${finding.says ?? ""} ${account.clues}`;
+  return { ...finding, says, shows: null };
+}

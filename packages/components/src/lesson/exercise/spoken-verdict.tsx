@@ -1,8 +1,7 @@
 import { isEnglish, type Translator, verdictMessages } from "@lightcone/base";
 import { useEffect, useMemo } from "react";
-import { failingRunOf } from "../../figures/debug/evidence.tsx";
 import { failureWords } from "../../figures/debug/failure-words.ts";
-import type { Finding } from "../../session/judgment.ts";
+import { failingRunOf, type Finding } from "../../session/judgment.ts";
 import type { EndedRun } from "../../session/lesson-state.ts";
 import { firstFailureOf } from "../cell/checklist.tsx";
 import { type AdviceProps, useLanguageHints } from "./advice.tsx";

@@ -21,8 +21,7 @@ export function useInView(result: object | null): RefObject<HTMLDivElement | nul
     const observer = new ResizeObserver(() => {
       if (showFrameAround(element)) return;
       const { top, bottom } = element.getBoundingClientRect();
-      const end =
-        element.querySelector(".lc-evidence > :first-child")?.getBoundingClientRect().bottom ?? bottom;
+      const end = figureOf(element)?.getBoundingClientRect().bottom ?? bottom;
       const distance = Math.min(end + margin - innerHeight, top - margin);
       if (distance > 0) scrollBy({ top: distance, behavior: "instant" });
     });
@@ -35,6 +34,11 @@ export function useInView(result: object | null): RefObject<HTMLDivElement | nul
   }, [result]);
   return box;
 }
+
+/** The picture of a failure, or else the scene that continues the exercise's frame. */
+const figureOf = (result: Element) =>
+  result.querySelector(".lc-evidence > :first-child") ??
+  result.closest(".lc-exercise")?.nextElementSibling?.querySelector(":scope[data-joined] .lc-scene");
 
 /** The space around the result (CSS pixels). */
 const margin = 12;

@@ -22,6 +22,7 @@ import { AnswerOutputs, outputsOfAnswer } from "./answer-outputs.tsx";
 import { besideScene, type SceneRuns } from "./beside-scene.ts";
 import { feedbackFor } from "./feedback.tsx";
 import { errorOfAnswer, judgmentOfAnswer } from "./own-code.ts";
+import { SceneErrors } from "./scene-errors.tsx";
 import { SpokenVerdict } from "./spoken-verdict.tsx";
 import { useInView } from "./use-in-view.ts";
 import { Checklist, opensWithScene } from "../cell/checklist.tsx";
@@ -34,7 +35,7 @@ const texts = {
 } as const;
 
 type Props = {
-  readonly exercise: Pick<ExerciseData, "id" | "wrong">;
+  readonly exercise: Pick<ExerciseData, "id" | "wrong" | "scene">;
   /** The cell of the test, unless it is the exercise's only one. */
   readonly test?: string;
   readonly run: Run;
@@ -102,6 +103,7 @@ export function VerdictView({ exercise, test = testId(exercise.id), run, answer,
             {error !== null && (
               <Exception kind={error.kind} callers={error.callers} during={error.during} cell={exercise.id} />
             )}
+            {judgment !== null && exercise.scene !== undefined && <SceneErrors scene={exercise.scene} />}
             {hasOutputs && <AnswerOutputs result={run.result} />}
             {judgment !== null && (
               <Checklist

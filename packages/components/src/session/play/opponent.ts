@@ -11,10 +11,11 @@ import { isLesson, runsCells } from "../session.ts";
 import { awardMark, type Game, gameOf, hasEarnedWin, isSecondRound } from "./game.ts";
 import { type Purpose, requestSearch, searchRequestFor } from "./games.ts";
 import { judgeAttack, type Judgment } from "./judge-attack.ts";
+import { judgeReplay, showsFailure } from "./checked-game.ts";
 import type { CellStatus, GameVersion, Play, Search, SearchResult } from "./play.ts";
 import { describeProgress } from "./search-progress.ts";
 import type { PlayerParts } from "./player.ts";
-import type { Action } from "./reduce.ts";
+import { type Action, isBusy } from "./reduce.ts";
 import { saveWin } from "./replay.ts";
 import { isPlayedByOpponent } from "./scene.ts";
 import { verdictOn } from "./verdict.ts";
@@ -32,11 +33,13 @@ export function createOpponent({ plays, address, session }: PlayerParts, dispatc
     const isAttacked = (searchRequestFor(plays, address) ?? play.search)?.purpose === "attack";
     // A claim lasts until the picture with the reader's own inputs has arrived.
     const hasOtherInputs = game !== null && (game.hasShownInputs || (play.cell.isClaimed && !game.isCurrent));
+    const runsAnswer = game?.isOfExercise === true && game.ownCode.some(({ id }) => id === game.exercise);
     return {
       isRunning: session?.store.get().cells[address.cell]?.run.phase === "running" || game?.isBehind === true,
       hasFailed: game?.hasFailed === true,
-      isClaimed: isAttacked || hasOtherInputs || play.result?.found !== undefined,
+      isClaimed: runsAnswer || isAttacked || hasOtherInputs || play.result?.found !== undefined,
       isSecondRound: game !== null && isSecondRound(play, game),
+      ...(runsAnswer && { runsAnswer }),
     };
   }
 
@@ -84,6 +87,7 @@ export function createOpponent({ plays, address, session }: PlayerParts, dispatc
     setResult(null); // this also ends an earlier search
     if (game === null) return;
     const play = plays.get(address)!;
+    if (purpose === "attack" && game.isOfExercise) return showOutcome(play, game);
     const { edits, setting } = game;
     const stopper = new AbortController();
     const { signal } = stopper;
@@ -114,9 +118,25 @@ export function createOpponent({ plays, address, session }: PlayerParts, dispatc
     if (signal.aborted) return;
     setResult(null);
     if (earnsMark) awardMark(game, "repaired", { codeHash: game.codeHash });
-    for (const [name, value] of Object.entries(judged.found?.setting ?? {}))
-      if (value !== setting[name]) game.session.setInput(name, value, { isShown: true });
-    setResult({ ...judged, purpose, edits });
+    showResult(game, { ...judged, purpose, edits });
+  }
+
+  /** The exercise's Check has made the attack. The game shows a failure that needs no move, or how the repair stands an old attack. */
+  async function showOutcome(play: Play, game: Game): Promise<void> {
+    if (showsFailure(play, game))
+      return dispatch({ type: "pressed", press: { kind: "step", step: Infinity } });
+    if (!game.isRepaired) return;
+    const judged = await judgeReplay(play, game);
+    const now = plays.get(address);
+    const isUntouched = now?.picture === play.picture && now.changes === null && !isBusy(now);
+    if (judged === null || !isUntouched) return;
+    showResult(game, { ...judged, purpose: "attack", edits: game.edits });
+  }
+
+  function showResult(game: Game, result: SearchResult): void {
+    for (const [name, value] of Object.entries(result.found?.setting ?? {}))
+      if (value !== game.setting[name]) game.session.setInput(name, value, { isShown: true });
+    setResult(result);
   }
 
   return {

@@ -50,14 +50,18 @@ function authorsAttack(play: Play, { inputs, goal }: Game): KnownAttack | null {
 }
 
 /** The reader's attack against the code on the screen, or else the author's; null if neither can be played. */
-export async function replayAttack(play: Play, game: Game, signal: AbortSignal): Promise<ShownPlay | null> {
+export async function replayAttack(play: Play, game: Game, signal?: AbortSignal): Promise<ShownPlay | null> {
   const { session, address } = game;
   for (const attack of [readersAttack(game), authorsAttack(play, game)]) {
-    if (attack === null || signal.aborted) continue;
+    if (attack === null || signal?.aborted) continue;
     const { owner, run, setting } = attack;
     const question: ReplayQuestion = { kind: "replay", run, turns: attack.turns };
     const replay = readReplay(
-      await session.ask(address.cell, { shown: address.picture, question }, { inputs: setting, signal }),
+      await session.ask(
+        address.cell,
+        { shown: address.picture, question },
+        { inputs: setting, ...(signal && { signal }) },
+      ),
     );
     if (replay === null) continue;
     const { isWon, turns, script, skipped } = replay;

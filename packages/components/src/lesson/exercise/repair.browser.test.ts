@@ -1,0 +1,131 @@
+/** A reader repairs code in an exercise that names a scene, and in a second round. */
+import type { Page } from "@playwright/test";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { barriers } from "../../../test/barriers.ts";
+import { answerWith } from "../../../test/examples/repairs.ts";
+import { openRepairs } from "../../../test/open-repairs.ts";
+import { setStage, type Stage, theme } from "../../../test/stage.ts";
+
+let stage: Stage;
+beforeAll(async () => {
+  stage = await setStage(theme, "repair-page.tsx");
+});
+afterAll(() => stage.close());
+
+const phone = { viewport: { width: 360, height: 740 } };
+const desktop = { viewport: { width: 1280, height: 800 } };
+
+async function open(blocks: readonly string[], device = phone) {
+  const { page, cell } = await openRepairs(stage, blocks, device);
+  return {
+    page,
+    cell,
+    async check(id: string, copies: number | string) {
+      await cell(id).write(answerWith(copies, id));
+      await cell(id).button("Check").click();
+    },
+    told: (text: string) => page.locator(".lc-scene-caption [aria-live]", { hasText: text }).waitFor(),
+  };
+}
+
+const buttons = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+const ownPicture = (page: Page) => page.locator(".lc-evidence .lc-scene");
+
+test("Check judges an answer and runs its scene, which draws the failure once", async () => {
+  const { page, check, told } = await open(["copies", "story"]);
+  await check("copies", 5);
+  await told("✗ B hears the news 5 times.");
+  await page.locator(".lc-findings").first().getByText("B is not flooded").waitFor();
+  expect(await page.locator(".lc-scene").count()).toBe(1);
+  expect(await buttons(page, "Show the lesson’s version").count()).toBe(0);
+  const frame = (await page.locator(".lc-exercise").boundingBox())!;
+  const scene = (await page.locator(".lc-scene").boundingBox())!;
+  expect(Math.abs(scene.y - frame.y - frame.height)).toBeLessThanOrEqual(1);
+  expect(await barriers(page)).toEqual([]);
+
+  await check("copies", "");
+  await page.locator(".lc-verdict-line", { hasText: "Unexpected" }).waitFor();
+  expect(await page.locator(".lc-failure").count()).toBe(0);
+  await page.locator("#cell-story [data-old=true]").waitFor();
+
+  await check("copies", 2);
+  await told("✓ B hears the news.");
+  await page.reload();
+  await page.getByText("✓ Solved").waitFor();
+  await told("✓ B hears the news.");
+});
+
+test.each([
+  ["is not on the page", ["copies"]],
+  ["is further down", ["copies", "Some text.", "story"]],
+])("a failure has its own picture if the scene %s", async (_, blocks) => {
+  const { page, check } = await open(blocks);
+  await check("copies", 5);
+  await ownPicture(page).getByText("B hears the news 5 times.").first().waitFor();
+});
+
+test("a slider changes the scene's run, but not the run that is judged", async () => {
+  const { page, check, told } = await open(["copies", "story"]);
+  await page.getByRole("slider", { name: "Delay" }).fill("30");
+  await check("copies", 5);
+  await told("✗ B hears the news 5 times.");
+  await ownPicture(page).waitFor();
+});
+
+test("on a desktop, the open editor has the task above it and even a distant scene beside it", async () => {
+  const { page, check, told } = await open(["story", "Some text.", "copies"], desktop);
+  await check("copies", 5);
+  await told("✗ B hears the news 5 times.");
+  expect(await page.locator(".lc-scene").count()).toBe(1);
+  for (const part of [".lc-task", ".lc-editor", ".lc-verdict-line", ".lc-scene-bar"]) {
+    const { y, height } = (await page.locator(`.lc-exercise ${part}`).boundingBox())!;
+    expect([part, y >= 0 && y + height <= 800]).toEqual([part, true]);
+  }
+  await buttons(page, "Done").click();
+  await page.locator("#cell-story .lc-scene").waitFor();
+});
+
+test("a won game leads to the exercise that names it, and replays the win against the repair", async () => {
+  const { page, check, told } = await open(["game", "tries"]);
+  await buttons(page, "Lose a message").click();
+  const link = page.getByRole("link", { name: "Go to the exercise" });
+  expect(await link.getAttribute("href")).toBe("#exercise-tries");
+
+  await check("tries", "2 - 1");
+  await ownPicture(page).getByText("B never hears the news.").first().waitFor();
+  expect(await buttons(page, "Attack my code").count()).toBe(0);
+
+  await check("tries", 2);
+  await page.getByText("Your repair held.").waitFor();
+  await page.locator("#cell-game").scrollIntoViewIfNeeded();
+  await told("Your attack no longer works.");
+  expect(await page.locator(".lc-achievement").textContent()).toBe("✓ Repaired");
+  await check("tries", 1);
+  await page.getByText("Repaired earlier").waitFor();
+});
+
+test("a game shows the end of its own run if a check fails there", async () => {
+  const { page, check, told } = await open(["tries", "game"]);
+  await check("tries", 0);
+  await told("B never hears the news.");
+  expect(await ownPicture(page).count()).toBe(0);
+  expect(await page.locator(".lc-scene-caption [aria-live]").textContent()).toContain(
+    "Your code lost without a move.",
+  );
+});
+
+test("a second round has its task above the editor, and one button, also after a reload", async () => {
+  const { page, cell, check } = await open(["spares", "older"]);
+  await buttons(page, "Lose a message").click();
+  await buttons(page, "Edit the code").click();
+  await cell("spares").root.getByText("Survive a loss.").waitFor();
+  await check("spares", 2);
+  await page.getByText("✓ Your repair held.").waitFor();
+  await page.reload();
+  await page.getByText("Repaired", { exact: false }).first().waitFor();
+  await cell("spares").button("Check").waitFor();
+  const counts = ["Check", "Run", "Attack my code", "Edit the code"].map((name) =>
+    buttons(page, name).count(),
+  );
+  expect(await Promise.all(counts)).toEqual([1, 0, 0, 0]);
+});
