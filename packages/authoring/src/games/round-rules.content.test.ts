@@ -1,4 +1,4 @@
-/** The page protects the folded cells of a round with `attacks`. Our rounds rely on that, so that no edit can hide the harm. */
+/** The page protects the folded cells of a round with `attacks` or `checks`, so that no edit can hide the harm. */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { piecesOf } from "@lightcone/lessons";
@@ -18,7 +18,7 @@ const rounds = readdirSync(join(course, "lessons"), { recursive: true, encoding:
 /** These open cells hold a part of the protocol and record no harm, so a real repair may change them too. */
 const partsOfProtocol = { "crash-recovery": ["one-vote-per-term"] };
 
-test("the rounds are found", () => expect(rounds).toContainEqual({ slug: "fallacies", game: "lost-answer" }));
+test("the rounds are found", () => expect(rounds).toContainEqual({ slug: "paxos", game: "forgetful" }));
 
 test.each(rounds)(
   "in $game of $slug, everything but the protocol counts as rules",
@@ -32,6 +32,6 @@ test.each(rounds)(
     );
     const editable = chain.filter((id) => rules.every((cell) => cell.id !== id));
     expect(editable.toSorted()).toEqual([repaired, ...(partsOfProtocol[slug] ?? [])].toSorted());
-    expect(rules.map(({ source }) => source).join("\n")).toContain("attacks: ");
+    expect(rules.map(({ source }) => source).join("\n")).toMatch(/attacks: |checks: /);
   },
 );

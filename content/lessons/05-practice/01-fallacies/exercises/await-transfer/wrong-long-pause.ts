@@ -1,0 +1,9 @@
+/** While the shop sleeps, it can't hear of the money. Who could tell it at once? */
+async function awaitTransfer(order: string) {
+  while (true) {
+    const response = await fetch(`http://bank/transfers/${order}`);
+    const status = await response.json();
+    if (status === "paid") return "thank you";
+    await sleep(15_000); // milliseconds
+  }
+}

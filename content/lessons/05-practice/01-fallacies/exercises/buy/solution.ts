@@ -1,0 +1,11 @@
+async function buy() {
+  const post = { method: "POST" };
+  await fetch("http://stock/holds", post);
+  await fetch("http://bank/charges", post); // takes two seconds
+  const response = await fetch("http://stock/parcels", post);
+  if (!response.ok) {
+    await fetch("http://bank/refunds", post);
+    return "sold out";
+  }
+  return "on its way";
+}

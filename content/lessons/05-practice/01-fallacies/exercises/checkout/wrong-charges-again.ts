@@ -1,0 +1,16 @@
+/** The bank has taken a repeated call for a new charge. Do all attempts for one order have the same key? */
+async function checkout(order: string) {
+  for (let attempt = 1; attempt <= 3; attempt++) {
+    try {
+      const response = await fetch("http://bank/charges", {
+        method: "POST",
+        body: order,
+        signal: AbortSignal.timeout(500),
+      });
+      return await response.json();
+    } catch {
+      // No answer has come in time, so the loop tries again.
+    }
+  }
+  return "Please try again later.";
+}

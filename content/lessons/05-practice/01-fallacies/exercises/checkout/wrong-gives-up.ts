@@ -1,0 +1,17 @@
+/** The bank has the money, but its receipt hasn't reached this customer. Does the shop stop waiting, ask again about this order, and give each answer enough time? */
+async function checkout(order: string) {
+  for (let attempt = 1; attempt <= 1; attempt++) {
+    try {
+      const response = await fetch("http://bank/charges", {
+        method: "POST",
+        body: order,
+        headers: { "Idempotency-Key": order },
+        signal: AbortSignal.timeout(500),
+      });
+      return await response.json();
+    } catch {
+      // No answer has come in time, so the loop tries again.
+    }
+  }
+  return "Please try again later.";
+}

@@ -1,0 +1,9 @@
+async function redeem(voucher: Voucher, address: string) {
+  if (!hasOurSignature(voucher)) return "forged";
+  const url = `http://bank/vouchers/${voucher.id}`;
+  const response = await fetch(url, { method: "POST" });
+  if (response.status === 409) throw new Error("spent");
+  const parcel = { method: "POST", body: address };
+  await fetch("http://stock/parcels", parcel);
+  return "lamp sent";
+}

@@ -1,0 +1,9 @@
+/** The bank only knows whether a number is spent. What shows that Mallory has changed the number? */
+async function redeem(voucher: Voucher, address: string) {
+  const url = `http://bank/vouchers/${voucher.id}`;
+  const response = await fetch(url, { method: "POST" });
+  if (!response.ok) return "already spent";
+  const parcel = { method: "POST", body: address };
+  await fetch("http://stock/parcels", parcel);
+  return "lamp sent";
+}

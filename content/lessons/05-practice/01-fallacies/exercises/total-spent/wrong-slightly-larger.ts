@@ -1,0 +1,13 @@
+/** Each round trip takes 300 ms, and Ann's own is one of them. How many payments can one trip carry? */
+async function totalSpent() {
+  let total = 0;
+  let page = 1;
+  while (page !== null) {
+    const url = `http://bank/payments?page=${page}&size=25`;
+    const response = await fetch(url);
+    const answer = await response.json();
+    for (const dollars of answer.payments) total += dollars;
+    page = answer.nextPage;
+  }
+  return `${total} dollars`;
+}
