@@ -10,7 +10,7 @@ const longestMs = 20_000;
 export async function animation(course: Course): Promise<Buffer> {
   const { page } = course;
   await course.open("lessons/fallacies/");
-  const game = course.cell("lost-answer");
+  const game = course.resultOf("no-receipt");
   await game.scene.wake();
 
   const camera = await Camera.start(game.locator, heightPx);
@@ -32,10 +32,10 @@ const captionOf = ({ scene }: Cell, hasText: string) => scene.caption.filter({ h
 
 async function attack(camera: Camera, game: Cell): Promise<void> {
   const { scene } = game;
-  await scene.button("Next").click();
-  await camera.skipUntil(captionOf(game, "The shop sends"));
-  await scene.button("Next").click();
-  await camera.skipUntil(captionOf(game, "The bank takes $20"));
+  for (const caption of ["Ann sends", "The shop sends", "The bank takes $20"]) {
+    await scene.button("Next").click();
+    await camera.skipUntil(captionOf(game, caption));
+  }
   await camera.hold(2_000);
 
   await camera.click(scene.button(/^Message receipt/));
@@ -45,11 +45,11 @@ async function attack(camera: Camera, game: Cell): Promise<void> {
   await camera.hold(800);
   await camera.skipUntil(captionOf(game, "You win."));
   await camera.hold(2_400);
-  await scene.button("Edit the code").click();
 }
 
 async function repair(camera: Camera, checkout: Cell): Promise<void> {
   const editor = checkout.locator.locator(".lc-light-input");
+  await checkout.edit();
   await camera.skipUntil(editor);
   await camera.retype(editor, "crypto.randomUUID() }, // a new key", "order }, // the same key");
   await camera.retype(editor, '"payment failed";', "checkout(order); // try again");
@@ -57,11 +57,11 @@ async function repair(camera: Camera, checkout: Cell): Promise<void> {
 }
 
 async function watchReplay(camera: Camera, game: Cell): Promise<void> {
-  await camera.skipUntil(captionOf(game, "No answer has come"));
-  await expect(game.locator).toContainText("Your repair held.");
+  await camera.skipUntil(game.locator.getByText("Your repair held."));
+  await camera.skipUntil(captionOf(game, "was lost"));
   await camera.hold(1_500);
   await camera.rollUntil(captionOf(game, "The bank has seen this key"));
   await camera.hold(1_800);
-  await camera.skipUntil(captionOf(game, "She has paid once"));
+  await camera.skipUntil(captionOf(game, "Your attack no longer works."));
   await camera.hold(3_000);
 }
