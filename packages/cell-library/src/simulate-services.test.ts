@@ -195,6 +195,14 @@ test("a view replaces the cards for which it has fields", () => {
   ]);
 });
 
+test("the label of a scene replaces only the labels for which it has a text", () => {
+  const { labels } = scene(`simulateServices(
+  { shop: { "GET /a": () => Response.json("sold out", { status: 409 }) } },
+  { requests: [ann("GET /a")] },
+).drawn({ label: ({ type }) => (type === "Request" ? "one lamp" : undefined) })`);
+  expect(labels).toEqual(["one lamp", "error: sold out"]);
+});
+
 test("a run uses the budget of its cell", () => {
   const { error } = run("simulateServices({ clock: { start: () => setInterval(() => {}, 1) } })", 1_000);
   expect(error.kind).toBe("budget");

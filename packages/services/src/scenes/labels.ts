@@ -1,9 +1,10 @@
 /** The labels of messages, which show the values that were read and written. Saved plays name messages by them. */
-import type { DrawnMessage } from "@lightcone/simulation";
 import type { Answer, Call } from "../calls.ts";
 import { statusTexts } from "../web/statuses.ts";
 import { byteLengthOf } from "../web/utf8.ts";
 import { parsedBody } from "./bodies.ts";
+
+type Reply = { readonly type: "Reply"; readonly outcome: string; readonly result: unknown };
 
 const LONGEST_VALUE = 36;
 
@@ -51,10 +52,21 @@ export function labelOf(message: Call | Answer): string {
   return content === null ? `${status} ${statusTexts[status] ?? ""}`.trim() : `${status}: ${content}`;
 }
 
-/** The label of a reply to a client. A request is its own label. */
-export function replyLabelOf({ type, outcome, result }: DrawnMessage): string | undefined {
-  if (type !== "Reply") return undefined;
+function replyLabelOf({ outcome, result }: Reply): string {
   const body = bodyOfResult(result);
   const words = body === undefined ? "empty answer" : contentOf(body).words;
   return outcome === "ok" || /^\w*Error\b/.test(words) ? words : `error: ${words}`;
 }
+
+/**
+ * The labels belong to the protocol, so that they remain where the `label` of a scene returns undefined. A protocol labels
+ * only the messages that it handles, so it gets a handler for replies, although no node receives one.
+ */
+export const withLabels = <Protocol extends { readonly onMessage: object }>(
+  protocol: Protocol,
+): Protocol => ({
+  ...protocol,
+  onMessage: { ...protocol.onMessage, Reply: (state: unknown) => [state] },
+  label: (message: Call | Answer | Reply) =>
+    message.type === "Reply" ? replyLabelOf(message) : labelOf(message),
+});

@@ -22,7 +22,7 @@ import { sceneClients } from "../operations.ts";
 import type { Service, ServiceState } from "../types.ts";
 import { captionOf } from "./captions.ts";
 import { cardWith, type View } from "./cards.ts";
-import { labelOf, replyLabelOf } from "./labels.ts";
+import { withLabels } from "./labels.ts";
 import { markRepeats } from "./repeats.ts";
 import { type Routes, serviceOf } from "./routes.ts";
 
@@ -103,7 +103,7 @@ export function simulateServices(
   const requests = [...(checked.requests ?? [])].map((request, place) => lineOf(request, place, nodes[0]!));
   const lastMs = requests.reduce((latest, { atMs }) => Math.max(latest, atMs), 0);
 
-  const look = { view: cardWith(view) as never, picture: { label: replyLabelOf, narrate: captionOf } };
+  const look = { view: cardWith(view) as never, picture: { narrate: captionOf } };
   const protocol = protocolOf(
     started,
     { ...look, startDate: "2025-01-15" },
@@ -118,7 +118,7 @@ export function simulateServices(
   });
   const until = { timeMs: checked.untilMs ?? lastMs + patienceMs + 1_000 };
   return simulate(
-    { ...protocol, label: labelOf },
+    withLabels(protocol),
     { nodes, model, faults, requests, patienceMs, seed, until },
     meter,
   ) as Run<ServiceState, Call | Answer>;
