@@ -165,7 +165,7 @@ test("a translated course has no English that is marked as its own language", as
       expect(await englishOn(page, "el", authored), path).toEqual([]);
     }
 
-    const exercise = page.locator(".lc-exercise").first();
+    const exercise = page.locator("#exercise-patient-enough");
     await exercise.locator(".lc-run").click();
     await expect(exercise.locator(".lc-findings").first()).toBeAttached();
     await exercise.locator(".lc-stuck-button").click();

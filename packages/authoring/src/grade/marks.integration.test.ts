@@ -312,8 +312,8 @@ test(
     write({
       "course.json": JSON.stringify(course),
       [lesson]: read(lesson).replace(
-        "</Exercise>",
-        '$&\n\n<Exercise id="later" title="Later">\n\nWait.\n\n</Exercise>',
+        "<Takeaways>",
+        '<Exercise id="later" title="Later">\n\nWait.\n\n</Exercise>\n\n$&',
       ),
       [`${later}/start.ts`]: start,
       [`${later}/solution.ts`]: solution,

@@ -148,7 +148,7 @@ test(
   { tags: "deep" },
   async () => {
     const lesson = "lessons/first-lesson/lesson.mdx";
-    write(lesson, read(lesson).replace("<Exercise ", "<Exercise imports={[]} "));
+    write(lesson, read(lesson).replace('id="patient-enough"', "imports={[]} $&"));
     const importing = 'import { ping } from "lightcone/protocols/ping";\n';
     const common = {
       format: "lightcone-receipt",

@@ -59,12 +59,12 @@ test("our own course has no warning", { tags: "deep", timeout: 300_000 }, async 
 
 test("`graded` overrules `showSolutions`, with a warning", async () => {
   const files = {
-    [lessonFile]: sample.replace("<Exercise", "<Exercise graded"),
+    [lessonFile]: sample.replace('id="patient-enough"', "graded $&"),
     "lessons/first-lesson/exercises/patient-enough/final-test.ts": "true;",
     "labs/set/lab.md": "---\ntitle: T\nsummary: S\ngraded: true\n---\n",
   };
   const { texts, labs, warnings } = await read(createCourse({ assignments: [shown] }, files));
-  expect([texts[0].exercises[0].isGraded, labs[0].isGraded]).toEqual([true, true]);
+  expect([texts[0].exercises.at(-1).isGraded, labs[0].isGraded]).toEqual([true, true]);
   expect(warnings).toEqual([
     expect.stringMatching(
       /"showSolutions".* → .*patient-enough.*remove `graded` in .*lesson.mdx:\d+.*final-test/,
@@ -76,7 +76,7 @@ test("`graded` overrules `showSolutions`, with a warning", async () => {
 test("another assignment overrules it too, even with another stage of the lab", async () => {
   const later = { id: "two", title: "Two", exercises, labs: { "set/restarts": 1 } };
   const { texts, labs, warnings } = await read(createCourse({ assignments: [shown, later] }));
-  expect([texts[0].exercises[0].isGraded, labs[0].isGraded]).toEqual([true, true]);
+  expect([texts[0].exercises.at(-1).isGraded, labs[0].isGraded]).toEqual([true, true]);
   expect(warnings).toEqual([
     expect.stringContaining("patient-enough`, because it is also assigned in `two`"),
     expect.stringContaining("`set`, because it is also assigned in `two`"),
