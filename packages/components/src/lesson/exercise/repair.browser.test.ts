@@ -55,6 +55,22 @@ test("Check judges an answer and runs its scene, which draws the failure once", 
   await told("✓ B hears the news.");
 });
 
+test("an exception that a service has survived appears at the answer, and not in the scene", async () => {
+  const { page, check } = await open(["copies", "story"]);
+  await page.evaluate(() => {
+    const run = runChain;
+    const handlerErrors = [{ node: "A", message: "Error: no lamps", places: [{ cell: "copies", line: 1 }] }];
+    globalThis.runChain = async (request) => {
+      const result = await run(request);
+      if (result.cell !== "story") return result;
+      return { ...result, outputs: result.outputs.map((output) => ({ ...output, handlerErrors })) };
+    };
+  });
+  await check("copies", 5);
+  await page.locator(".lc-verdict-box .lc-failure", { hasText: "no lamps" }).waitFor();
+  expect(await page.locator(".lc-failure").count()).toBe(1);
+});
+
 test.each([
   ["is not on the page", ["copies"]],
   ["is further down", ["copies", "Some text.", "story"]],
