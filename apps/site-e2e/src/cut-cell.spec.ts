@@ -1,4 +1,5 @@
-/** A released lesson had the cell "draw-sales". Its address, its embed and a saved edit still lead somewhere. */
+/** Released lessons had cells that are gone, or that are exercises now. Their addresses, embeds and saved edits still lead somewhere. */
+import { join } from "node:path";
 import { expect } from "./course.ts";
 import { test } from "./real-course.ts";
 
@@ -41,4 +42,36 @@ test("a cut cell's embed leads to its section, and its saved edit stays readable
   await expect(page.getByRole("heading", { name: /a silent server has crashed/i })).toBeInViewport();
   await work.getByText("Your edit of the cell “draw-sales”").click();
   await expect(work.locator("pre")).toHaveText(source);
+});
+
+test("a repaired game is a solved exercise, whose answer earns a receipt with one check", async ({
+  course,
+  page,
+}) => {
+  await course.open("lessons/fallacies/#cell-round-trips");
+  await expect(page.locator(".lc-cell:has(> #cell-round-trips) .lc-scene")).toBeInViewport();
+  const work = page.getByRole("region", { name: "Your work" });
+  await expect(work.getByRole("button", { name: "Import saved work" })).toBeEnabled();
+  const fixtures = join(import.meta.dirname, "../../../packages/components/test/fixtures/upgrades");
+  await work.locator("input[type=file]").setInputFiles(join(fixtures, "5155bee8d-fallacies.json"));
+  await work.getByRole("button", { name: "Import", exact: true }).click();
+  await expect(work.getByText("Your edit of the cell “lost-answer”")).toBeVisible();
+
+  const exercise = page.locator("#exercise-checkout");
+  await expect(exercise).toContainText("// the same key");
+  await expect(exercise.locator(".lc-solved")).toHaveText("✓ Solved earlier");
+  await course.cell("checkout").button("Check").click();
+  await expect(exercise.locator(".lc-solved")).toHaveText("✓ Solved");
+  await expect(exercise.getByRole("button", { name: /receipt/ })).toBeVisible();
+});
+
+test("the embeds of a repair and of its scene work at their old addresses", async ({ course, page }) => {
+  await course.open("embed/fallacies/round-trips/");
+  await expect(page.locator(".lc-scene")).toBeVisible();
+
+  await course.open("embed/fallacies/total-spent/");
+  await expect(page.locator(".lc-scene")).toBeVisible();
+  await expect(page.getByRole("slider", { name: /A message takes/ })).toBeVisible();
+  await course.cell("total-spent").button("Check").click();
+  await expect(page.locator("#exercise-total-spent .lc-result")).toContainText("✗");
 });

@@ -135,19 +135,30 @@ describe("all releases", { tags: "deep" }, () => {
             .toEqual(shapeOf(earlier));
   });
 
-  test("the stored repairs of a game keep their verdicts in the exercise that it has become", async () => {
-    for (const old of released)
-      for (const lesson of await successorsOf(old.slug))
-        for (const { game, solution, right, wrong } of old.repairs ?? []) {
-          const scene = replacedCellsOf(lesson)[game] ?? game;
-          const exercise = lesson.exercises.find((each) => each.scene === scene);
-          if (exercise === undefined) continue;
-          const passing = [...(solution ? [solution] : []), ...right];
-          for (const repair of [...passing, ...wrong])
-            expect
-              .soft(await verdictOn(lesson, exercise, repair.text), `${repair.file} of ${old.release}`)
-              .toBe(passing.includes(repair));
-        }
+  /** The games of a released lesson that have stored repairs, each with the exercise that it is today. */
+  async function convertedGames(old: (typeof released)[number]) {
+    return (await successorsOf(old.slug)).flatMap((lesson) =>
+      (old.repairs ?? []).flatMap((repairs) => {
+        const scene = replacedCellsOf(lesson)[repairs.game] ?? repairs.game;
+        const exercise = lesson.exercises.find((each) => each.scene === scene);
+        return exercise === undefined ? [] : [{ ...repairs, lesson, exercise, release: old.release }];
+      }),
+    );
+  }
+
+  test("the stored repairs of a game keep their verdicts in the exercise that it has become", async ({
+    skip,
+  }) => {
+    const games = (await Promise.all(released.map(convertedGames))).flat();
+    // The test is skipped because no game of the chosen lessons has become an exercise.
+    skip(games.length === 0);
+    for (const { solution, right, wrong, lesson, exercise, release } of games) {
+      const passing = [...(solution ? [solution] : []), ...right];
+      for (const repair of [...passing, ...wrong])
+        expect
+          .soft(await verdictOn(lesson, exercise, repair.text), `${repair.file} of ${release}`)
+          .toBe(passing.includes(repair));
+    }
   });
 
   test.for(slugs)("the released cells and solutions work as saved edits in %s", async (slug, { skip }) => {

@@ -36,7 +36,9 @@ const exercise = {
 const after: Lesson = {
   slug: "shop",
   cells: [{ ...cellOf("new-game", "pay;"), ...at(2) }],
-  exercises: [{ ...exercise, scene: "new-game", start, solution: "const pay = 3;", test: "pay" }],
+  exercises: [
+    { ...exercise, scene: "new-game", start: `${start}\n`, solution: "const pay = 3;", test: "pay" },
+  ],
   cutCells: ["old-game", "helpers"],
   replacedCells: { "old-game": "new-game" },
 };
