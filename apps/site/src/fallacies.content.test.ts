@@ -1,4 +1,7 @@
-/** Repairs the tickets of the lesson on the fallacies, and reads the last caption of each scene. The game's repairs are stored beside the lesson. */
+/**
+ * Edits the starters of the lesson on the fallacies, and reads what their scenes say. The typical answers are stored beside
+ * the lesson, where `lightcone check` judges them.
+ */
 import { library } from "@lightcone/cell-library";
 import { piecesOf } from "@lightcone/lessons";
 import { notebook, parseCell } from "@lightcone/notebook";
@@ -11,16 +14,15 @@ import { afterAll, describe, expect, test, vi } from "vitest";
 import { realLesson } from "./fixtures/real-course.ts";
 
 const lesson = await realLesson("fallacies");
-const text = readFileSync(
-  join(import.meta.dirname, "../../../content/lessons/05-practice/01-fallacies/lesson.mdx"),
-  "utf8",
-);
 const imports = lesson.cells.flatMap(({ source }) => parseCell(source).cell.imports);
 await library.load(imports.map(({ module }) => moduleName(module)));
 
+const folder = join(import.meta.dirname, "../../../content/lessons/05-practice/01-fallacies/exercises");
+const fileOf = (exercise: string, name: string) => readFileSync(join(folder, exercise, name), "utf8");
+
 afterAll(() => vi.unstubAllGlobals());
 
-/** Replacements in the code of an open cell. */
+/** Replacements in the starter of an exercise. */
 type Edit = [before: string | RegExp, after: string][];
 
 function edited(source: string, edit: Edit): string {
@@ -30,11 +32,14 @@ function edited(source: string, edit: Edit): string {
   }, source);
 }
 
-function resultAfter(scene: string, cell: string, edit: Edit, inputs = {}) {
+/** Runs the scene of an exercise with an edit of its starter, or with a whole answer. */
+function resultAfter(exercise: string, edit: Edit | string, inputs = {}) {
   vi.stubGlobal("fetch", undefined); // services refuse to run beside a real network
+  const { scene, start } = lesson.exercises.find(({ id }) => id === exercise);
+  const source = typeof edit === "string" ? edit : edited(start.text, edit);
   const chosen = lesson.inputs.map((input) => ({ ...input, value: inputs[input.name] ?? input.value }));
   const pieces = piecesOf({ ...lesson, inputs: chosen }).map((piece) =>
-    piece.id === cell ? { ...piece, source: edited(piece.source, edit) } : piece,
+    piece.id === exercise ? { id: exercise, source, isNodeMemory: true } : piece,
   );
   const chain = notebook(pieces)
     .chainOf(scene)
@@ -43,32 +48,46 @@ function resultAfter(scene: string, cell: string, edit: Edit, inputs = {}) {
   return executeChain({ chain, seed, budget }, { library, realm: runInNewContext("globalThis") });
 }
 
-function verdictAfter(scene: string, cell: string, edit: Edit, inputs = {}) {
-  const { error, outputs } = resultAfter(scene, cell, edit, inputs);
+function appearanceAfter(exercise: string, edit: Edit | string, inputs = {}) {
+  const { error, outputs } = resultAfter(exercise, edit, inputs);
   expect(error).toBeNull();
-  return outputs[0].shown.data.appearance.narration.at(-1).text;
+  const { appearance } = outputs[0].shown.data;
+  expect(appearance.mistakes).toBeUndefined();
+  return appearance;
 }
 
-const settled = /^✓ The complaint is settled\./;
-const holds = /^✗ The complaint still holds\./;
-const isNew = /^✗ There's a new complaint\./;
-const returns = /^✗ On another day, the complaint returns\./;
-const isNewLater = /^✗ On another day, there's a new complaint\./;
+const settled = "settled";
+
+/** The sentence of the first check that fails. */
+function verdictAfter(exercise: string, edit: Edit | string, inputs = {}): string {
+  const { checks } = appearanceAfter(exercise, edit, inputs);
+  return checks.find(({ failure }) => failure)?.failure.says ?? settled;
+}
+
+/** The verdict on Ann's own day does not begin with the name of a case. */
+const today = /^(Ann|Her|Looking|Mallory|The)/;
+const later = /^On (another|a busy) day: /;
 
 type Ticket = {
-  cell: string;
-  scene: string;
+  exercise: string;
   /** The first line of the function that answers Ann. */
   head: string;
   /** The right answer on the day of the ticket. */
   answer: string;
-  /** The edit that the hint suggests. The hint must contain its code. */
+  /** The verdict on the starter, and the red boxes of its figure. */
+  complaint: string;
+  red: string[];
+  /** The edit that the last hint suggests. The hint must contain its code. */
   hinted: Edit;
   /** What the hint says, if it gives no code. */
   hintWords?: string;
   right: Record<string, Edit>;
-  wrong: Record<string, [RegExp, Edit]>;
+  /** The verdict, the edit, and perhaps the refusal that a caption must quote. */
+  wrong: Record<string, [verdict: RegExp, edit: Edit, refusal?: string]>;
 };
+
+/** Declares a variable at the top of an answer, where it is the shop's memory. */
+const remembering = (declaration: string): Edit[number] => [/^/, `${declaration}\n`];
 
 const spend = `const url = \`http://bank/vouchers/\${voucher.id}\`;
   const response = await fetch(url, { method: "POST" });
@@ -87,133 +106,115 @@ const waitingUrl = "`http://bank/transfers/${order}?wait`";
 
 const tickets: Record<string, Ticket> = {
   "latency is zero": {
-    cell: "total-spent",
-    scene: "round-trips",
+    exercise: "total-spent",
     head: "totalSpent() {",
     answer: "1147 dollars",
+    complaint: "Ann has waited 1.8 s, while the shop made 5 calls for 50 payments.",
+    red: ["✗ 1.8 s for 6 round trips"],
     hinted: [["size=10", "size=100"]],
     right: {
-      "eight pages at once, in the reader's own words": [
-        [
-          /let total[^]*dollars`;/,
-          `const get = async (page) => (await fetch("http://bank/payments?size=20&page=" + page)).json();
-          const pages = [];
-          while (pages.at(-1)?.nextPage !== null)
-            pages.push(...(await Promise.all([1, 2, 3, 4, 5, 6, 7, 8].map((n) => get(pages.length + n)))));
-          return "You have spent $" + pages.flatMap((page) => page.payments).reduce((a, b) => a + b) + ".";`,
-        ],
+      "large pages, in the reader's own words": [
+        ["size=10", "size=100"],
+        [/`.{8} dollars`/, '`You have spent $${String(total).replace(/(?=...$)/, ",")}.00 in all.`'],
+      ],
+      "remembers the full pages": [
+        remembering("const known = [];"),
+        ["size=10", "size=100"],
+        ["await fetch(url)", "known[page] ? Response.json(known[page]) : await fetch(url)"],
+        ["page = answer.nextPage", "if (answer.nextPage) known[page] = answer; page = answer.nextPage"],
       ],
     },
     wrong: {
       "at most two large pages": [
-        isNewLater,
+        later,
         [
           ["size=10", "size=100"],
           ["page !== null", "page !== null && page <= 2"],
         ],
       ],
       "too large a page, whose refusal counts as empty": [
-        /^✗ .* The bank has refused “GET \/payments”: size must be 1 to 100\.$/,
+        today,
         [
           ["size=10", "size=1000"],
           ["const answer =", 'if (!response.ok) return "0 dollars"; const answer ='],
         ],
+        "size must be 1 to 100",
       ],
-      "only the first page": [isNew, [["answer.nextPage", "null"]]],
-      "one large page": [
-        isNewLater,
-        [
-          ["size=10", "size=100"],
-          ["answer.nextPage", "null"],
-        ],
+      "a total that grows with each question": [
+        /^After her next payment: /,
+        [["size=10", "size=100"], ["let total = 0;", ""], remembering("let total = 0;")],
       ],
-      "slightly larger pages": [returns, [["size=10", "size=25"]]],
+      "only the first page": [today, [["answer.nextPage", "null"]]],
     },
   },
   "bandwidth is infinite": {
-    cell: "search",
-    scene: "whole-catalog",
+    exercise: "search",
     head: "search(kind: string) {",
     answer: "Arc, Halo, Luna",
+    complaint: "Ann has waited 5.9 s, while the shop fetched 1014 products.",
+    red: ["✗ 5.9 s for 3 lamps"],
     hinted: [['"http://catalog/products"', "`http://catalog/products?kind=${kind}`"]],
     right: {
-      "no filter in the shop": [
+      "a list in place of a text": [
         ['/products"', '/products?kind=" + kind'],
-        ["if (product.kind === kind)", ""],
+        ['names.join(", ")', "names"],
       ],
     },
     wrong: {
-      "only the first products": [isNew, [['/products"', '/products?limit=100"']]],
-      "only ten of a kind": [isNewLater, [['/products"', '/products?limit=10&kind=" + kind']]],
-      "always lamps": [isNewLater, [['/products"', '/products?kind=lamp"']]],
-      "quotes in place of backticks": [isNew, [['/products"', '/products?kind=${kind}"']]],
-      "a faster filter": [
-        holds,
+      "always lamps": [later, [['/products"', '/products?kind=lamp"']]],
+      "a hundred of a kind": [later, [['/products"', '/products?limit=100&kind=" + kind']]],
+      "remembers each search": [
+        /^When a new lamp arrives: .* Nova is missing\.$/,
         [
-          [
-            /for \([^]*?\}/,
-            "names.push(...products.filter((one) => one.kind === kind).map((one) => one.name));",
-          ],
+          remembering("const known = {};"),
+          ['/products"', '/products?kind=" + kind'],
+          ["return names", "return known[kind] ??= names"],
         ],
       ],
+      "quotes in place of backticks": [today, [['/products"', '/products?kind=${kind}"']]],
     },
   },
   "the network is secure": {
-    cell: "redeem",
-    scene: "copied-voucher",
+    exercise: "redeem",
     head: "address: string) {",
     answer: "lamp sent",
+    complaint: "Mallory sends a copy of voucher 7 after 500 ms, and gets a lamp.",
+    red: ["✗ lamp 2 to the thief"],
     hinted: [[afterSignature, spend]],
     right: {
-      "a set of its own": [
-        ["async function redeem", "const used = new Set();\nasync function redeem"],
-        [afterSignature, 'if (used.has(voucher.id)) return "already spent"; used.add(voucher.id);'],
-      ],
-      "an error for the copy": [
-        [
-          afterSignature,
-          spend.replace(
-            '!response.ok) return "already spent"',
-            'response.status === 409) throw new Error("spent")',
-          ),
-        ],
+      "a set of its own, beside the bank": [
+        remembering("const used = new Set();"),
+        [afterSignature, `if (used.has(voucher.id)) return "already spent"; used.add(voucher.id); ${spend}`],
       ],
     },
     wrong: {
-      "ignores the bank's answer": [holds, [[afterSignature, spend.replace(/if .*/, "")]]],
-      "drops the signature": [returns, [[/if \(!hasOur.*/, spend]]],
-      "the whole voucher as its id": [
-        /^✗ There's a new .* refused “POST \/vouchers\/\[object Object\]”: no such voucher\.$/,
-        spendingAt("${voucher}"),
+      "the whole voucher as its id": [today, spendingAt("${voucher}"), "no such voucher"],
+      "a misspelled id": [today, spendingAt("${voucher.ID}"), "no such voucher"],
+      "the same id for all": [
+        /^On another day: Bob's voucher .* 0 lamps went to Mill Lane\.$/,
+        spendingAt("7"),
       ],
-      "a misspelled id": [
-        /^✗ There's a new .* refused “POST \/vouchers\/undefined”: no such voucher\.$/,
-        spendingAt("${voucher.ID}"),
-      ],
-      "the same id for all": [/^✗ On another day, .* Bob has a voucher .* gets 0 lamps\.$/, spendingAt("7")],
-      "spends a forged voucher": [isNewLater, [[/(?=if \(!hasOur)/, spend]]],
       "no method": [
-        /^✗ .* The bank has refused “GET \/vouchers\/7”: method must be POST\.$/,
+        today,
         [[afterSignature, 'await fetch("http://bank/vouchers/" + voucher.id);']],
+        "takes POST, not GET",
       ],
       "one address for all": [
-        returns,
+        later,
         [
           [afterSignature, spend],
           ["body: address", 'body: address === "Mill Lane" ? address : "Elm Street"'],
         ],
       ],
-      "blocks the thief's address": [
-        returns,
-        [[afterSignature, 'if (address === "Pier Road") return "no";']],
-      ],
+      "blocks the thief's address": [later, [[afterSignature, 'if (address === "Pier Road") return "no";']]],
     },
   },
   "topology doesn't change": {
-    cell: "start-shop",
-    scene: "moved-lamps",
+    exercise: "start-shop",
     head: "lampsLeft() {",
     answer: "50 in stock",
+    complaint: "The depot has the 50 lamps, but Ann reads “0 in stock”.",
+    red: ["✗ misses the 50 lamps at depot"],
     hinted: [
       [lookup, ""],
       [
@@ -223,119 +224,146 @@ const tickets: Record<string, Ticket> = {
     ],
     hintWords: "Move the two lines that find `host` to the top of `lampsLeft`",
     right: {
+      "an address that is renewed every minute": [
+        changingHost,
+        ["return lampsLeft;", `setInterval(async () => (host = ${findHost}), 60_000); return lampsLeft;`],
+      ],
       "an address that counts as expired until the first lookup": [
         [lookup, 'let host = ""; let checkedAt = 0;'],
         [beforeCount, `if (Date.now() > checkedAt + 45_000) { host = ${findHost}; checkedAt = Date.now(); }`],
       ],
-      "an address that expires": [
-        ["const host", "let since = Date.now(); let host"],
-        [beforeCount, `if (Date.now() - since > 30_000) { host = ${findHost}; since = Date.now(); }`],
-      ],
     },
     wrong: {
-      "the new address for good": [returns, [["${host}", "depot"]]],
-      "a lookup for the first customer only": [
-        returns,
+      "a lookup only until the first move": [
+        later,
+        [changingHost, [beforeCount, `if (host === "stock") host = ${findHost};`]],
+      ],
+      "an address whose lifetime begins anew with each use": [
+        later,
         [
-          [lookup, "let host;"],
-          [beforeCount, `host ??= ${findHost};`],
+          remembering("let usedAt = 0;"),
+          changingHost,
+          [beforeCount, `if (Date.now() > usedAt + 30_000) host = ${findHost}; usedAt = Date.now();`],
         ],
       ],
+      "remembers the count": [
+        later,
+        [remembering("let count;"), [beforeCount, `return (count ??= ${countAt(`\${${findHost}}`)});`]],
+      ],
       "a new lookup only if there are no lamps": [
-        returns,
+        later,
         [changingHost, [beforeCount, `if ((${countAt("${host}")}) === 0) host = ${findHost};`]],
       ],
       "the depot, unless it's empty": [
-        returns,
+        later,
         [changingHost, [beforeCount, `if ((${countAt("depot")}) > 0) host = "depot";`]],
       ],
       "the larger number": [
-        returns,
+        later,
         [[beforeCount, `return Math.max(${countAt("depot")}, ${countAt("stock")});`]],
       ],
     },
   },
   "there is one administrator": {
-    cell: "buy",
-    scene: "short-hold",
+    exercise: "buy",
     head: "buy() {",
     answer: "sold out",
+    complaint: "The bank has taken $20, and Ann gets no lamp.",
+    red: ["✗ paid $20 for no lamp"],
     hinted: [[ship, `const response = ${ship} if (!response.ok) { ${refund} return "sold out"; }`]],
     right: {
-      "renews the hold while the bank works": [
-        [
-          'await fetch("http://bank/charges", post);',
-          `const renewal = setInterval(() => fetch("http://stock/holds", post), 500);
-          await fetch("http://bank/charges", post);
-          clearInterval(renewal);`,
-        ],
-        [ship, `if (!(${ship.slice(0, -1)}).ok) { ${refund} return "sold out"; }`],
+      "ships first, and charges only if that works": [
+        [ship, ""],
+        ["// lasts for a minute", `if (!(${ship.slice(0, -1)}).ok) return "sold out";`],
       ],
     },
     wrong: {
-      "keeps her money, and the expired hold is not blamed": [
-        /^✗ The complaint still holds\. .* gets no lamp\.$/,
-        [[ship, `if (!(${ship.slice(0, -1)}).ok) return "sold out";`]],
+      "remembers that the lamps are sold out": [
+        later,
+        [
+          remembering("let isSoldOut = false;"),
+          [
+            ship,
+            `if (isSoldOut || !(${ship.slice(0, -1)}).ok) { isSoldOut = true; ${refund} return "sold out"; }`,
+          ],
+        ],
       ],
       "refunds without a method": [
-        /^✗ The complaint still holds\. .* The bank has refused “GET \/refunds”: method must be POST\.$/,
+        today,
         [
           [
             ship,
             `if (!(${ship.slice(0, -1)}).ok) { await fetch("http://bank/refunds"); return "sold out"; }`,
           ],
         ],
+        "takes POST, not GET",
       ],
       "ships first, whatever the stock answers": [
-        returns,
+        later,
         [
           [ship, ""],
           ["// lasts for a minute", ship],
         ],
       ],
-      "refunds, but promises the lamp": [holds, [[ship, `if (!(${ship.slice(0, -1)}).ok) ${refund}`]]],
-      "expects an exception": [holds, [[ship, `try { ${ship} } catch { ${refund} return "sold out"; }`]]],
-      "always refunds": [isNewLater, [[/return "on its way";/, `${refund} return "sold out";`]]],
-      "gives the lamp away": [isNew, [['await fetch("http://bank/charges", post);', ""]]],
+      "always refunds": [later, [[/return "on its way";/, `${refund} return "sold out";`]]],
+      "gives the lamp away": [today, [['await fetch("http://bank/charges", post);', ""]]],
     },
   },
   "transport cost is zero": {
-    cell: "await-transfer",
-    scene: "polling",
+    exercise: "await-transfer",
     head: "awaitTransfer(order: string) {",
     answer: "thank you",
+    complaint: "Her money arrives after 8 s, and the bank bills 45 cents for this order.",
+    red: ["✗ 45 cents for 45 calls"],
     hinted: [[transferUrl, waitingUrl]],
     right: {
-      "one quick look, and then long polls": [
-        ["while (true)", 'for (let query = ""; ; query = "?wait")'],
-        [transferUrl, `${transferUrl} + query`],
+      "a second's pause between long polls": [
+        [transferUrl, waitingUrl],
+        ["sleep(100)", "sleep(1000)"],
       ],
     },
     wrong: {
       "the same order for all": [
-        /^✗ On another day, .* refused “GET \/transfers\/order-17”: no such order\.$/,
+        later,
         [[transferUrl, '"http://bank/transfers/order-17?wait"']],
+        "no such order",
       ],
-      "a longer pause": [returns, [["sleep(100)", "sleep(2000)"]]],
-      "a much longer pause": [isNew, [["sleep(100)", "sleep(15000)"]]],
-      "one long poll, whatever its answer": [
-        isNewLater,
+      "a long pause between long polls": [
+        later,
         [
           [transferUrl, waitingUrl],
-          ['if (status === "paid")', ""],
+          ["sleep(100)", "sleep(5000)"],
         ],
       ],
+      "gives up after five long polls": [
+        later,
+        [
+          [transferUrl, waitingUrl],
+          ["while (true)", "for (let call = 1; call <= 5; call++)"],
+        ],
+      ],
+      "remembers that somebody has paid": [
+        /^After Bob's order: .* too early\.$/,
+        [
+          remembering("let isPaid = false;"),
+          [transferUrl, waitingUrl],
+          ["while (true) {", 'while (true) { if (isPaid) return "thank you";'],
+          ['status === "paid"', '(isPaid = status === "paid")'],
+        ],
+      ],
+      "a longer pause": [later, [["sleep(100)", "sleep(2000)"]]],
       "guesses when the money comes": [
-        /^✗ That's not a repair\./,
+        later,
         [["while (true) {", 'while (true) { await sleep(8100); return "thank you";']],
       ],
     },
   },
   "the network is homogeneous": {
-    cell: "track",
-    scene: "rounded-number",
+    exercise: "track",
     head: "track(order: string) {",
     answer: "in the van",
+    complaint: "Her parcel is 9007199254740993, but the shop asked for 9007199254740992, which is Bob's.",
+    red: ["✗ …0993 to …0992", "✗ Bob's parcel, not Ann's"],
     hinted: [["details.parcel", "details.parcelText"]],
     right: {
       "reads only answers that are declared as JSON": [
@@ -345,96 +373,107 @@ const tickets: Record<string, Ticket> = {
         ],
         ["details.parcel", "details.parcelText"],
       ],
-      "reads the digits itself": [
-        ["await first.json()", "{ parcel: (await first.text()).match(/\\d+/)[0] }"],
-      ],
     },
     wrong: {
-      "converts the rounded number": [holds, [["details.parcel", "String(details.parcel)"]]],
-      "turns the text into a number": [holds, [["details.parcel", "Number(details.parcelText)"]]],
+      "converts the rounded number": [today, [["details.parcel", "String(details.parcel)"]]],
+      "turns the text into a number": [today, [["details.parcel", "Number(details.parcelText)"]]],
       "the same order for all": [
-        isNewLater,
+        later,
         [
           ["details.parcel", "details.parcelText"],
           ["${order}", "order-17"],
         ],
       ],
-      "adds one": [isNewLater, [["details.parcel", "BigInt(details.parcel) + 1n"]]],
+      "remembers the parcel's number": [
+        /^With two parcels/,
+        [remembering("let parcel;"), ["details.parcel", "(parcel ??= details.parcelText)"]],
+      ],
+      "remembers where each parcel was": [
+        /^With two parcels/,
+        [
+          remembering("const known = {};"),
+          ["details.parcel", "details.parcelText"],
+          ["return await", "return known[order] ??= await"],
+        ],
+      ],
     },
   },
 };
 
 const withoutSpaces = (code: string) => code.replaceAll(/\s/g, "");
 
-describe.each(Object.entries(tickets))(
-  "%s",
-  (fallacy, { cell, scene, head, answer, hinted, hintWords, right, wrong }) => {
-    const verdictOn = (edit: Edit) => verdictAfter(scene, cell, edit);
-    const beginningWith = (code: string): Edit => [[head, `${head} ${code}`]];
+describe.each(Object.entries(tickets))("%s", (_fallacy, ticket) => {
+  const { exercise, head, answer, complaint, red, hinted, hintWords, right, wrong } = ticket;
+  const verdictOn = (edit: Edit) => verdictAfter(exercise, edit);
+  const [, backend] = /http:\/\/(\w+)/.exec(fileOf(exercise, "start.ts"));
+  const redAfter = (edit: Edit) =>
+    JSON.stringify(appearanceAfter(exercise, edit).views).match(/✗[^"]*/g) ?? [];
 
-    test("the lesson's code earns the complaint", () => expect(verdictOn([])).toMatch(holds));
+  test("the starter earns the complaint, and its figure shows why", () => {
+    expect(verdictOn([])).toBe(complaint);
+    expect(new Set(redAfter([]))).toEqual(new Set(red));
+  });
 
-    test("the hint's repair settles it", () => {
-      const section = text.split("\n## ").find((one) => one.toLowerCase().startsWith(fallacy));
-      const hint = /<Question[^]*<\/Question>/.exec(section)[0];
-      for (const words of hintWords ? [hintWords] : hinted.map(([, code]) => code))
-        expect(withoutSpaces(hint)).toContain(withoutSpaces(words));
-      expect(verdictOn(hinted)).toMatch(settled);
-    });
+  test("the last hint's repair settles it, and leaves nothing red", () => {
+    const hint = fileOf(exercise, "hints.md").split("\n---\n").at(-1);
+    for (const words of hintWords ? [hintWords] : hinted.map(([, code]) => code))
+      expect(withoutSpaces(hint)).toContain(withoutSpaces(words));
+    expect(verdictOn(hinted)).toBe(settled);
+    expect(redAfter(hinted)).toEqual([]);
+  });
 
-    test.each(Object.entries(right))("right: %s", (_, edit) => expect(verdictOn(edit)).toMatch(settled));
+  test.each(Object.entries(right))("right: %s", (_, edit) => expect(verdictOn(edit)).toBe(settled));
 
-    test.each(Object.entries(wrong))("wrong: %s", (_, [verdict, edit]) =>
-      expect(verdictOn(edit)).toMatch(verdict),
-    );
+  test.each(Object.entries(wrong))("wrong: %s", (_, [verdict, edit, refusal]) => {
+    expect(verdictOn(edit)).toMatch(verdict);
+    if (refusal) expect(JSON.stringify(appearanceAfter(exercise, edit).narration)).toContain(refusal);
+  });
 
-    test.each([
-      ["invents the answer", `return "${answer}";`, /^✗/],
-      ["asks, but invents the answer", `await fetch("http://stock/"); return "${answer}";`, /^✗/],
-      ["refuses everything", 'return "sorry";', /^✗/],
-      ["throws", `throw new Error("${answer}");`, /^✗ There's a new complaint\. Ann gets the error/],
-      ["never answers", "await new Promise(() => {});", /^✗ There's a new complaint\. Ann is still waiting/],
-    ])("wrong: %s", (_, code, verdict) => expect(verdictOn(beginningWith(code))).toMatch(verdict));
-  },
-);
-
-test.each([
-  ["latency is zero", { oneWayMs: 1 }],
-  ["bandwidth is infinite", { chairCount: 10 }],
-])("%s: the laptop's conditions are no repair", (fallacy, inputs) => {
-  const { scene, cell, hinted } = tickets[fallacy];
-  expect(verdictAfter(scene, cell, [], inputs)).toMatch(/^These conditions hide the mistake/);
-  expect(verdictAfter(scene, cell, hinted, inputs)).toMatch(settled);
+  test.each([
+    ["invents the answer", `return "${answer}";`],
+    ["asks, but invents the answer", `await fetch("http://${backend}/"); return "${answer}";`],
+    ["refuses everything", 'return "sorry";'],
+    ["returns nothing", "return;"],
+    ["throws", `throw new Error("${answer}");`],
+    ["never answers", "await new Promise(() => {});"],
+  ])("wrong: %s", (_, code) => expect(verdictOn([[head, `${head} ${code}`]])).not.toBe(settled));
 });
 
-test.each<[string, Edit, string[], string[], string]>([
-  [
-    "latency is zero",
-    [["size=10", "size=1000"]],
-    ["Ann"],
-    ["waits for", "round trip"],
-    "size must be 1 to 100",
-  ],
+test("a set of used vouchers fails only after a restart, and the verdict says why", () =>
+  expect(verdictAfter("redeem", fileOf("redeem", "wrong-own-set.ts"))).toMatch(
+    /^After a restart of the shop: .* The restart has erased the shop's variables\.$/,
+  ));
+
+test.each([
+  ["latency is zero", { oneWayMs: 1 }, { oneWayMs: 140 }],
+  ["bandwidth is infinite", { chairCount: 10 }, { chairCount: 2_000 }],
+])("%s: the slider changes the run, but the laptop's conditions are no repair", (fallacy, laptop, other) => {
+  const { exercise, hinted, complaint } = tickets[fallacy];
+  expect(verdictAfter(exercise, [], laptop)).toMatch(/^These conditions hide the mistake/);
+  expect(verdictAfter(exercise, [], other)).toMatch(/^Ann has waited/);
+  expect(verdictAfter(exercise, [], other)).not.toBe(complaint);
+  for (const inputs of [laptop, other]) expect(verdictAfter(exercise, hinted, inputs)).toBe(settled);
+});
+
+test.each<[string, Edit, string[], string]>([
+  ["latency is zero", [["size=10", "size=1000"]], ["round trip"], "400: size must be 1 to 100"],
   [
     "topology doesn't change",
     [[beforeCount, "await self.start();"]],
-    ["Ann"],
-    ["waits for", "lamps are at", "has"],
-    "any lamps?",
+    ["lamps are at", "has"],
+    "GET /hosts/lamps",
   ],
   [
     "the network is secure",
     [[afterSignature, spend.replace("const response", "response")]],
-    ["Ann", "Mallory"],
-    ["waits for", "spent"],
-    "voucher 7",
+    ["spent"],
+    "POST /vouchers/7",
   ],
-])("%s: a run that throws keeps its clients, cards and labels", (fallacy, edit, people, fields, label) => {
-  const { scene, cell } = tickets[fallacy];
-  const { error, outputs } = resultAfter(scene, cell, edit);
-  expect(error.cell).toBe(cell);
-  const { clients, views, labels } = outputs[0].shown.data.appearance;
-  expect(clients).toEqual(people);
-  expect(new Set(views.parts.map(([name]) => name))).toEqual(new Set(fields));
+])("%s: a run that throws keeps its cards and labels", (fallacy, edit, fields, label) => {
+  const { exercise } = tickets[fallacy];
+  const { error, outputs } = resultAfter(exercise, edit);
+  expect(error.cell).toBe(exercise);
+  const { views, labels } = outputs[0].shown.data.appearance;
+  expect(new Set(views.parts.map(([name]) => name))).toEqual(new Set(["waits for", ...fields]));
   expect(labels).toContain(label);
 });

@@ -1,0 +1,20 @@
+/** @like wrong-one-key-for-all */
+let orderCount = 0;
+
+async function checkout(order: string) {
+  const key = String((orderCount += 1));
+  for (let attempt = 1; attempt <= 3; attempt++) {
+    try {
+      const response = await fetch("http://bank/charges", {
+        method: "POST",
+        body: order,
+        headers: { "Idempotency-Key": key },
+        signal: AbortSignal.timeout(500),
+      });
+      return await response.json();
+    } catch {
+      // No answer has come in time, so the loop tries again.
+    }
+  }
+  return "Please try again later.";
+}
