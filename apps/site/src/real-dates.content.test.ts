@@ -23,7 +23,7 @@ const { templates } = await import(
 /** A quick run stops a long test of an exercise or a stage after this many events. */
 const mostEvents = deep(10_000, Infinity);
 
-beforeAll(() => library.load(library.names));
+beforeAll(() => library.load([...library.names, "@lightcone/diagrams/opponent"]));
 
 /** Async code runs only beside an import of the services, so the other folders need not be parsed. */
 function mayUseServices(folder: string): boolean {
@@ -38,7 +38,7 @@ function datesIn(request): string[] {
   const dates = new Set<string>();
   function doors(meter, divide) {
     const modules = library.doors(meter, divide);
-    const { defineServices, web } = modules[servicesModule];
+    const { defineServices, simulateServices, web } = modules[servicesModule];
     const watched = (service) => (context) => {
       try {
         dates.add(new web.Date().toISOString().slice(0, 10));
@@ -47,12 +47,19 @@ function datesIn(request): string[] {
       }
       return service(context);
     };
-    const defineWatched = (services, options) =>
-      defineServices(
-        Object.fromEntries(Object.entries(services).map(([name, service]) => [name, watched(service)])),
-        options,
+    const watchedTable = (table) => ({ ...table, start: watched(table.start ?? (() => {})) });
+    const allWatched = (services) =>
+      Object.fromEntries(
+        Object.entries(services).map(([name, service]) => [
+          name,
+          typeof service === "function" ? watched(service) : watchedTable(service),
+        ]),
       );
-    return { ...modules, [servicesModule]: { ...modules[servicesModule], defineServices: defineWatched } };
+    const watching = {
+      defineServices: (services, options) => defineServices(allWatched(services), options),
+      simulateServices: (services, options) => simulateServices(allWatched(services), options),
+    };
+    return { ...modules, [servicesModule]: { ...modules[servicesModule], ...watching } };
   }
   const budget = Math.min(request.budget, mostEvents);
   const { error } = executeChain(
