@@ -7,7 +7,7 @@ import { LessonTime, LessonTimeParts, PathTime, TimeRule, WeekTime } from "./tim
 const lessonWith = (readingMinutes: number, cells: number, exercises: number) => ({
   readingMinutes,
   cells: Array.from({ length: cells }),
-  exercises: Array.from({ length: exercises }),
+  exercises: Array.from({ length: exercises }, () => ({})),
 });
 const full = lessonWith(20, 9, 3);
 const tour = lessonWith(12, 4, 0);
@@ -31,6 +31,15 @@ test.each([
   expect(textOf(LessonTimeParts, { lesson })).toBe(parts);
 });
 
+test("a repair counts five minutes", () => {
+  const repairs = { ...tour, exercises: [{ scene: "a" }, { scene: "b" }] };
+  expect(textOf(LessonTime, { lesson: repairs })).toBe("About 34 min with exercises");
+  expect(textOf(LessonTimeParts, { lesson: repairs })).toMatch(/and 5 min for each exercise\.$/);
+  expect(textOf(TimeRule, { lessons: [full, repairs] })).toMatch(
+    /15 minutes for each exercise\. The repair of a scene counts only 5 min\.$/,
+  );
+});
+
 test("a path takes as long as its lessons together", () => {
   const lessons = [full, tour, worksheet, notes];
   expect(lessons.map((lesson) => studyTime([lesson]))).toEqual([85, 24, 17, 7]);
@@ -41,7 +50,8 @@ test("a path takes as long as its lessons together", () => {
 });
 
 test("a week counts only the exercises of its homework", () => {
-  const week = (lessons, homework, hasOtherWork) => textOf(WeekTime, { lessons, homework, hasOtherWork });
+  const week = (lessons, homework, hasOtherWork) =>
+    textOf(WeekTime, { lessons, homework: full.exercises.slice(0, homework), hasOtherWork });
   expect(week([full], 1, false)).toBe("20 min to read, about 55 min in all");
   expect(week([full], 1, true)).toBe("20 min to read, about 55 min for lessons and exercises");
   expect(week([full], 0, true)).toBe("20 min to read, about 40 min with the live cells");

@@ -4,6 +4,12 @@ import type { LessonIR } from "@lightcone/lessons";
 export type Timed = Pick<LessonIR, "readingMinutes" | "cells" | "exercises">;
 
 export const minutesPerExercise = 15;
+/** An exercise that names a scene asks for a change to a few lines. */
+export const minutesPerRepair = 5;
+
+export type TimedExercise = Pick<Timed["exercises"][number], "scene">;
+
+export const isRepair = ({ scene }: TimedExercise): boolean => scene !== undefined;
 
 export const readingTime = (lessons: readonly Timed[]): number =>
   lessons.reduce((sum, { readingMinutes }) => sum + readingMinutes, 0);
@@ -14,12 +20,19 @@ export const exerciseCount = (lessons: readonly Timed[]): number =>
 export const hasCells = ({ cells }: Timed): boolean => cells.length > 0;
 
 /**
- * The time to read the lessons, try their cells and solve their exercises, or as many of those as a homework has. Nothing is
+ * The time to read the lessons, try their cells and solve their exercises, or only those of a homework. Nothing is
  * rounded, so the time of a path is the sum of its lessons' times. `time-notes.tsx` explains the formula to readers.
  */
-export function studyTime(lessons: readonly Timed[], exercises = exerciseCount(lessons)): number {
+export function studyTime(
+  lessons: readonly Timed[],
+  exercises: readonly TimedExercise[] = lessons.flatMap((lesson) => lesson.exercises),
+): number {
   const tryingCells = readingTime(lessons.filter(hasCells));
-  return readingTime(lessons) + tryingCells + minutesPerExercise * exercises;
+  const solving = exercises.reduce(
+    (sum, one) => sum + (isRepair(one) ? minutesPerRepair : minutesPerExercise),
+    0,
+  );
+  return readingTime(lessons) + tryingCells + solving;
 }
 
 /** Whether the lessons have neither cells nor exercises. */

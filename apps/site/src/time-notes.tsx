@@ -1,15 +1,19 @@
 /** The words around the time of a lesson, a path or a week. They mention cells and exercises only if there are some. */
 import { siteMessages } from "@lightcone/base";
 import { messagesOf, type Translated } from "@lightcone/components/messages";
+import type { ReactNode } from "react";
 import {
   duration,
   exerciseCount,
   hasCells,
   isOnlyReading,
+  isRepair,
   minutesPerExercise,
+  minutesPerRepair,
   readingTime,
   studyTime,
   type Timed,
+  type TimedExercise,
 } from "./study-time.ts";
 
 type LessonProps = Translated & { readonly lesson: Timed };
@@ -28,10 +32,27 @@ export function LessonTimeParts({ lesson, translation }: LessonProps) {
   if (isOnlyReading([lesson])) return null;
   const reading = duration(lesson.readingMinutes);
   if (lesson.exercises.length === 0) return t.node("timeForCells", { reading });
-  return t.node(hasCells(lesson) ? "timeForCellsAndExercises" : "timeForExercises", {
-    reading,
-    minutes: minutesPerExercise,
-  });
+  const key = hasCells(lesson) ? "timeForCellsAndExercises" : "timeForExercises";
+  return (
+    <ExerciseRule
+      lessons={[lesson]}
+      translation={translation}
+      rule={(minutes) => t.node(key, { reading, minutes })}
+    />
+  );
+}
+
+/** A rule with the minutes for each exercise, and the exception for repairs if there are both kinds. */
+function ExerciseRule({ lessons, translation, rule }: ListProps & { rule(minutes: number): ReactNode }) {
+  const t = messagesOf(siteMessages, translation);
+  const exercises = lessons.flatMap((lesson) => lesson.exercises);
+  if (exercises.every(isRepair)) return rule(minutesPerRepair);
+  if (!exercises.some(isRepair)) return rule(minutesPerExercise);
+  return (
+    <>
+      {rule(minutesPerExercise)} {t.node("repairTimeRule", { minutes: minutesPerRepair })}
+    </>
+  );
 }
 
 export function PathTime({ lessons, translation }: ListProps) {
@@ -48,8 +69,8 @@ export function PathTime({ lessons, translation }: ListProps) {
 }
 
 type WeekProps = ListProps & {
-  /** The number of exercises in the week's homework. */
-  readonly homework: number;
+  /** The exercises of the week's homework. */
+  readonly homework: readonly TimedExercise[];
   /** Whether the week also has a lab, a paper or written problems, whose time does not count. */
   readonly hasOtherWork: boolean;
 };
@@ -59,7 +80,7 @@ export function WeekTime({ lessons, homework, hasOtherWork, translation }: WeekP
   const reading = duration(readingTime(lessons));
   const study = duration(studyTime(lessons, homework));
   if (study === reading) return t.node("timeToRead", { reading });
-  if (homework === 0) return t.node("timeWithCells", { reading, study });
+  if (homework.length === 0) return t.node("timeWithCells", { reading, study });
   return t.node(hasOtherWork ? "timeOfLessons" : "timeInAll", { reading, study });
 }
 
@@ -68,5 +89,11 @@ export function TimeRule({ lessons, translation }: ListProps) {
   const t = messagesOf(siteMessages, translation);
   if (isOnlyReading(lessons)) return t.node("readingTimeRule");
   if (exerciseCount(lessons) === 0) return t.node("cellsTimeRule");
-  return t.node("exercisesTimeRule", { minutes: minutesPerExercise });
+  return (
+    <ExerciseRule
+      lessons={lessons}
+      translation={translation}
+      rule={(minutes) => t.node("exercisesTimeRule", { minutes })}
+    />
+  );
 }

@@ -148,8 +148,8 @@ function OneWeek({
   const homework = [...exercises].map((name) => {
     const [slug = "", id] = name.split("/");
     const lesson = lessons.get(slug)!;
-    const { title } = lesson.exercises.find((exercise) => exercise.id === id)!;
-    return { lesson, title, href: `${address(lessonPath(slug))}#exercise-${id}` };
+    const { title, scene } = lesson.exercises.find((exercise) => exercise.id === id)!;
+    return { lesson, title, scene, href: `${address(lessonPath(slug))}#exercise-${id}` };
   });
   return (
     <section>
@@ -159,7 +159,7 @@ function OneWeek({
       <p className="source">
         <WeekTime
           lessons={read}
-          homework={homework.length}
+          homework={homework}
           hasOtherWork={hasLab || paper !== undefined || week.problems !== undefined}
           translation={translation}
         />

@@ -82,6 +82,7 @@ export const siteMessages = {
       "The times are estimates. They include reading, and as long again in a lesson with live cells.",
     exercisesTimeRule:
       "The times are estimates. They include reading, as long again in a lesson with live cells, and {minutes} minutes for each exercise.",
+    repairTimeRule: "The repair of a scene counts only {minutes} min.",
     weekTimeRule: "A week counts only the exercises of its homework.",
     moreReading: "For more reading, see [the matching chapters of textbooks].",
     dueAfterTitle: "due {deadline}",

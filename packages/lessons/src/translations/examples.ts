@@ -318,6 +318,7 @@ export const examples: Notes = {
   "About 40 min with exercises": ["site.lessonTimeWithExercises"],
   "About 6 h": ["site.labTime"],
   "Plan 10 min to read it, and as long again to try the cells.": ["site.timeForCells"],
+  "The repair of a scene counts only 5 min.": ["site.repairTimeRule"],
   "Plan 10 min to read it, and 15 min for each exercise.": ["site.timeForExercises"],
   "Plan 10 min to read it, as long again to try the cells, and 15 min for each exercise.": [
     "site.timeForCellsAndExercises",
