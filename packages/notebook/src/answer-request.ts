@@ -22,9 +22,14 @@ export type PublishedCode = {
   readonly graded: readonly ExerciseTest[];
 };
 
+type JudgedCell = CellText &
+  Pick<ExerciseTest, "imports" | "forbids"> & {
+    /** @internal Whether each node of a run of services evaluates the cell for itself. */
+    readonly isNodeMemory?: boolean | undefined;
+  };
+
 export type AnswerRequest = {
-  readonly chain: readonly (CellText &
-    Pick<ExerciseTest, "imports" | "forbids"> & { readonly isNodeMemory?: boolean | undefined })[];
+  readonly chain: readonly JudgedCell[];
   readonly seed: number;
   readonly budget: number;
   readonly excusedChecks?: readonly string[] | undefined;

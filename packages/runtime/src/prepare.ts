@@ -15,7 +15,8 @@ export type Prepared = {
   readonly ownImports: readonly Import[];
   /** Whether other cells can use this name of the cell. */
   shares(name: string): boolean;
-  readonly isNodeMemory: boolean;
+  /** @internal */
+  readonly isNodeMemory?: boolean;
 };
 
 /** Parses all cells of a chain before any of them runs. Returns the first error, if there is one. */

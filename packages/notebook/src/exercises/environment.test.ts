@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { answerRequest } from "../answer-request.ts";
 import { notebook } from "../notebook.ts";
 import { acceptedIn, environment, exerciseOfTest, hashOf, testId, withTest, type Piece } from "./index.ts";
 
@@ -24,11 +25,14 @@ describe("an exercise among cells", () => {
     expect(notebook(environment(broken, "double")).problems).toHaveLength(1);
   });
 
-  test("EX-4 the scene that it names sees the current text, and the answer is always a node's memory", () => {
-    const named = pieces.map((piece) => (piece.accepted ? { ...piece, scene: "later" } : piece));
-    const { source, accepted } = pieces[1]!;
-    expect(environment(named, "later")[1]).toEqual({ id: "double", source, isNodeMemory: true });
-    expect(environment(named, "given")[1]).toEqual({ id: "double", source: accepted, isNodeMemory: true });
+  test("EX-4 an answer whose exercise names a scene is judged as a node's memory", () => {
+    const exercise = { id: "double", title: "Double", test: "double(one)", seed: 1, budget: 1 };
+    const memoryIn = (all: readonly Piece[]) =>
+      answerRequest(all, exercise, pieces[1]!.source).chain.flatMap(({ id, isNodeMemory }) =>
+        isNodeMemory ? id : [],
+      );
+    expect(memoryIn(pieces.with(1, { ...pieces[1]!, scene: "later" }))).toEqual(["double"]);
+    expect(memoryIn(pieces)).toEqual([]);
   });
 
   test("EX-2 its test comes after the answer and sees its current text", () => {

@@ -6,20 +6,19 @@ export type Piece = {
   readonly accepted?: string | undefined;
   /** The lesson's own code, if the reader may have changed the piece. */
   readonly original?: string | undefined;
-  /** For an answer: the id of the scene that its exercise names. */
+  /** @internal For an answer: the id of the scene that its exercise names. */
   readonly scene?: string | undefined;
 };
 
 /**
- * The sources that the piece `id` sees. Only its own test and its scene see an answer that is being written, so a
- * wrong answer breaks no other cell.
+ * The sources that the piece `id` sees. Only its own test sees an answer that is being written, so a wrong answer
+ * breaks no other cell.
  */
 export const environment = (pieces: readonly Piece[], id: string) =>
-  pieces.map(({ id: each, source, accepted = source, original, scene }) => ({
+  pieces.map(({ id: each, source, accepted = source, original }) => ({
     id: each,
-    source: each === id || scene === id ? source : accepted,
+    source: each === id ? source : accepted,
     ...(original !== undefined && { original }),
-    ...(scene !== undefined && { isNodeMemory: true as const }),
   }));
 
 /** Inserts the test of the exercise `id` after its answer. */

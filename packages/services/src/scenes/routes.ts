@@ -54,11 +54,11 @@ export type Routes = Table & {
    * Runs at each start of the node, also after a crash. Requests wait until it has ended. It may set timers, and may
    * return further routes. Its variables are the node's memory, which a restart erases.
    */
-  readonly start?: (tools: Tools) => Started | Promise<Started>;
+  readonly start?: (tools: Tools) => FurtherRoutes | Promise<FurtherRoutes>;
 };
 
 /** A number is the result of `setTimeout`. */
-type Started = Table | number | undefined | void;
+type FurtherRoutes = Table | number | undefined | void;
 
 type Entry = {
   readonly name: string;
