@@ -9,9 +9,10 @@ import { openCourse } from "@lightcone/lessons/load";
 import { answerRequest, inputCell, notebook, servicesModule, usesServices } from "@lightcone/notebook";
 import { stageRequest } from "@lightcone/notebook/labs";
 import { executeChain } from "@lightcone/runtime";
-import { readdirSync, readFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { beforeAll, expect, test } from "vitest";
+import { beforeAll, expect, onTestFinished, test } from "vitest";
 
 const root = join(import.meta.dirname, "../../..");
 const reader = openCourse(join(root, "content"));
@@ -78,14 +79,32 @@ function cellRequests(pieces, cells) {
   });
 }
 
-async function lessonRequests(entry) {
-  const lesson = (await reader.lesson(entry)).value;
+async function lessonRequests(entry, from = reader) {
+  const lesson = (await from.lesson(entry)).value;
   const pieces = piecesOf(lesson);
   const answers = lesson.exercises.map((exercise) => [
     exercise.id,
     answerRequest(pieces, exerciseTest(exercise), exercise.solution.text),
   ]);
   return [...cellRequests(pieces, lesson.cells), ...answers];
+}
+
+/** The template has no course.json, which the command writes. */
+async function starterRequests() {
+  const folder = mkdtempSync(join(tmpdir(), "lightcone-dates-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  cpSync(join(root, "packages/cli/template/course/lessons"), join(folder, "lessons"), { recursive: true });
+  const lessons = [{ slug: "first-lesson", path: "lessons/first-lesson/lesson.mdx" }];
+  writeFileSync(
+    join(folder, "course.json"),
+    JSON.stringify({
+      title: "New",
+      description: "A new course.",
+      parts: [{ title: "One", summary: "The first steps.", lessons }],
+    }),
+  );
+  const from = openCourse(folder);
+  return lessonRequests(textsOf((await from.course()).value)[0], from);
 }
 
 async function labRequests(path: string) {
@@ -102,6 +121,7 @@ function templateRequests({ blocks }) {
 const lessons = textsOf(course)
   .filter(({ path }) => mayUseServices(dirname(join(reader.folder, path))))
   .map((entry) => ({ name: `lesson ${entry.slug}`, requests: () => lessonRequests(entry) }));
+const starter = { name: "a new course", requests: starterRequests };
 const labs = course.labs
   .filter((path) => mayUseServices(join(reader.folder, path)))
   .map((path) => ({ name: path, requests: () => labRequests(path) }));
@@ -113,11 +133,15 @@ test("async code is found in lessons, in labs and in the templates of notebooks"
   for (const found of [lessons, labs, notebooks]) expect(found).not.toEqual([]);
 });
 
-test("the templates of the command have no async code that this test would have to run", () => {
-  expect(mayUseServices(join(root, "packages/cli/template"))).toBe(false);
+test("the other templates of the command have no async code that this test would have to run", () => {
+  const folder = join(root, "packages/cli/template");
+  const others = readdirSync(folder, { withFileTypes: true }).filter(
+    (one) => one.isDirectory() && one.name !== "course",
+  );
+  expect(others.filter(({ name }) => mayUseServices(join(folder, name)))).toEqual([]);
 });
 
-test.for([...lessons, ...labs, ...notebooks])(
+test.for([...lessons, ...labs, starter, ...notebooks])(
   "all nodes have clocks and a real date in $name",
   async ({ requests }) => {
     const seen = (await requests())
