@@ -9,7 +9,8 @@ import { createFollowing } from "./following.ts";
 import { earnedReceipt } from "./judgment.ts";
 import { withAnswers, type Lesson } from "./lesson.ts";
 import { initialState } from "./lesson-state.ts";
-import { currentCheck, shownFingerprints } from "./named-scene.ts";
+import { currentCheck } from "./named-scene.ts";
+import { sceneRunsOf } from "./scene-runs.ts";
 import { createPlays } from "./play/plays.ts";
 import { recordedEnding, type RecordedChoice } from "./recorded-choices.ts";
 import { expectationOf, rehearsalOf } from "./rehearsal.ts";
@@ -105,10 +106,10 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
     const isDue = scene in store.get().cells && currentCheck(store.get(), scene)?.result.error === null;
     if (isDue) await runAsked(scene, { sharesWorker: true });
     if (run.phase !== "ended" || store.get().cells[test]!.run !== run) return; // a newer check has begun
-    const sceneRuns = isDue ? shownFingerprints(store.get(), scene) : [];
+    const sceneRuns = isDue ? sceneRunsOf(store.get(), scene) : [];
     store.dispatch({ type: "illustrated", cell: test, sceneRuns });
     const game = plays.games().find(({ cell }) => cell === scene);
-    if (game !== undefined && sceneRuns.length > 0)
+    if (game !== undefined && (sceneRuns === "failing" || sceneRuns.length > 0))
       plays.setSearchRequest({ ...game, purpose: "attack", isReady: true });
   }
 

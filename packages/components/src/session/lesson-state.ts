@@ -61,8 +61,8 @@ export type CellState = CellWork & {
   readonly run: Run;
   /** A run with the reader's code. As long as that code stays the same, the cell shows the lesson's version instead. */
   readonly aside?: EndedRun | undefined;
-  /** For the test of an exercise with a scene: the fingerprints of the runs that the scene showed after it. Missing until then. */
-  readonly sceneRuns?: readonly string[] | undefined;
+  /** For the test of an exercise with a scene: what the scene showed after it. Missing until then. */
+  readonly sceneRuns?: SceneRuns | undefined;
   /** Alternates with each start, so that the page can acknowledge a short run that changes nothing else. */
   readonly turn?: "odd" | "even";
 };
@@ -116,3 +116,6 @@ export function initialState(
     storageTrouble: null,
   };
 }
+
+/** "failing" if a scene shows how the answer fails a check. Otherwise, the fingerprints of its runs. */
+export type SceneRuns = readonly string[] | "failing";

@@ -36,13 +36,13 @@ export function fingerprintOf(execution: unknown): string | undefined {
   return typeof fingerprint === "string" ? fingerprint : undefined;
 }
 
-/** The fingerprints of the runs in the last result of a cell. */
-export function shownFingerprints(state: LessonState, cell: string): string[] {
+/** The executions in the last result of a cell. */
+export function shownExecutions(state: LessonState, cell: string): unknown[] {
   const { run } = state.cells[cell]!;
   return (run.phase === "ended" ? run.result.outputs : [])
     .flatMap((output) => (output.kind === "shown" ? [output.shown.data] : []))
     .flatMap((data) => (Array.isArray(data) ? data.map((one) => one?.execution) : [data]))
-    .flatMap((execution) => fingerprintOf(execution) ?? []);
+    .filter((execution) => fingerprintOf(execution) !== undefined);
 }
 
 /** Whether no other cell or answer stands between an exercise and its scene. Text may. */

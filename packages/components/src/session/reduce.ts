@@ -5,7 +5,14 @@ import { edit } from "./saved-work/cell-steps.ts";
 import { untouched, type CellWork } from "./saved-work/cell-work.ts";
 import type { Need } from "./chain.ts";
 import { inputsById } from "./inputs.ts";
-import { drawnRun, settledRun, type CellState, type LessonState, type Run } from "./lesson-state.ts";
+import {
+  drawnRun,
+  settledRun,
+  type CellState,
+  type LessonState,
+  type Run,
+  type SceneRuns,
+} from "./lesson-state.ts";
 import { withCaughtNames } from "./caught-names.ts";
 import type { Progress } from "./progress.ts";
 import type { Ending } from "./runner.ts";
@@ -34,7 +41,7 @@ export type Action =
       readonly names: readonly CaughtName[];
     }
   /** The scene of an exercise has followed the test in `cell`. */
-  | { readonly type: "illustrated"; readonly cell: string; readonly sceneRuns: readonly string[] }
+  | { readonly type: "illustrated"; readonly cell: string; readonly sceneRuns: SceneRuns }
   /** The reader chooses between the lesson's version of an output and their own. */
   | { readonly type: "switched"; readonly cell: string; readonly showsLesson: boolean }
   | { readonly type: "related"; readonly needs: Readonly<Record<string, Need>> }

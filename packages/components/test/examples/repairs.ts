@@ -28,7 +28,7 @@ const gameWith = (name: string, repair = "") => `sent(${name}).drawn({
 })`;
 
 const scenes = {
-  story: `sent(copies, delayMs).drawn({ ${checks} })`,
+  story: `sent(copies, delayMs).drawn({ ${checks}, cases: { "On a quiet day": sent(() => (copies() === 6 ? 0 : 1)) } })`,
   game: gameWith("tries"),
   older: gameWith("spares", 'repair: { text: "Survive a loss.", cell: "spares" }'),
 };

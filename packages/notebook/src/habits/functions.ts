@@ -103,7 +103,7 @@ function changedBy(node: Node): Node | null {
   return /^(push|add|pop|shift)$/.test(methodOf(node)) ? partOf(node, "callee", "object") : null;
 }
 
-const hiddenState: Rule = (node, tree) => {
+export const hiddenState: Rule = (node, tree) => {
   let target = changedBy(node);
   // An assignment to `cache[key]` is often harmless.
   while (target?.type === "MemberExpression" && !target["computed"]) target = child(target, "object");
@@ -121,4 +121,4 @@ const hiddenState: Rule = (node, tree) => {
   );
 };
 
-export const functionRules = [tuple, missingReturn, asynchronous, hiddenState];
+export const functionRules = [tuple, missingReturn, asynchronous];

@@ -234,6 +234,17 @@ describe("in services", () => {
     ]));
 });
 
+it("a node's memory is no hidden state, but its other mistakes get hints", () => {
+  const source = "const used = new Set();\nconst redeem = (id) => used.add(len(id));";
+  const messages = (isNodeMemory: boolean) =>
+    languageHints(source, { isNodeMemory })
+      .map(({ message }) => message)
+      .join();
+  expect(messages(false)).toContain("hidden state");
+  expect(messages(true)).not.toContain("hidden state");
+  expect(messages(true)).toContain("`len`");
+});
+
 describe("the types of the initial code", () => {
   it("apply to an answer without types", () => {
     const start = "const f = (a: string[]) => true;";

@@ -3,7 +3,7 @@ import { collectionRules } from "./collections.ts";
 import { conditionRules } from "./conditions.ts";
 import { effectRules } from "./effects.ts";
 import { withExpectedTypes } from "./expected-types.ts";
-import { functionRules } from "./functions.ts";
+import { functionRules, hiddenState } from "./functions.ts";
 import { numberRules } from "./numbers.ts";
 import { promiseRules } from "./promises.ts";
 import { recordRules } from "./records.ts";
@@ -25,6 +25,8 @@ type Surroundings = {
   readonly others?: readonly string[];
   /** The initial code of an exercise. Its types apply even if the answer has removed them. */
   readonly start?: string;
+  /** @internal Whether the code's top-level variables are a node's memory, which nothing else shares. */
+  readonly isNodeMemory?: boolean | undefined;
 };
 
 const rules = [
@@ -43,12 +45,13 @@ const rules = [
 /** The hints for a source, in the order of its lines. Each appears once for a line. The source may have syntax errors. */
 export function languageHints(
   source: string,
-  { others = [], start = "" }: Surroundings = {},
+  { others = [], start = "", isNodeMemory = false }: Surroundings = {},
 ): LanguageHint[] {
   const hints: LanguageHint[] = hintsInText(source);
   const tree = treeOf(withExpectedTypes(source, start), others);
+  const applicable = isNodeMemory ? rules : [...rules, hiddenState];
   for (const node of tree?.nodes ?? [])
-    for (const rule of rules) {
+    for (const rule of applicable) {
       const found = rule(node, tree!);
       if (found) hints.push({ ...positionOf(node), ...found });
     }

@@ -9,6 +9,7 @@ import { LineLink } from "../../ui/page/line-link.tsx";
 import type { findHandler } from "../../figures/jump.ts";
 import { useLoaded } from "../../ui/use-loaded.ts";
 import { exerciseOfTest } from "@lightcone/notebook/exercises";
+import { isInService } from "./in-service.ts";
 
 type ExceptionProps = Pick<CellError, "callers" | "during"> & {
   /** A loop that was stopped has thrown nothing. */
@@ -38,10 +39,13 @@ export function Exception({
   // Readers cannot open a test or a supplied file as a cell.
   const isVisible = (place: { readonly cell: string }) =>
     exerciseOfTest(place.cell) === null && cells.some(({ id }) => id === place.cell);
-  const stack = callers.filter(isVisible);
-  const lacksHandler = stack[0] === undefined || startsRuns.test(stack[0].code);
   const isScenery = (id: string) =>
     lessonIn(session)?.cells.some((each) => each.id === id && each.isFolded && isAsWritten(state, id));
+  // The folded code that calls a service only passes on its requests.
+  const stack = callers
+    .filter(isVisible)
+    .filter((caller, place) => place === 0 || !isInService(during) || !isScenery(caller.cell));
+  const lacksHandler = stack[0] === undefined || startsRuns.test(stack[0].code);
   const find = useLoaded(
     during !== undefined,
     async () => (await import("../../figures/jump.ts")).findHandler,
@@ -49,8 +53,8 @@ export function Exception({
   const handler =
     during && typeof find === "function" ? placeOf(find, during.handler, project.cells(), cell) : null;
   const isHidden = handler && isScenery(handler.cell);
-  // In a figure with folded code, the arguments would push the picture off the screen.
-  const areFolded = isBrief || isScenery(cell) === true;
+  // In a figure with folded code, the arguments would push the picture off the screen. Those of a service are mostly the simulator's own.
+  const areFolded = isBrief || isInService(during) || isScenery(cell) === true;
   const visible = lacksHandler && handler && isVisible(handler) && !isHidden ? [handler, ...stack] : stack;
   return (
     <div className="lc-exception">

@@ -2,6 +2,7 @@ import { languageHints } from "@lightcone/notebook/habits";
 import { useMemo } from "react";
 import { handlerErrorsIn, handlerMistakes } from "../../session/blame.ts";
 import { judgmentIn } from "../../session/judgment.ts";
+import { withNodeMemory } from "../../session/named-scene.ts";
 import { blockingCell } from "../../session/words.ts";
 import type { CellResult, CellSource } from "../../session/result.ts";
 import { lessonIn } from "../../session/session.ts";
@@ -48,9 +49,9 @@ export function ProblemList({ title, problems, cell }: ProblemListProps) {
 }
 
 /** The language hints for one cell of a chain. */
-export function hintsFor({ id, source }: CellSource, chain: readonly CellSource[], start = "") {
+export function hintsFor({ id, source, isNodeMemory }: CellSource, chain: readonly CellSource[], start = "") {
   const others = chain.filter((other) => other.id !== id).map((other) => other.source);
-  return languageHints(source, { others, start }).map((hint) => ({ ...hint, cell: id }));
+  return languageHints(source, { others, start, isNodeMemory }).map((hint) => ({ ...hint, cell: id }));
 }
 
 /** Most sources have no hints. A slider runs them many times a second. */
@@ -73,8 +74,9 @@ export function ChainHints({ cell, chain, edits = chain, result, cellAbove }: Ch
   const lesson = lessonIn(session);
   const problems = useMemo(() => {
     const related = lesson === null ? chain : withCallers(lesson, chain);
-    return hintsOnRun(edits, [...related, ...project.entryPoints.impliedBy(related)], result);
-  }, [edits, chain, result, lesson, project]);
+    const own = withNodeMemory(session.store.get(), edits);
+    return hintsOnRun(own, [...related, ...project.entryPoints.impliedBy(related)], result);
+  }, [edits, chain, result, session, lesson, project]);
   const untold = problems.filter((problem) => problem.cell !== cellAbove || !problem.isCertain);
   return <ProblemList title="This code may not do what you expect" problems={untold} cell={cell} />;
 }

@@ -14,6 +14,8 @@ export type AdviceProps = {
   readonly exercise: Pick<ExerciseData, "id" | "wrong">;
   readonly chain: readonly CellSource[];
   readonly judgment: Judgment | null;
+  /** Whether a `catch` has hidden the error of a missing name, which may be the real cause. */
+  readonly hasCaughtName: boolean;
 };
 
 /** A longer list would push the failing check out of view, although the code ran in spite of its types. */
@@ -23,19 +25,19 @@ const mostOpenTypeErrors = 2;
 export function useLanguageHints(id: string, chain: readonly CellSource[]) {
   const { session, project } = useNotebook(null);
   const lesson = lessonIn(session);
-  const start = lesson?.exercises?.find((one) => one.id === id)?.start ?? "";
+  const { start = "", scene } = lesson?.exercises?.find((one) => one.id === id) ?? {};
   return useMemo(() => {
     const answer = chain.find((cell) => cell.id === id);
     // The initial code has no type errors, so it need not load the compiler.
     if (answer === undefined || answer.source === start) return { hints: [], typed: null };
     const implied = [...(project.implied ?? []), ...project.entryPoints.impliedBy(chain)];
-    const hints = hintsFor(answer, [...chain, ...implied], start);
+    const hints = hintsFor({ ...answer, isNodeMemory: scene !== undefined }, [...chain, ...implied], start);
     return { hints, typed: withExpectedTypes(answer.source, start) };
-  }, [chain, id, project, start]);
+  }, [chain, id, project, start, scene]);
 }
 
 /** Help after a check. Mistakes in the language come first, because they make advice about ideas misleading. */
-export function Advice({ exercise: { id, wrong }, chain, judgment }: AdviceProps) {
+export function Advice({ exercise: { id, wrong }, chain, judgment, hasCaughtName }: AdviceProps) {
   const { hints, typed } = useLanguageHints(id, chain);
   const hasPassed = judgment?.passes === true;
   const typeErrors = useTypeErrors(id, hasPassed ? null : typed)
@@ -62,7 +64,9 @@ export function Advice({ exercise: { id, wrong }, chain, judgment }: AdviceProps
         )}
       </div>
       {judgment && <ImportOffer cell={id} name={missingNameIn(typeErrors)} />}
-      {judgment && <Feedback judgment={judgment} wrong={wrong} hasHints={hints.length > 0} />}
+      {judgment && (
+        <Feedback judgment={judgment} wrong={wrong} hasHints={hints.length > 0 || hasCaughtName} />
+      )}
     </>
   );
 }

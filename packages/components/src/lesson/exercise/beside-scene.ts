@@ -1,17 +1,16 @@
 import { failingRunOf, type Finding, type Judgment } from "../../session/judgment.ts";
+import type { SceneRuns } from "../../session/lesson-state.ts";
 import { fingerprintOf } from "../../session/named-scene.ts";
 import { firstFailureOf } from "../cell/checklist.tsx";
 
-/** The fingerprints of the runs that a scene shows, or "pending" while it runs. */
-export type SceneRuns = readonly string[] | "pending";
-
 /**
- * A judgment without the pictures that would repeat the exercise's scene. If the scene shows the first failure, later
- * failures get no picture either, because it would come between the two.
+ * A judgment without the pictures that would repeat the exercise's scene. If the scene shows a failure or is still "pending",
+ * no failure gets a picture, because it would come between the verdict and the scene.
  */
-export function besideScene(judgment: Judgment, sceneRuns: SceneRuns): Judgment {
+export function besideScene(judgment: Judgment, sceneRuns: SceneRuns | "pending"): Judgment {
   const isInScene = (finding: Finding | undefined) =>
-    sceneRuns === "pending" || sceneRuns.includes(fingerprintOf(finding && failingRunOf(finding)) ?? "");
+    typeof sceneRuns === "string" ||
+    sceneRuns.includes(fingerprintOf(finding && failingRunOf(finding)) ?? "");
   const isFirstInScene = isInScene(firstFailureOf(judgment));
   const findings = judgment.findings.map((one) =>
     isFirstInScene || isInScene(one) ? withoutPicture(one) : one,

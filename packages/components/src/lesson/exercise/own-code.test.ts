@@ -20,6 +20,11 @@ test.each([
   });
 });
 
+test("an exception in a service stays one", () => {
+  const error = { kind: "runtime", ...own, message: "Error", during: { ...during, handler: "the service" } };
+  expect(errorOfAnswer(error, rule).during.handler).toBe("the service");
+});
+
 test("an error in a cell of the lesson leads to the answer's call, or to no line", () => {
   const message = 'Mistake: The message that Vote of "election" at node A sent contains undefined.';
   const error = { kind: "runtime", ...other, message, during };

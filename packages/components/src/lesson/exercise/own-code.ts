@@ -5,6 +5,7 @@ import { readThrown } from "../../figures/debug/finding-details.ts";
 import type { CellError, CellSource } from "../../session/result.ts";
 import type { Finding, Judgment } from "../../session/judgment.ts";
 import { placeOfHandler } from "../../session/syntax/handler-place.ts";
+import { isInService } from "../cell/in-service.ts";
 
 type Thrown = Pick<CellError, "callers" | "during">;
 
@@ -43,8 +44,9 @@ function narrowed({ callers: all = [], during }: Thrown, { id, source }: CellSou
     ? isOwn(during.handler)
     : ["init", "onMessage", "onTimer", "onRequest"].some(isOwn);
   const reword = (text: string) => (hasHandlers ? text : replaceHandler(text, subject));
+  const keepsName = hasHandlers || isInService(during);
   return {
     reword,
-    thrown: { callers, during: during && !hasHandlers ? { ...during, handler: subject } : during },
+    thrown: { callers, during: during && !keepsName ? { ...during, handler: subject } : during },
   };
 }

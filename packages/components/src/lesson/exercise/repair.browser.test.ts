@@ -101,6 +101,44 @@ test("on a desktop, the open editor has the task above it and even a distant sce
   await page.locator("#cell-story .lc-scene").waitFor();
 });
 
+test("the pane shows the opponent's play instead of the game, until the answer passes", async () => {
+  const { page, check } = await open(["tries", "game"], desktop);
+  await check("tries", "2 - 1");
+  await ownPicture(page).waitFor();
+  expect(await page.locator(".lc-scene:visible").count()).toBe(1);
+  await check("tries", 2);
+  await page.getByText("Correct: all checks pass.").last().waitFor();
+  await page.locator(".lc-borrowed .lc-scene").waitFor();
+  expect(await page.locator(".lc-scene:visible").count()).toBe(1);
+});
+
+test("a scene that shows a failure gets no picture of another case above it", async () => {
+  const { page, check, told } = await open(["copies", "story"]);
+  await check("copies", 6);
+  await told("✗ B hears the news 6 times.");
+  await page.locator(".lc-findings").first().getByText("On a quiet day").waitFor();
+  expect(await page.locator(".lc-scene").count()).toBe(1);
+});
+
+test("after a syntax error, a low window stays with the code", async () => {
+  const { page, check } = await open(["copies", "story"], { viewport: { width: 360, height: 400 } });
+  await check("copies", "");
+  await page.locator(".lc-verdict-line", { hasText: "Unexpected" }).waitFor();
+  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+  expect((await page.locator(".lc-exercise .lc-editor").boundingBox())!.y).toBeGreaterThanOrEqual(0);
+});
+
+test("the variables of an answer with a scene are not called hidden state", async () => {
+  const { page, cell } = await open(["copies", "story"]);
+  await cell("copies").write(
+    "const used = [];\nconst copies = () => 5;\nconst note = (id) => used.push(len(id));",
+  );
+  await cell("copies").button("Check").click();
+  await page.locator(".lc-verdict-box .lc-language-help", { hasText: "has no len" }).waitFor();
+  await page.locator(".lc-scene-caption [aria-live]", { hasText: "5 times" }).waitFor();
+  expect(await page.getByText("hidden state").count()).toBe(0);
+});
+
 test("a won game leads to the exercise that names it, and replays the win against the repair", async () => {
   const { page, check, told } = await open(["game", "tries"]);
   await buttons(page, "Lose a message").click();

@@ -19,7 +19,14 @@ type Props = Omit<AdviceProps, "chain"> & {
 const spoken = new WeakSet<EndedRun>();
 
 /** What a screen reader says after a check: the verdict, its reason, and the first advice. */
-export function SpokenVerdict({ exercise: { id, wrong }, run, judgment, headline, hasAdvice }: Props) {
+export function SpokenVerdict({
+  exercise: { id, wrong },
+  run,
+  judgment,
+  headline,
+  hasAdvice,
+  hasCaughtName,
+}: Props) {
   const t = useMessages(verdictMessages);
   const isNews = useMemo(() => !spoken.has(run), [run]);
   useEffect(() => void spoken.add(run), [run]);
@@ -28,7 +35,7 @@ export function SpokenVerdict({ exercise: { id, wrong }, run, judgment, headline
   if (!isNews) return null;
   if (judgment?.passes || run.result.error?.kind === "stopped") return inOneNode([headline]);
   const failure = judgment && firstFailureOf(judgment);
-  const feedback = judgment && !hint ? feedbackFor(judgment, wrong) : null;
+  const feedback = judgment && !hint && !hasCaughtName ? feedbackFor(judgment, wrong) : null;
   return inOneNode([
     headline,
     ...(failure ? phrasesOf(failure, hasAdvice, t) : []),

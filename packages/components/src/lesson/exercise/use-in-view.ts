@@ -9,8 +9,12 @@ const readersMoves = ["wheel", "touchstart", "pointerdown", "keydown"];
 /**
  * Scrolls the page to a new result of an exercise, unless the reader has moved on from the exercise. A scene grows when its
  * code has loaded, so the page follows the result until the reader's next move. A workbench has a pane for it instead.
+ * `withScene` is false after an error, which leaves the exercise's scene out of date.
  */
-export function useInView(result: object | null): RefObject<HTMLDivElement | null> {
+export function useInView(
+  result: object | null,
+  { withScene }: { readonly withScene: boolean },
+): RefObject<HTMLDivElement | null> {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (result === null || seen.has(result)) return;
@@ -21,7 +25,9 @@ export function useInView(result: object | null): RefObject<HTMLDivElement | nul
     const observer = new ResizeObserver(() => {
       if (showFrameAround(element)) return;
       const { top, bottom } = element.getBoundingClientRect();
-      const end = figureOf(element)?.getBoundingClientRect().bottom ?? bottom;
+      const figure =
+        element.querySelector(".lc-evidence > :first-child") ?? (withScene ? joinedScene(element) : null);
+      const end = figure?.getBoundingClientRect().bottom ?? bottom;
       const distance = Math.min(end + margin - innerHeight, top - margin);
       if (distance > 0) scrollBy({ top: distance, behavior: "instant" });
     });
@@ -31,13 +37,12 @@ export function useInView(result: object | null): RefObject<HTMLDivElement | nul
       addEventListener(move, () => ended.abort(), { signal: ended.signal, capture: true, passive: true });
     observer.observe(element);
     return () => ended.abort();
-  }, [result]);
+  }, [result, withScene]);
   return box;
 }
 
-/** The picture of a failure, or else the scene that continues the exercise's frame. */
-const figureOf = (result: Element) =>
-  result.querySelector(".lc-evidence > :first-child") ??
+/** The scene that continues the exercise's frame. */
+const joinedScene = (result: Element) =>
   result.closest(".lc-exercise")?.nextElementSibling?.querySelector(":scope[data-joined] .lc-scene");
 
 /** The space around the result (CSS pixels). */

@@ -3,7 +3,7 @@ import { exerciseOfTest, testId } from "@lightcone/notebook/exercises";
 import { useMemo } from "react";
 import { EventLinks } from "../../figures/prints/event-links.tsx";
 import { Exception } from "../cell/exception.tsx";
-import { CaughtNames } from "../cell/caught-names.tsx";
+import { CaughtNames, useCaughtNames } from "../cell/caught-names.tsx";
 import { useNamedCells } from "../../ui/page/named-cells.ts";
 import { cellName } from "../../session/cell-name.ts";
 import { LineLink } from "../../ui/page/line-link.tsx";
@@ -12,14 +12,15 @@ import { TestResult } from "../../figures/debug/test-result.tsx";
 import { SweepUnderWay } from "../../figures/shown/shown-view.tsx";
 import { countOfFailures, judgmentIn, type Judgment } from "../../session/judgment.ts";
 import type { ExerciseData } from "../../session/lesson.ts";
-import type { Run } from "../../session/lesson-state.ts";
+import type { Run, SceneRuns } from "../../session/lesson-state.ts";
 import { type Phrase, phrase, runningText } from "../../session/words.ts";
 import { ErrorLinks } from "../reference/error-links.tsx";
 import type { CellError } from "../../session/result.ts";
 import { longLimit } from "../../session/time-limits.ts";
 import { Advice, useLanguageHints } from "./advice.tsx";
 import { AnswerOutputs, outputsOfAnswer } from "./answer-outputs.tsx";
-import { besideScene, type SceneRuns } from "./beside-scene.ts";
+import { besideScene } from "./beside-scene.ts";
+import { caughtCause } from "./caught-cause.ts";
 import { feedbackFor } from "./feedback.tsx";
 import { errorOfAnswer, judgmentOfAnswer } from "./own-code.ts";
 import { SceneErrors } from "./scene-errors.tsx";
@@ -40,28 +41,38 @@ type Props = {
   readonly test?: string;
   readonly run: Run;
   readonly answer: string;
-  /** If the exercise's scene is next to this result: the fingerprints of the runs that it shows. */
-  readonly sceneRuns?: SceneRuns | undefined;
+  /** If the exercise's scene is next to this result: what it shows. */
+  readonly sceneRuns?: SceneRuns | "pending" | undefined;
 };
 
 /** The result of the last check: what went wrong, feedback on known mistakes, and the run that shows it. */
 export function VerdictView({ exercise, test = testId(exercise.id), run, answer, sceneRuns }: Props) {
   const t = useMessages(verdictMessages);
   const common = useMessages(cellMessages);
-  const { judgment: whole, error } = useMemo(() => outcomeOf(run, test), [run, test]);
+  const { judgment: whole, error: ending } = useMemo(() => outcomeOf(run, test), [run, test]);
+  const caught =
+    useCaughtNames({ id: test, here: exercise.id })?.filter(({ cell }) => cell === exercise.id) ?? [];
+  const hasCaughtName = caught.length > 0;
+  const cause = ending && caught[0] ? caughtCause(ending, caught[0]) : null;
+  const error = cause ?? ending;
+  const isCaughtNameTold = cause !== null && caught.length === 1;
   const judgment = useMemo(
     () => (whole && sceneRuns ? besideScene(whole, sceneRuns) : whole),
     [whole, sceneRuns],
   );
   const isOld =
     run.phase === "ended" && run.chain.some(({ id, source }) => id === exercise.id && source !== answer);
-  const box = useInView(run.phase === "ended" && !isOld && error?.kind !== "stopped" ? run : null);
+  const box = useInView(run.phase === "ended" && !isOld && error?.kind !== "stopped" ? run : null, {
+    withScene: judgment !== null,
+  });
   const advice = run.phase === "ended" && (
-    <Advice exercise={exercise} chain={run.chain} judgment={judgment} />
+    <Advice exercise={exercise} chain={run.chain} judgment={judgment} hasCaughtName={hasCaughtName} />
   );
   const { hints } = useLanguageHints(exercise.id, run.phase === "ended" ? run.chain : []);
   const hasAdvice =
-    hints.length > 0 || (judgment !== null && feedbackFor(judgment, exercise.wrong)?.isLater === false);
+    hints.length > 0 ||
+    hasCaughtName ||
+    (judgment !== null && feedbackFor(judgment, exercise.wrong)?.isLater === false);
   const headline = headlineOf(judgment, t, common);
   const hasOutputs = run.phase === "ended" && outputsOfAnswer(run.result).length > 0;
   return (
@@ -72,6 +83,7 @@ export function VerdictView({ exercise, test = testId(exercise.id), run, answer,
             exercise={exercise}
             run={run}
             hasAdvice={hasAdvice}
+            hasCaughtName={hasCaughtName}
             judgment={judgment}
             headline={error ? spokenError(error, exercise.id, t) : headline}
           />
@@ -93,7 +105,7 @@ export function VerdictView({ exercise, test = testId(exercise.id), run, answer,
       )}
       {error !== null && <ErrorLinks error={error} />}
       {isOld && <p className="lc-remark">{t.node("old")}</p>}
-      {run.phase === "ended" && !isOld && error?.kind !== "stopped" && (
+      {run.phase === "ended" && !isOld && error?.kind !== "stopped" && !isCaughtNameTold && (
         <CaughtNames id={test} here={exercise.id} />
       )}
       {run.phase === "ended" && error?.kind !== "stopped" && (

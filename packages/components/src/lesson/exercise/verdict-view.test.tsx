@@ -1,0 +1,103 @@
+/** What a verdict puts first when the code of a service has a mistake. */
+import { testId } from "@lightcone/notebook/exercises";
+import { renderToString } from "react-dom/server";
+import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
+import { cellOf, failure } from "../../../test/examples/lesson.ts";
+import { openLesson } from "../../../test/open-lesson.ts";
+import { openNotebook } from "../../pages/notebook/open-notebook.ts";
+import type { Lesson } from "../../session/lesson.ts";
+import type { CellResult } from "../../session/result.ts";
+import { NotebookContext } from "../../ui/page/context.ts";
+import { VerdictView } from "./verdict-view.tsx";
+
+const place = (line: number) => ({ position: { line, column: 1 } });
+const exercise = {
+  id: "pay",
+  title: "Pay",
+  seed: 1,
+  budget: 10,
+  usedBy: [],
+  ...place(5),
+  start: "const pay = () => 0;",
+  test: "pay();",
+  solution: "const pay = () => 1;",
+  hintsHtml: [],
+  wrong: [{ reason: '["paid","no receipt"]', feedbackHtml: "Ask again." }],
+};
+const lesson: Lesson = {
+  slug: "lesson",
+  cells: [{ ...cellOf("helpers", "const serve = 1;"), ...place(1), isFolded: true }],
+  exercises: [exercise],
+};
+const parts = openNotebook(lesson, { sandbox: "", entryPoints: "" }, false);
+const caughtNames = [{ kind: "undefined", name: "respnse", cell: "pay", line: 1 }] as const;
+
+beforeAll(() => void vi.stubGlobal("requestAnimationFrame", setImmediate));
+
+async function verdictOn(result: CellResult) {
+  const { session, sandbox, rest, state, close } = openLesson(lesson);
+  onTestFinished(close);
+  sandbox.run = async () => result;
+  const answer = "const pay = () => 2;";
+  session.edit("pay", answer);
+  session.check("pay");
+  await rest();
+  return renderToString(
+    <NotebookContext value={{ ...parts, session }}>
+      <VerdictView exercise={exercise} run={state().cells[testId("pay")]!.run} answer={answer} />
+    </NotebookContext>,
+  );
+}
+
+const textOf = (html: string) => html.replaceAll(/<[^>]*>/g, "");
+
+test("a caught name is the headline of a check that ran out of time", async () => {
+  const stalled = failure(testId("pay"), {
+    kind: "timeout",
+    line: null,
+    detail: { code: "stalled", seconds: 5 },
+  });
+  const text = textOf(await verdictOn({ ...stalled, caughtNames }));
+  expect(text).toContain("Your code, line 1: respnse does not exist here.");
+  expect(text).not.toMatch(/ran out of time|computer/);
+});
+
+test("after a caught name, the feedback on a wrong answer is folded and not spoken", async () => {
+  const findings = [{ id: "paid", check: "Ann pays", passes: false, reason: "no receipt" }];
+  const shown = { type: "judgment", data: { findings, signature: '[["paid","no receipt"]]' } };
+  const outputs = [{ kind: "shown", caption: null, shown }];
+  const result = { cell: testId("pay"), outputs, error: null, events: 0 } as CellResult;
+  vi.stubGlobal(
+    "DOMParser",
+    class {
+      parseFromString = (textContent: string) => ({ body: { querySelectorAll: () => [], textContent } });
+    },
+  );
+  expect(await verdictOn(result)).not.toContain("More advice");
+  const html = await verdictOn({ ...result, caughtNames });
+  expect(html).toMatch(/<details[^>]*><summary>.*?More advice.*Ask again/);
+  expect(html.match(/Ask again/g)).toHaveLength(1);
+});
+
+test.each(["name", "runtime"] as const)(
+  "a %s error in a service folds its state and message, and lists no folded callers",
+  async (kind) => {
+    const during = {
+      event: 1,
+      node: "shop",
+      timeMs: 40,
+      seed: 1,
+      handler: "the service",
+      state: "{}",
+      message: "{}",
+    };
+    const callers = [
+      { cell: "pay", line: 1, code: "own()" },
+      { cell: "helpers", line: 1, code: "serve()" },
+    ];
+    const { error } = failure("pay", { kind, line: 1, during, callers });
+    const html = await verdictOn({ cell: testId("pay"), outputs: [], error, events: 0 });
+    expect(textOf(html)).toMatch(/own\(\).*State of shop/);
+    expect(html).not.toMatch(/<details open|serve\(\)/);
+  },
+);
