@@ -47,6 +47,12 @@ test.each([
     "nothing handles",
     2,
   ],
+  [
+    "an unknown host",
+    'await null;\nawait fetch("http://c/", {\nsignal: AbortSignal.timeout(500),\n});',
+    "At node A: fetch reaches only",
+    2,
+  ],
   ["an endless loop", "await null;\nwhile (true) {}", "a loop does not end", 2],
   ["something unsupported", "await null;\ncrypto.subtle.digest();", "cannot use crypto.subtle", 2],
   ["a socket", "await null;\nnew WebSocket('ws://b');", "There is no WebSocket here", 2],

@@ -158,8 +158,11 @@ export class Calls {
     const advice = cluster.some((name) => stemOf(name) === stemOf(hostname))
       ? "the hosts of this run have other numbers. Look the host up instead of writing its name into the code."
       : (didYouMean(hostname, cluster) ?? `use one of ${cluster.join(", ")}.`);
+    // A cell finds the line of the call in the stack. The place that ran last may be one of its arguments.
+    const site = this.process.platform === null ? null : this.process.site;
     return this.process.fail(
       `fetch reaches only the nodes of the run, and there is no "${hostname}": ${advice}`,
+      site,
     );
   }
 }

@@ -129,7 +129,7 @@ describe("a mistake ends the run, names its line, and cannot be caught", () => {
     [
       "an unknown host",
       caught('await fetch("https://example.com/")'),
-      /line 2 of test: fetch reaches only the nodes/,
+      /At node \w+: fetch reaches only the nodes/,
     ],
     [
       "a forgotten await",
