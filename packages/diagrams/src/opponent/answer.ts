@@ -1,7 +1,7 @@
 /** The opponent's side of an `AttackQuestion`. */
 import type { Meter, Run } from "@lightcone/simulation";
 import { goalOf, outcomeOf } from "../game/position.ts";
-import { attackChecks, isShorter } from "./attack-checks.ts";
+import { attackChecks, isClearer } from "./attack-checks.ts";
 import { type Attack, attack, USUAL_EFFORT } from "./attack.ts";
 import { attackWithOtherSeeds, type SeedsResult, SEEDS_EFFORT } from "./other-seeds.ts";
 import { type AttackQuestion, isAttackQuestion } from "./question.ts";
@@ -36,7 +36,7 @@ function attackOnChecks(run: Run, meter: Meter): Attack {
   const { breaches, survival } = attackChecks(run, meter);
   const found = breaches.filter((breach) => breach !== undefined);
   if (found.length === 0) return survival;
-  return found.reduce((shortest, breach) => (isShorter(breach, shortest) ? breach : shortest));
+  return found.reduce((best, breach) => (isClearer(breach, best) ? breach : best));
 }
 
 function attackWithOwnSeed(run: Run, question: AttackQuestion, meter: Observer): Attack | null {

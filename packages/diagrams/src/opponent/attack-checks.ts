@@ -14,7 +14,7 @@ export type Breach = Defeat & { readonly case?: number; readonly choiceSeed?: nu
 export type ChecksAttack = {
   /** The scene's own run, and then its cases. */
   readonly runs: readonly Run[];
-  /** For each check, the shortest play that was found to break it. */
+  /** For each check, the clearest play that was found to break it. */
   readonly breaches: readonly (Breach | undefined)[];
   /** What was tried against the other checks. */
   readonly survival: Survival;
@@ -141,16 +141,17 @@ class Search {
     const breach = { ...defeat, ...(place > 0 && { case: place - 1 }) };
     for (const check of brokenBy(defeat, this.breaches.length)) {
       const known = this.breaches[check];
-      if (known === undefined || isShorter(breach, known)) this.breaches[check] = breach;
+      if (known === undefined || isClearer(breach, known)) this.breaches[check] = breach;
     }
   }
 }
 
-/** In one run, fewer moves are easier to follow. Across runs, fewer events are. */
-export const isShorter = (a: Breach, b: Breach): boolean =>
-  a.case === b.case
-    ? movesIn(a.turns).length < movesIn(b.turns).length
-    : (a.events ?? Infinity) < (b.events ?? Infinity);
+/** In one run, fewer moves are easier to follow. The reader knows the scene's own run, and of two cases the shorter is easier. */
+export function isClearer(a: Breach, b: Breach): boolean {
+  if (a.case === b.case) return movesIn(a.turns).length < movesIn(b.turns).length;
+  if (a.case === undefined || b.case === undefined) return a.case === undefined;
+  return (a.events ?? Infinity) < (b.events ?? Infinity);
+}
 
 /** A goal's own `when` or `atEnd` counts against the first check, and a duty against the last. */
 function brokenBy({ kind, failedChecks = [] }: Defeat, count: number): readonly number[] {

@@ -22,7 +22,9 @@ export function failureOf(runs: readonly Run[], breach: Breach, check: Check, me
     choiceSeed === undefined ? scene : untilException(() => replay(scene, { choiceSeed }, meter));
   const played = runAfter(seeded, turns, meter);
   const execution = wholeExecutionOf(played);
-  const { says, reason = check.id, advice } = wordsOf(breach, check, played, execution);
+  const { says: complaint, reason = check.id, advice } = wordsOf(breach, check, played, execution);
+  // A bad call is the likely cause, and clues may be folded or left out.
+  const says = [complaint, refusalIn(execution)].filter(Boolean).join(" ");
   const clues = [playWords(breach, execution), ...(played.exception ? [] : endWords(played, execution))]
     .filter(Boolean)
     .join(" ");
@@ -66,15 +68,13 @@ function playWords({ script, turns, choiceSeed }: Breach, execution: Execution):
     .join(" ");
 }
 
-/** What the sentence of a check is unlikely to mention: an error that a service has survived, a bad call, and a run without an end. */
+/** What the sentence of a check is unlikely to mention: an error that a service has survived, and a run without an end. */
 function endWords(run: Run, execution: Execution): string[] {
   const [error] = Object.values(run.services?.errors ?? {});
-  const refusal = refusalIn(execution);
   const [client] = unansweredIn(run.history);
   const goesOn = pendingIn(execution).length > 0;
   return [
     ...(error ? [`In this run, ${error.words}.`] : []),
-    ...(refusal === undefined ? [] : [refusal]),
     ...(goesOn
       ? [`After ${duration(execution.endedAt)}, the run still goes on, so it was judged there.`]
       : []),

@@ -5,6 +5,7 @@ import { describe, expect, test } from "vitest";
 import { outcomeOf } from "../game/position.ts";
 import { answerAttack, answerReplay, follow, judgeScene, tableFor } from "../opponent.ts";
 import { focusedOn } from "../scene/focus.ts";
+import { factsIn } from "../scene/sequence/facts.ts";
 import { stagingOf } from "../scene/staging.ts";
 import { storyOf } from "../scene/story/story.ts";
 import { doubtAbout } from "./doubt.ts";
@@ -100,6 +101,21 @@ describe("the mark", () => {
     const captions = storyOf(focused, { focus: focused.focus }).steps.map((step) => step.words());
     expect(captions.join(" ")).toMatch(/Shipped.*lost|los.*Shipped/);
     expect(shows.data.appearance.goal).toBeUndefined();
+  });
+
+  test("a failure of the scene's own run comes before that of a shorter case", () => {
+    const protocol = shop(oneKey);
+    const orders = [order("Ann"), order("Bob", 100), order("Cy", 200)];
+    const cases = { "On a quiet day": day(protocol, ...orders.slice(0, 2)) };
+    const run = day(protocol, ...orders).drawn({ checks, cases });
+    expect(resultsOf(run)).toEqual([true, "Somebody gets nothing. Try again."]);
+  });
+
+  test("the picture of a failure words its fields as the scene does, and does not blame the last answer", () => {
+    const [{ shows, account }] = judgeScene(game(newKeys), meter).findings;
+    const focused = focusedOn({ ...account, isChosen: true }, stagingOf(shows.data));
+    expect(focused.focus.marked).toEqual([]);
+    expect(factsIn(["has"], { has: "2 lamps" }, focused)).toMatchObject([{ text: "has 2 lamps" }]);
   });
 
   test("the search spends nothing of the cell's budget, and repeats itself exactly", () => {

@@ -7,6 +7,7 @@ import { isIdleTimer } from "@lightcone/simulation/parts";
 import { nodesInConflict } from "./conflict.ts";
 import { speechOf } from "./speech.ts";
 import { type Focus, stagedFor, type Staging } from "./staging.ts";
+import { throwingEvent } from "./story/ending.ts";
 
 type Failure = {
   /** The index of the event at which a check fails. */
@@ -25,7 +26,8 @@ export function focusedOn(failure: Failure, whole: Staging): Staging {
   const { events } = execution;
   const named = namedNodes(execution, headline);
   const staging = withSeatsFor(named, stagedFor(headline, whole));
-  const causes = execution.appearance?.checks
+  const hasChecks = execution.appearance?.checks !== undefined;
+  const causes = hasChecks
     ? tellingEvents(execution, event)
     : causesOf(execution, event, historyVerdict).map((cause) => cause.event);
   const steps = stepsTo(
@@ -36,7 +38,10 @@ export function focusedOn(failure: Failure, whole: Staging): Staging {
   );
   const { node } = events[event]!;
   const inConflict = nodesInConflict(staging, event);
-  const isAtFault = isKnownToFail(execution, failure) || seemsToFail(staging, event, named);
+  // The checks of a scene blame no event: the last answer may well be true.
+  const isAtFault = hasChecks
+    ? throwingEvent(execution) === event
+    : isKnownToFail(execution, failure) || seemsToFail(staging, event, named);
   const marked = [...new Set([...(isAtFault ? [node] : []), ...inConflict])];
   const messages = new Set([
     ...steps.flatMap((step) => events[step]!.envelope ?? []),
@@ -45,8 +50,9 @@ export function focusedOn(failure: Failure, whole: Staging): Staging {
     ...(execution.appearance?.mustLabel ?? []),
   ]);
   const involved = steps.toReversed().flatMap((step) => nodesOf(execution, step));
+  const isOnStage = (other: number) => !hasChecks || !staging.offstage.includes(other);
   // A headline about the whole run may mean any client without naming it.
-  const others = isAtFault ? [] : execution.nodes.keys();
+  const others = isAtFault ? [] : [...execution.nodes.keys()].filter(isOnStage);
   const nodes = [...new Set([...named, ...marked, ...involved, ...others])];
   const focus: Focus = { event, headline, steps, nodes, marked, messages };
   return { ...staging, focus };

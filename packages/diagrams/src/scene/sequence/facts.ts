@@ -20,9 +20,13 @@ export type Fact = {
 /** The usual view of a service has this field, and the arrows already show it. */
 const WAITING = "waits for";
 
-export function factsIn(fields: readonly string[], view: StateView, { focus, t }: Staging): Fact[] {
-  // An author words the fields of a story as phrases, such as "has 50 lamps". A failure can have any fields.
-  const colon = focus === null ? "" : ":";
+export function factsIn(
+  fields: readonly string[],
+  view: StateView,
+  { execution, focus, t }: Staging,
+): Fact[] {
+  // An author words the fields of a scene as phrases, such as "has 50 lamps". The run of a failed test can have any fields.
+  const colon = focus === null || execution.appearance?.checks ? "" : ":";
   const role = roleLabelOf(view, t)?.text;
   const drawn = fields.filter((field) => field !== WAITING && partIn(view, field) !== undefined);
   return [
