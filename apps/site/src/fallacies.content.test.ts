@@ -5,7 +5,8 @@
 import { library } from "@lightcone/cell-library";
 import { piecesOf } from "@lightcone/lessons";
 import { notebook, parseCell } from "@lightcone/notebook";
-import { moduleName } from "@lightcone/notebook/module-names";
+import { testId } from "@lightcone/notebook/exercises";
+import { moduleName, opponentModule } from "@lightcone/notebook/module-names";
 import { executeChain } from "@lightcone/runtime";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -15,7 +16,7 @@ import { realLesson } from "./fixtures/real-course.ts";
 
 const lesson = await realLesson("fallacies");
 const imports = lesson.cells.flatMap(({ source }) => parseCell(source).cell.imports);
-await library.load(imports.map(({ module }) => moduleName(module)));
+await library.load([opponentModule, ...imports.map(({ module }) => moduleName(module))]);
 
 const folder = join(import.meta.dirname, "../../../content/lessons/05-practice/01-fallacies/exercises");
 const fileOf = (exercise: string, name: string) => readFileSync(join(folder, exercise, name), "utf8");
@@ -33,9 +34,9 @@ function edited(source: string, edit: Edit): string {
 }
 
 /** Runs the scene of an exercise with an edit of its starter, or with a whole answer. */
-function resultAfter(exercise: string, edit: Edit | string, inputs = {}) {
+function resultAfter(exercise: string, edit: Edit | string, inputs = {}, { isCheck = false } = {}) {
   vi.stubGlobal("fetch", undefined); // services refuse to run beside a real network
-  const { scene, start } = lesson.exercises.find(({ id }) => id === exercise);
+  const { scene, start, test: judging } = lesson.exercises.find(({ id }) => id === exercise);
   const source = typeof edit === "string" ? edit : edited(start.text, edit);
   const chosen = lesson.inputs.map((input) => ({ ...input, value: inputs[input.name] ?? input.value }));
   const pieces = piecesOf({ ...lesson, inputs: chosen }).map((piece) =>
@@ -43,7 +44,11 @@ function resultAfter(exercise: string, edit: Edit | string, inputs = {}) {
   );
   const chain = notebook(pieces)
     .chainOf(scene)
-    .map((id) => pieces.find((piece) => piece.id === id));
+    .map((id) =>
+      isCheck && id === scene
+        ? { id: testId(exercise), source: judging.text }
+        : pieces.find((piece) => piece.id === id),
+    );
   const { seed, budget } = lesson.cells.find(({ id }) => id === scene);
   return executeChain({ chain, seed, budget }, { library, realm: runInNewContext("globalThis") });
 }
@@ -65,7 +70,7 @@ function verdictAfter(exercise: string, edit: Edit | string, inputs = {}): strin
 }
 
 /** The verdict on Ann's own day does not begin with the name of a case. */
-const today = /^(Ann|Her|Looking|Mallory|The)/;
+const today = /^(Ann|At|With \d|Her|Looking|Mallory|The)/;
 const later = /^On (another|a busy) day: /;
 
 type Ticket = {
@@ -109,7 +114,7 @@ const tickets: Record<string, Ticket> = {
     exercise: "total-spent",
     head: "totalSpent() {",
     answer: "1147 dollars",
-    complaint: "Ann has waited 1.8 s, while the shop made 5 calls for 50 payments.",
+    complaint: "At 150 ms a message, Ann waits 1.8 s, while the shop makes 5 calls for 50 payments.",
     red: ["✗ 1.8 s for 6 round trips"],
     hinted: [["size=10", "size=100"]],
     right: {
@@ -151,7 +156,7 @@ const tickets: Record<string, Ticket> = {
     exercise: "search",
     head: "search(kind: string) {",
     answer: "Arc, Halo, Luna",
-    complaint: "Ann has waited 5.9 s, while the shop fetched 1014 products.",
+    complaint: "With 1000 chairs in the catalog, Ann waits 5.9 s, while the shop fetches 1014 products.",
     red: ["✗ 5.9 s for 3 lamps"],
     hinted: [['"http://catalog/products"', "`http://catalog/products?kind=${kind}`"]],
     right: {
@@ -414,6 +419,11 @@ describe.each(Object.entries(tickets))("%s", (_fallacy, ticket) => {
     expect(new Set(redAfter([]))).toEqual(new Set(red));
   });
 
+  test("the actors have their usual places, which give them their colors", () => {
+    const { data } = resultAfter(exercise, []).outputs[0].shown;
+    expect(data.nodes.slice(0, 4)).toEqual(["shop", "catalog", "stock", "bank"]);
+  });
+
   test("the last hint's repair settles it, and leaves nothing red", () => {
     const hint = fileOf(exercise, "hints.md").split("\n---\n").at(-1);
     for (const words of hintWords ? [hintWords] : hinted.map(([, code]) => code))
@@ -439,9 +449,29 @@ describe.each(Object.entries(tickets))("%s", (_fallacy, ticket) => {
   ])("wrong: %s", (_, code) => expect(verdictOn([[head, `${head} ${code}`]])).not.toBe(settled));
 });
 
+test.each<[string, string, Edit | string, string]>([
+  [
+    "names a refused call in full",
+    "redeem",
+    [[afterSignature, spend.replace("/vouchers/", "/voucher/")]],
+    `Ann's voucher is good for one lamp, and 0 lamps went to Elm Street. The call “POST /voucher/7” to bank gets the status 404: "there is no /voucher/7; try POST /vouchers/:id".`,
+  ],
+  [
+    "begins with Ann's own day",
+    "buy",
+    fileOf("buy", "wrong-keeps-money.ts"),
+    "The bank has taken $20, and Ann gets no lamp.",
+  ],
+])("Check %s", (_, exercise, edit, verdict) => {
+  const { error, outputs } = resultAfter(exercise, edit, {}, { isCheck: true });
+  expect(error).toBeNull();
+  const { findings } = outputs[0].shown.data;
+  expect(findings.find(({ passes }) => !passes).says).toBe(verdict);
+});
+
 test("a set of used vouchers fails only after a restart, and the verdict says why", () =>
   expect(verdictAfter("redeem", fileOf("redeem", "wrong-own-set.ts"))).toMatch(
-    /^After a restart of the shop: .* The restart has erased the shop's variables\.$/,
+    /^When the shop restarts: .* The restart has erased the shop's variables\.$/,
   ));
 
 test.each([
@@ -450,7 +480,9 @@ test.each([
 ])("%s: the slider changes the run, but the laptop's conditions are no repair", (fallacy, laptop, other) => {
   const { exercise, hinted, complaint } = tickets[fallacy];
   expect(verdictAfter(exercise, [], laptop)).toMatch(/^These conditions hide the mistake/);
-  expect(verdictAfter(exercise, [], other)).toMatch(/^Ann has waited/);
+  expect(verdictAfter(exercise, [], other)).toMatch(
+    /^(At 140 ms a message|With 2000 chairs in the catalog), Ann waits/,
+  );
   expect(verdictAfter(exercise, [], other)).not.toBe(complaint);
   for (const inputs of [laptop, other]) expect(verdictAfter(exercise, hinted, inputs)).toBe(settled);
 });

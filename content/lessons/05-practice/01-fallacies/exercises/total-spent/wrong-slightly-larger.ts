@@ -1,4 +1,4 @@
-/** Each round trip takes 300 ms, and Ann's own is one of them. How many payments can one trip carry? */
+/** At 150 ms a message, each round trip takes 300 ms, including Ann's own. How many payments can one trip carry? */
 async function totalSpent() {
   let total = 0;
   let page = 1;
