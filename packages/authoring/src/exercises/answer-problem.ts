@@ -80,7 +80,7 @@ export function problemOf(
   const hint =
     shown === null
       ? "The two fail for different reasons. Write feedback for this answer, or `@evidence` if the evidence is enough."
-      : `Make the check give them different reasons. If that feedback is true here too, begin the file with \`/** @like wrong-${shown} */\`.`;
+      : `Make the check give them different reasons, with \`fails(sentence, { reason })\`. If that feedback is true here too, begin the file with \`/** @like wrong-${shown} */\`.`;
   return at(file, message, hint, complaintsOf(judgment));
 }
 

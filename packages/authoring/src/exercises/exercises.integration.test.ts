@@ -40,6 +40,7 @@ describe("check", () => {
       ),
     ]);
     expect(printed).toContain("✗ it is even: 3 is odd.");
+    expect(printed).toContain("different reasons, with `fails(sentence, { reason })`.");
   });
 });
 

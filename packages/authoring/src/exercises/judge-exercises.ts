@@ -151,7 +151,9 @@ export async function judgeExercises(
         ...placeInTest(lesson, exercise, null),
         subject: `\`${exercise.id}\``,
         ...(isJudgedByScene(exercise) && {
-          remedy: "Allow fewer moves or faults in the goal, so that the opponent can finish its search.",
+          remedy: judgment?.findings.some(({ reason }) => reason === "unfinished search")
+            ? "Allow fewer moves or faults in the goal, so that the opponent can finish its search."
+            : "Give the scene a request, or a move that is possible with the solution.",
         }),
         advice,
       },

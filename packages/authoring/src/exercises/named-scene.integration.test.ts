@@ -165,3 +165,12 @@ test("a scene without checks is reported at its exercise", async () => {
   expect(status).toBe(1);
   expect(printed).toContainEqual(expect.stringMatching(/lesson\.mdx:7:1 .*has no checks/));
 });
+
+test("a route in place of a message type is explained, without advice to allow fewer moves", async () => {
+  const misnamed = lesson
+    .replace(/ {2}moves: .*\n/, "")
+    .replace("moves: 2", 'moves: 2, faults: { delay: ["PUT /likes"] }');
+  const printed = (await runWith(misnamed, "record")).printed.join("\n");
+  expect(printed).toMatch(/No message has the type “PUT \/likes”\. .*Call.*Answer.*between/);
+  expect(printed).not.toContain("fewer moves");
+});

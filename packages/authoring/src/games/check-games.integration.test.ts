@@ -144,7 +144,12 @@ test.each<[string, Edits, RegExp]>([
   [
     "an unreachable goal",
     { [solution]: "inputs: [],", "=== 2": "=== 7" },
-    /:26:3 .*no play.*\n.*finished: it tried every play of up to 2 moves\./,
+    /:26:3 .*no play.*\n.*finished: it tried every play of up to 2 moves\.\n.*more moves or faults\.$/m,
+  ],
+  [
+    "an unreachable goal with delays",
+    { [solution]: "inputs: [],", "=== 2": "=== 7", 'lose: ["News"]': "delay: true" },
+    /no play.*\n.*\n.*If a delay is too short.*forMs/,
   ],
   [
     "an unreachable goal that has a solution",

@@ -130,11 +130,19 @@ async function searchWin(
   return { finding: unreached(game, extent) };
 }
 
-const unreached = ({ goal }: Game, extent: string): Finding => ({
+function hasDelays({ goal, moves }: Game): boolean {
+  const inMenus = goal?.faults === undefined || Boolean(goal.faults.delay);
+  return inMenus || moves.some(({ actions }) => actions.some(({ kind }) => kind === "delay"));
+}
+
+const delayAdvice =
+  ' If a delay is too short, set its length with a button such as `{ delay: "*", forMs: 500 }`.';
+
+const unreached = (game: Game, extent: string): Finding => ({
   at: ["goal"],
   message: "no play was found that reaches the goal",
   details: [extent],
-  hint: `If you know one, write it as \`solution\`. Otherwise correct ${goal?.hasChecks ? "the first check, which a win must break" : "`when` or `atEnd`"}, or allow more moves or faults.`,
+  hint: `If you know one, write it as \`solution\`. Otherwise correct ${game.goal?.hasChecks ? "the first check, which a win must break" : "`when` or `atEnd`"}, or allow more moves or faults.${hasDelays(game) ? delayAdvice : ""}`,
 });
 
 function earlyWin({ goal, goals }: Game): Finding[] {

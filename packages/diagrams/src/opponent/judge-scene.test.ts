@@ -94,6 +94,11 @@ describe("the mark", () => {
     });
   });
 
+  test("a failure has a reason only if its check gives one, so that other feedback counts as a guess", () => {
+    expect(judgeScene(game(newKeys), meter).findings[0]).toMatchObject({ reason: null, code: "check 1" });
+    expect(judgeScene(game({ tries: 1 }), meter).findings[1].reason).toBe("unserved");
+  });
+
   test("a failure shows the shortest play, and tells what the opponent did", () => {
     const [{ shows, account }] = judgeScene(game(newKeys), meter).findings;
     expect(account.advice).toMatch(/^The opponent's move: Lose .*Shipped.* from B to A/);
@@ -186,9 +191,11 @@ describe("the mark", () => {
     expect(resultsOf(day(shop()).drawn({ checks, goal }))).toEqual(["untested", "untested"]);
   });
 
-  test("a search that cannot finish leaves its checks untested", { tags: "deep" }, () =>
-    expect(resultsOf(game({}, { goal: { ...goal, moves: 40 } }))).toEqual(["untested", "untested"]),
-  );
+  test("a search that cannot finish leaves its checks untested", { tags: "deep" }, () => {
+    const unfinished = { passes: false, untested: true, reason: "unfinished search", code: "untested" };
+    const { findings } = judgeScene(game({}, { goal: { ...goal, moves: 40 } }), meter);
+    expect(findings).toMatchObject([unfinished, unfinished]);
+  });
 
   test.each([
     [7, "must end with one run"],

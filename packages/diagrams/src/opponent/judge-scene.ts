@@ -1,6 +1,7 @@
 /** Marks an answer by the checks of the scene that runs it. */
-import { counted, groupDigits } from "@lightcone/base";
+import { counted, groupDigits, listed } from "@lightcone/base";
 import {
+  Failure,
   findingOf,
   type Judgment,
   judgmentOf,
@@ -8,8 +9,9 @@ import {
   Passed,
   untested,
 } from "@lightcone/checkers/findings";
-import { type Meter, Mistake, Run } from "@lightcone/simulation";
+import { executionOf, type Meter, Mistake, Run } from "@lightcone/simulation";
 import { listChecks } from "@lightcone/simulation/parts";
+import { messageType } from "../words/message.ts";
 import { attackChecks, type ChecksAttack } from "./attack-checks.ts";
 import { failureOf } from "./breach-failure.ts";
 
@@ -28,7 +30,9 @@ export function judgeScene(run: Run, meter: Meter): Judgment {
     const outcome = breach
       ? failureOf(attacked.runs, breach, { id, place: check }, progress)
       : unbroken(attacked);
-    return findingOf(id, sentence, outcome);
+    const finding = findingOf(id, sentence, outcome);
+    // The id stands in for a missing reason only in the code. Without a reason, feedback is offered as a guess.
+    return finding.reason === id ? { ...finding, reason: null } : finding;
   });
   return judgmentOf(findings);
 }
@@ -63,13 +67,13 @@ function unbroken({ runs, breaches, survival }: ChecksAttack): Outcome {
       "The opponent stopped early, because another check had failed. Correct that one first.",
     ]);
   if (!isFinished)
-    return untested([
-      `The opponent reached its limit after ${counted(plays, "play")}, and has not broken this check so far.`,
-      "Code that sends fewer messages and sets fewer timers needs fewer plays.",
-    ]);
+    return unfinished(
+      `The opponent reached its limit after ${counted(plays, "play")}, and has not broken this check so far. Code that sends fewer messages and sets fewer timers needs fewer plays.`,
+    );
   if (impossibleMove !== undefined)
     return untested([`The opponent could not make the move “${impossibleMove}” against this code.`]);
-  if (plays === 0 && moves > 0) return untested(["No move was possible, so nothing has tested this check."]);
+  if (plays === 0 && moves > 0)
+    return untested(["No move was possible, so nothing has tested this check.", ...unknownTypeWords(runs)]);
   if (plays === 0 && runs.every(onlyStarts))
     return untested(["The nodes only start, and then nothing happens, so nothing has tested this check."]);
   const where =
@@ -79,6 +83,29 @@ function unbroken({ runs, breaches, survival }: ChecksAttack): Outcome {
     ? ` The code draws random numbers, so ${groupDigits(otherSeeds)} other seeds were tried too.`
     : "";
   return new Passed(`It holds in ${where}${attacks}.${seeds}`);
+}
+
+/** An untested check whose reason tells `lightcone check` that a smaller game would help. */
+const unfinished = (says: string): Failure =>
+  new Failure(says, { reason: "unfinished search" }, "untested", { untested: {} });
+
+/** Explains the types in the goal's `lose` and `delay` that no node handles or sends. */
+function unknownTypeWords(runs: readonly Run[]): string[] {
+  const { protocol } = runs[0]!;
+  const { goal } = protocol.picture!;
+  const { lose, delay } = (typeof goal === "object" && goal.faults) || {};
+  const sent = runs.flatMap((run) => executionOf(run).messages.map(messageType));
+  const known = [...new Set([...Object.keys(protocol.onMessage), ...sent])];
+  const named = [lose, delay].flatMap((types) => (typeof types === "object" ? types : []));
+  const unknown = [...new Set(named)].filter((type) => type !== "*" && !known.includes(type));
+  if (unknown.length === 0) return [];
+  const quoted = unknown.map((type) => `“${type}”`);
+  return [
+    `No message has the type ${listed(quoted, "or")}.`,
+    ...(known.length === 0
+      ? []
+      : [`In the goal's faults, choose from ${listed(known)}, and pick a link with between.`]),
+  ];
 }
 
 const onlyStarts = ({ metrics, names }: Run): boolean => metrics.events <= names.length;
