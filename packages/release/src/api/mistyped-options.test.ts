@@ -152,7 +152,24 @@ const table = {
     ["fork", after(run), { at: 0, edits: [] }, { model }],
     ["replay", after(run), {}, { seed: 2, faults: [] }],
   ],
-  services: [["defineServices", asServices, {}, { entry: "shop", always: {}, eventually: {} }]],
+  services: [
+    ["defineServices", asServices, {}, { entry: "shop", always: {}, eventually: {} }],
+    [
+      "simulateServices",
+      asServices,
+      {},
+      {
+        requests: [],
+        latencyMs: 1,
+        bytesPerMs: 1,
+        faults: [],
+        patienceMs: 1,
+        untilMs: 1,
+        seed: 1,
+        view: yes,
+      },
+    ],
+  ],
   checkers: [
     [
       "explore",
