@@ -38,7 +38,7 @@ async function attack(camera: Camera, game: Cell): Promise<void> {
   }
   await camera.hold(2_000);
 
-  await camera.click(scene.button(/^Message receipt/));
+  await camera.click(scene.button(/^Message receipt .* to shop/));
   await camera.hold(500);
   await camera.click(scene.item("Lose it"));
   await camera.rollUntil(captionOf(game, "was lost"));
