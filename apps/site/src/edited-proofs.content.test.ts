@@ -53,7 +53,7 @@ test.each([
   expect(await captionsAfter("cap", "two-worlds", edit)).toMatch(conclusion);
 });
 
-const bothSuspected = /Here that's right.*exactly the same, so it also takes B for dead/;
+const bothSuspected = /Here that's right.*the same as with a dead B, so it takes B for dead/;
 
 const speaksFirst = {
   "const monitor = pingingMonitor(waitMs, isDead);": `
@@ -65,11 +65,19 @@ const speaksFirst = {
 
 test.each([
   ["is unchanged", {}, bothSuspected],
-  ["is very patient", { "waitMs = 100": "waitMs = 8000" }, /20 seconds.*also takes B for dead/],
+  [
+    "is very patient",
+    { "waitMs = 100": "waitMs = 8000" },
+    /20 seconds.*the same as with a dead B, so it takes B for dead/,
+  ],
   ["pings very often", { "waitMs = 100": "waitMs = 7" }, bothSuspected],
   ["waits for three missed pings", { ">= 1": ">= 3" }, bothSuspected],
   ["lets B speak first", speaksFirst, bothSuspected],
-  ["suspects nobody", { "missedPings >= 1": "false" }, /still trusts it.*also trusts B/],
+  [
+    "suspects nobody",
+    { "missedPings >= 1": "false" },
+    /still trusts it.*the same as with a dead B, so it trusts B/,
+  ],
 ])("slow and dead look the same to a monitor that %s", async (_, edit, conclusion) => {
   expect(await captionsAfter("system-models", "slow-or-dead", edit)).toMatch(conclusion);
 });
