@@ -4,6 +4,9 @@ import { expect, test } from "vitest";
 
 const lessons = join(import.meta.dirname, "../lessons");
 
+const exerciseOfScene = (lesson: string, cell: string) =>
+  new RegExp(`<Exercise id="([\\w-]+)"[^>]* scene="${cell}"`).exec(readFileSync(lesson, "utf8"))?.[1];
+
 /** The second round in a recording, with the folder of its answers. */
 function roundIn(path: string) {
   const text = readFileSync(join(lessons, path), "utf8");
@@ -14,7 +17,9 @@ function roundIn(path: string) {
       return value;
     });
   if (round === undefined) return [];
-  const home = round.exercise ? `exercises/${round.exercise}` : `repairs/${basename(path, ".json")}`;
+  const cell = basename(path, ".json");
+  const exercise = round.exercise ?? exerciseOfScene(join(lessons, path, "../../lesson.mdx"), cell);
+  const home = exercise ? `exercises/${exercise}` : `repairs/${cell}`;
   return { folder: join(path, "../..", home), hasProof: round.proof !== undefined };
 }
 
