@@ -9,7 +9,7 @@ import { LineLink } from "../../ui/page/line-link.tsx";
 import type { findHandler } from "../../figures/jump.ts";
 import { useLoaded } from "../../ui/use-loaded.ts";
 import { exerciseOfTest } from "@lightcone/notebook/exercises";
-import { isInService } from "./in-service.ts";
+import { isInService } from "./exception-origin.ts";
 
 type ExceptionProps = Pick<CellError, "callers" | "during"> & {
   /** A loop that was stopped has thrown nothing. */

@@ -5,7 +5,7 @@ import { readThrown } from "../../figures/debug/finding-details.ts";
 import type { CellError, CellSource } from "../../session/result.ts";
 import type { Finding, Judgment } from "../../session/judgment.ts";
 import { placeOfHandler } from "../../session/syntax/handler-place.ts";
-import { isInService } from "../cell/in-service.ts";
+import { isInService } from "../cell/exception-origin.ts";
 
 type Thrown = Pick<CellError, "callers" | "during">;
 
