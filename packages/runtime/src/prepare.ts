@@ -23,7 +23,7 @@ export type Prepared = {
 export function prepare(
   chain: readonly CellSource[],
   entryPoints: ReturnType<Library["doors"]>,
-  library: Pick<Library, "names" | "namesForTests" | "scripts">,
+  library: Library,
   compiled: CompiledChain | null = null,
 ):
   | { readonly cells: readonly Prepared[]; readonly bindings: Bindings | null }

@@ -43,10 +43,8 @@ const rules = [
 ];
 
 /** The hints for a source, in the order of its lines. Each appears once for a line. The source may have syntax errors. */
-export function languageHints(
-  source: string,
-  { others = [], start = "", isNodeMemory = false }: Surroundings = {},
-): LanguageHint[] {
+export function languageHints(source: string, surroundings: Surroundings = {}): LanguageHint[] {
+  const { others = [], start = "", isNodeMemory = false } = surroundings;
   const hints: LanguageHint[] = hintsInText(source);
   const tree = treeOf(withExpectedTypes(source, start), others);
   const applicable = isNodeMemory ? rules : [...rules, hiddenState];
