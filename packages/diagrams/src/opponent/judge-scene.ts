@@ -31,7 +31,7 @@ export function judgeScene(run: Run, meter: Meter): Judgment {
       ? failureOf(attacked.runs, breach, { id, place: check }, progress)
       : unbroken(attacked);
     const finding = findingOf(id, sentence, outcome);
-    // The id stands in for a missing reason only in the code. Without a reason, feedback is offered as a guess.
+    // The id replaces a missing reason only for matching. The page then offers feedback as a guess.
     return finding.reason === id ? { ...finding, reason: null } : finding;
   });
   return judgmentOf(findings);

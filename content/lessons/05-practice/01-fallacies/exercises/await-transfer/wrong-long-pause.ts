@@ -1,4 +1,4 @@
-/** While the shop sleeps, it can't hear of the money. Who could tell it at once? */
+/** While the shop sleeps, it can't notice that the money has arrived. Which machine could tell it at once? */
 async function awaitTransfer(order: string) {
   while (true) {
     const response = await fetch(`http://bank/transfers/${order}`);

@@ -1,4 +1,4 @@
-/** A copy has a valid signature. Who knows that the voucher is spent, and does the shop wait for that answer and look at it before it ships? */
+/** A copy has a valid signature. Which service knows that the voucher is spent? Does the shop check its answer before it ships? */
 async function redeem(voucher: Voucher, address: string) {
   if (!hasOurSignature(voucher)) return "forged";
   await fetch(`http://bank/vouchers/${voucher.id}`, { method: "POST" });
