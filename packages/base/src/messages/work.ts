@@ -7,6 +7,11 @@ export const workMessages = {
       "Your changes are saved in this browser only. Export them to keep a copy or to continue in another browser.",
     exportAll: "Export all saved work",
     importWork: "Import saved work",
+    deleteAll: "Delete all saved work",
+    aboutDeleting:
+      "This deletes your work on the whole course from this browser: code, answers, progress and notebooks. You export it first, so that you can get it back. Close the course’s other tabs before you begin.",
+    checkExport: "Make sure that the file is in your downloads.",
+    startAfresh: "You can start afresh, or import the file to get your work back.",
     menu: "More actions for this page",
     cutEdit: "Your edit of the cell “{cell}”, which is no longer on this page",
     staysHere: "Your work stays in this browser.",

@@ -29,6 +29,7 @@ const mostSeen: readonly MessageKey[] = [
   "assignment.howToContinue",
   "work.exportAll",
   "work.importWork",
+  "work.deleteAll",
   "work.saved",
 
   // Cells

@@ -181,6 +181,27 @@ describe("a file", () => {
   });
 });
 
+test("a lesson deletes all saved work, but only after its export", async () => {
+  const lesson = await openLesson(await newReader());
+  const { page, cell } = lesson;
+  const button = (name: string) => page.getByRole("button", { name, exact: true });
+  const notice = page.getByRole("region", { name: "The work is deleted" });
+  await cell("vote").write(newVote);
+  await button("Delete all saved work").click();
+  expect(await button("2. Delete it from this browser").isDisabled()).toBe(true);
+  const downloading = page.waitForEvent("download");
+  await button("1. Export the work").click();
+  expect(JSON.parse(await textOf(await downloading))).toMatchObject({ edits: [{ source: newVote }] });
+
+  await button("2. Delete it from this browser").click();
+  await notice.waitFor();
+  expect(await lesson.edits()).toEqual([]);
+  await expect.poll(() => cell("vote").code()).toContain("votes = 3");
+
+  await cell("vote").write(newVote);
+  await notice.waitFor({ state: "detached" });
+});
+
 test("the downloaded project has the current code of the cells", async () => {
   const lesson = await openAnew();
   await lesson.cell("vote").write(`import { quarter } from "@lightcone/protocols/toy";\n\n${newVote}`);

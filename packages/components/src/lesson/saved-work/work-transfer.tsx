@@ -5,21 +5,40 @@ import type { SavedWork } from "../../session/saved-work.ts";
 import { useMessages } from "../../ui/page/language.tsx";
 import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 import { NotLoaded } from "../../ui/not-loaded.tsx";
+import type { Deletion } from "./delete-form.tsx";
 import { exportWork } from "./export-work.ts";
 
 type Props = {
   readonly savedWork: Pick<SavedWork, "everything" | "placed" | "change">;
+  /** Without it, the page does not offer to delete the work. */
+  readonly deletion?: Deletion;
   /** Other buttons of the same row. */
   readonly children?: ReactNode;
 };
 
-/** The export and the import of all saved work. */
-export function WorkTransfer({ savedWork, children }: Props) {
+/** The export, the import and the deletion of all saved work. */
+export function WorkTransfer({ savedWork, deletion, children }: Props) {
   const t = useMessages(workMessages);
   const isAlive = useIsHydrated();
   const input = useRef<HTMLInputElement>(null);
   const [file, setFile] = useState<File | null>(null);
   const form = useLoaded(file !== null, () => import("./import-form.tsx"));
+  const opener = useRef<HTMLButtonElement>(null);
+  const [panel, setPanel] = useState<"form" | "notice" | null>(null);
+  const panels = useLoaded(panel !== null, () => import("./delete-form.tsx"));
+  if (panel === "notice" && deletion?.showsWork) setPanel(null);
+
+  function finishDeletion() {
+    setFile(null); // an open import could bring deleted work back
+    setPanel("notice");
+    deletion?.onDeleted?.();
+  }
+
+  function closePanel() {
+    setPanel(null);
+    opener.current!.focus();
+  }
+
   return (
     <>
       <div className="lc-choices">
@@ -49,9 +68,21 @@ export function WorkTransfer({ savedWork, children }: Props) {
             currentTarget.value = ""; // the same file may be chosen again
           }}
         />
+        {deletion && (
+          <button
+            ref={opener}
+            type="button"
+            className="lc-button"
+            disabled={!isAlive}
+            aria-expanded={panel === "form"}
+            onClick={() => setPanel(panel === "form" ? null : "form")}
+          >
+            {deletion.name}
+          </button>
+        )}
         {children}
       </div>
-      {form === "failed" && <NotLoaded />}
+      {(form === "failed" || panels === "failed") && <NotLoaded />}
       {file !== null && isLoaded(form) && (
         <form.ImportForm
           key={`${file.name} ${file.lastModified}`}
@@ -61,6 +92,17 @@ export function WorkTransfer({ savedWork, children }: Props) {
           change={savedWork.change}
           onClose={() => setFile(null)}
         />
+      )}
+      {deletion && isLoaded(panels) && panel === "form" && (
+        <panels.DeleteForm
+          savedWork={savedWork}
+          deletion={deletion}
+          onDeleted={finishDeletion}
+          onClose={closePanel}
+        />
+      )}
+      {deletion && isLoaded(panels) && panel === "notice" && (
+        <panels.DeletedNotice deletion={deletion} onClose={closePanel} />
       )}
     </>
   );

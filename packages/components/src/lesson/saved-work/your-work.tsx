@@ -1,11 +1,13 @@
 "use client";
 import { cellMessages, workMessages } from "@lightcone/base";
 import { useState, type ReactNode } from "react";
+import { isEdited } from "../../session/saved-work/cell-work.ts";
 import { useCourseCode, useLesson } from "../../ui/page/context.ts";
 import { MenuButton, PendingMenu } from "../../ui/menu-button.tsx";
 import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 import type { LessonMenuProps } from "./lesson-menu.tsx";
 import { CutEdits } from "./cut-edits.tsx";
+import type { Deletion } from "./delete-form.tsx";
 import { exportWork } from "./export-work.ts";
 import { WorkTransfer } from "./work-transfer.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
@@ -47,17 +49,25 @@ function SavedWork() {
   const { cutCells } = session.lesson;
   const [note, setNote] = useState<ReactNode>(null);
   const [status, setStatus] = useState<ReactNode>(null);
-  // An import, or its undoing, may change the edits of cut cells.
+  // An import, its undoing or a deletion may change the edits of cut cells.
   const [imports, setImports] = useState(0);
   const change: typeof savedWork.change = (changes) =>
     savedWork.change(changes).finally(() => setImports((count) => count + 1));
+  const deletion: Deletion = {
+    name: t.node("deleteAll"),
+    warning: t.node("aboutDeleting"),
+    afterExport: t.node("checkExport"),
+    afterDeletion: t.node("startAfresh"),
+    hasTrouble: () => session.store.get().storageTrouble !== null,
+    showsWork: Object.values(state.cells).some(isEdited) || Object.keys(state.done).length > 0,
+  };
   return (
     <section className="lc-your-work" {...t.mark()} {...t.label("yourWork")}>
       <p>
         <b>{t.node("yourWork")}.</b> {state.storageTrouble === null && t.node("yourWorkLead")}
       </p>
       {cutCells !== undefined && <CutEdits key={imports} cells={cutCells} />}
-      <WorkTransfer savedWork={{ ...savedWork, change }}>
+      <WorkTransfer savedWork={{ ...savedWork, change }} deletion={deletion}>
         <MenuButton text={common.node("menu")} label={t("menu")}>
           {(menu) => <LoadedMenu menu={menu} onStatus={setStatus} onNote={setNote} />}
         </MenuButton>
