@@ -1,5 +1,5 @@
 /** Checks the scenes of a lesson whose cells have run. Only `check` does this, so it never delays or blocks a recording. */
-import type { LessonIR } from "@lightcone/lessons";
+import { isIncluded, type LessonIR } from "@lightcone/lessons";
 import { inputId, notebook } from "@lightcone/notebook";
 import type { CellResult } from "@lightcone/runtime";
 import { failedOptionsIn } from "../cells/cell-problems.ts";
@@ -12,6 +12,7 @@ import { endingLines } from "./ending-lines.ts";
 import { type Finding, placed } from "../cells/finding.ts";
 import { gamesIn } from "./game.ts";
 import { lessonNameFindings } from "./names.ts";
+import { openCellFindings } from "./open-cells.ts";
 import { playGame } from "./play-game.ts";
 import { sequenceFindings } from "./sequence-findings.ts";
 
@@ -45,6 +46,7 @@ export async function checkGames(
   for (const { cell, outputs } of scenes) {
     const request = requests.find(({ chain }) => chain.at(-1)!.id === cell)!;
     const ids = request.chain.map(({ id }) => id).reverse();
+    const cells = ids.flatMap((id) => lesson.cells.filter((one) => one.id === id));
     const inputs = lesson.inputs.filter(({ name }) => ids.includes(inputId(name)));
     const findings = failedOptionsIn(outputs).map(({ option, message }): Finding => ({
       at: [option],
@@ -61,11 +63,12 @@ export async function checkGames(
       };
       const played = await playGame(game, depth, options);
       findings.push(...lessonNameFindings(game, lesson), ...played.findings);
+      // One of our lessons leaves a cell open on purpose, so round-rules.content.test.ts checks them instead.
+      if (!isOwn && !isIncluded(lesson.file)) findings.push(...openCellFindings(game, played.trials, cells));
       if (isOwn && game.goal !== undefined && !game.goal.solution && !game.goal.hasChecks)
         findings.push(unsolved);
       if (depth.listsEndings) endings.push(...endingLines(cell, game, played.trials));
     }
-    const cells = ids.flatMap((id) => lesson.cells.filter((one) => one.id === id));
     // Runs side by side usually share their mistakes.
     for (const finding of new Map(findings.map((one) => [one.message, one])).values()) {
       const problem = placed(lesson, cells, finding);

@@ -1,4 +1,4 @@
-/** The page protects the folded cells of a round with `attacks` or `checks`, so that no edit can hide the harm. */
+/** In a round with `attacks`, the page protects only the folded cells. No edit of another one may hide the harm. */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { piecesOf } from "@lightcone/lessons";

@@ -76,6 +76,8 @@ sent(10).drawn({
   cases: { "On another day": replay(sent(10), { faults: [drop("A", "B", { nth: 1 })] }) },
 });`;
 
+const checkedInPlace = checked.replace(', cell: "courier"', "");
+
 const twins = "({ runs: { One: sent(10, {}), Twin: sent(10, {}) } });";
 
 export const gameCells = Object.entries({
@@ -88,6 +90,7 @@ export const gameCells = Object.entries({
   planned,
   twins,
   checked,
+  checkedInPlace,
 }).map(([id, source]) => ({
   ...cellOf(id, source),
   budget: 100_000,

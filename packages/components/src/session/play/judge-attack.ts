@@ -51,13 +51,15 @@ async function reviewEdits({ session, ownCode, goal, repairCell, t }: Game, find
   const rules = await tryLoad(() => import("@lightcone/notebook/game-rules"));
   if (rules === null) return null;
   const { cells } = session.store.get();
-  // A round without a list of attacks may expect its repair in any cell.
+  // With checks, only one cell may change. Other rounds may expect a part of the repair in a second cell, so a list of
+  // attacks protects only the folded ones.
   const listsAttacks = finding.kind === "survived" && finding.searches.some(({ events }) => events);
+  const fixed = session.cells().filter(({ isFolded }) => goal.hasChecks || (listsAttacks && isFolded));
   const edits = ownCode.map(({ id, source }) => ({
     id,
     source,
     original: cells[id]!.original,
-    isSetup: listsAttacks && session.cells().some((cell) => cell.id === id && cell.isFolded),
+    isSetup: fixed.some((cell) => cell.id === id),
   }));
   const edit = rules.editOfRules(edits, goal.repair && repairCell);
   if (edit === undefined) return { isRealTry: edits.some(rules.changesCode), objection: null };
