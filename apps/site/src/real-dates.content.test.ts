@@ -8,6 +8,7 @@ import { exerciseTest, piecesOf, textsOf } from "@lightcone/lessons";
 import { openCourse } from "@lightcone/lessons/load";
 import { answerRequest, inputCell, notebook, servicesModule, usesServices } from "@lightcone/notebook";
 import { stageRequest } from "@lightcone/notebook/labs";
+import { opponentModule } from "@lightcone/notebook/module-names";
 import { executeChain } from "@lightcone/runtime";
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -24,7 +25,7 @@ const { templates } = await import(
 /** A quick run stops a long test of an exercise or a stage after this many events. */
 const mostEvents = deep(10_000, Infinity);
 
-beforeAll(() => library.load([...library.names, "@lightcone/diagrams/opponent"]));
+beforeAll(() => library.load([...library.names, opponentModule]));
 
 /** Async code runs only beside an import of the services, so the other folders need not be parsed. */
 function mayUseServices(folder: string): boolean {

@@ -40,9 +40,7 @@ export function CourseContents({ parts, language, slug, headings, exercises, map
         headings={headings}
         current={section}
         language={entry.language}
-        markOf={(id) => (
-          <SectionProgress exercises={exercises[id] ?? []} solved={work ? solvedIn(work, entry) : []} />
-        )}
+        markOf={(id) => <SectionProgress exercises={exercises[id] ?? []} solved={solvedIn(work, entry)} />}
       />
     </ContentsFold>
   );
@@ -77,7 +75,7 @@ export function CourseContents({ parts, language, slug, headings, exercises, map
             summary={
               <>
                 <span {...inLanguage(language)}>{part.title}</span>
-                <ProgressMark {...progressInPart(work, part)} />
+                <ProgressMark {...progressInPart(work, part.entries)} />
               </>
             }
           >

@@ -21,7 +21,7 @@ test("an exercise counts once, for its own lesson, and only while it exists", ()
 });
 
 test("a part is complete without its labs", () => {
-  const part = { title: "Systems", entries: [raft, lab] };
-  expect(progressInPart(workOn(["raft", "drift"]), part)).toEqual({ solved: 1, all: 1 });
-  expect(progressInPart(workOn(["labs/raft", "election"]), part)).toEqual({ solved: 0, all: 1 });
+  const entries = [raft, lab];
+  expect(progressInPart(workOn(["raft", "drift"]), entries)).toEqual({ solved: 1, all: 1 });
+  expect(progressInPart(workOn(["labs/raft", "election"]), entries)).toEqual({ solved: 0, all: 1 });
 });

@@ -15,14 +15,14 @@ export type Progress = { readonly solved: number; readonly all: number };
 /** Counts the solved exercises or stages. Saved work on an exercise that no longer exists does not count. */
 export function progressIn(work: Work | null, entries: readonly Listed[]): Progress {
   const solved = entries.flatMap((entry) => {
-    const ids = work ? solvedIn(work, entry) : [];
+    const ids = solvedIn(work, entry);
     return entry.exercises.filter((id) => ids.includes(id));
   });
   return { solved: solved.length, all: entries.flatMap(({ exercises }) => exercises).length };
 }
 
 /** Labs take many hours and are optional, so a part is complete without them. */
-export const progressInPart = (work: Work | null, { entries }: OutlinePart): Progress =>
+export const progressInPart = (work: Work | null, entries: readonly Listed[]): Progress =>
   progressIn(
     work,
     entries.filter(({ isLab }) => !isLab),

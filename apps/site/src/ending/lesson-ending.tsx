@@ -4,8 +4,9 @@ import { messagesOf } from "@lightcone/components/messages";
 import { neighbors, type LessonIR } from "@lightcone/lessons";
 import { recorded, type ReadCourse, type ReadPart } from "../content.ts";
 import { NextStep } from "../plans/neighbors.tsx";
+import { WithWork } from "../returning/work-context.tsx";
 import { Finale } from "./finale.tsx";
-import { Tally, WithWork } from "./progress.tsx";
+import { Tally } from "./progress.tsx";
 import { lessonSentences } from "./sentences.ts";
 import { asSaved, TaskList } from "./task-list.tsx";
 import { exercisesOf, gamesOf } from "./tasks.ts";
@@ -14,7 +15,7 @@ import { exercisesOf, gamesOf } from "./tasks.ts";
 const partEndedBy = ({ parts }: ReadCourse, slug: string): ReadPart | undefined =>
   parts.find(({ ending, lessons }) => ending !== undefined && lessons.at(-1)?.slug === slug);
 
-/** Whether the ending of a lesson offers other ways on in place of the next lesson in the table of contents. */
+/** Whether the ending of a lesson offers ways to go on, but none to the next lesson in the table of contents. */
 export function omitsNextLesson(course: ReadCourse, slug: string): boolean {
   const ways = partEndedBy(course, slug)?.ending?.next ?? [];
   const { next } = neighbors(course, slug);

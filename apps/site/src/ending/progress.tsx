@@ -1,21 +1,14 @@
 "use client";
 /** The parts of an ending that follow the saved work. The server supplies all their words, in the language of the course. */
-import { useSavedWork, type Work } from "@lightcone/components/returning";
-import { createContext, use, useState, type ReactNode } from "react";
-import { isDone, workSince, type TaskOf } from "./done.ts";
-
-const WorkContext = createContext<Work | null>(null);
-
-/** Reads the saved work once for the whole ending. */
-export function WithWork({ children }: { readonly children: ReactNode }) {
-  return <WorkContext value={useSavedWork()}>{children}</WorkContext>;
-}
+import { use, useState, type ReactNode } from "react";
+import { WorkContext } from "../returning/work-context.tsx";
+import { isDone, workSince, type SavedTask } from "./done.ts";
 
 /** A text, and the attributes for its language. */
 export type Sentence = { readonly text: string; readonly lang?: string; readonly dir?: string };
 
 type TallyProps = {
-  readonly tasks: readonly TaskOf[];
+  readonly tasks: readonly SavedTask[];
   /** The sentence for each number of tasks that are done. The first one must also be true if the saved work is unknown. */
   readonly sentences: readonly Sentence[];
   readonly isAnnounced?: boolean;
@@ -31,7 +24,7 @@ export function Tally({ tasks, sentences, isAnnounced = false }: TallyProps) {
   const longest = sentences.reduce((one, other) => (other.text.length > one.text.length ? other : one));
   // A screen reader should not interrupt the beginning of a lesson with the work of earlier visits.
   const recent = work && workSince(work, openedAt);
-  const isNews = tasks.some((task) => isDone(recent, task));
+  const hasNewSuccess = tasks.some((task) => isDone(recent, task));
   return (
     <>
       <p className="ending-tally" data-done={isComplete} data-longest={`✓ ${longest.text}`} {...language}>
@@ -42,7 +35,7 @@ export function Tally({ tasks, sentences, isAnnounced = false }: TallyProps) {
       </p>
       {isAnnounced && (
         <p className="lc-unseen" aria-live="polite" aria-atomic="true" {...language}>
-          {isNews && text}
+          {hasNewSuccess && text}
         </p>
       )}
     </>
@@ -50,24 +43,24 @@ export function Tally({ tasks, sentences, isAnnounced = false }: TallyProps) {
 }
 
 type ItemProps = {
-  readonly task: TaskOf;
+  readonly task: SavedTask;
   readonly href: string;
-  /** The word for screen readers in place of the tick. */
+  /** The word for screen readers in place of the check mark. */
   readonly doneWord: ReactNode;
   readonly children: ReactNode;
 };
 
-/** A task in a list: a link while it is open, and then a name with a tick. Both take the same space. */
+/** A task in a list: a link while it is open, and then a name with a check mark. Both take the same space. */
 export function TaskItem({ task, href, doneWord, children }: ItemProps) {
-  const hasTick = isDone(use(WorkContext), task);
+  const isChecked = isDone(use(WorkContext), task);
   return (
-    <li data-done={hasTick}>
+    <li data-done={isChecked}>
       <span className="ending-mark" aria-hidden="true">
-        {hasTick ? "✓" : "○"}
+        {isChecked ? "✓" : "○"}
       </span>
       <span>
-        {hasTick ? children : <a href={href}>{children}</a>}
-        {hasTick && <span className="lc-unseen"> ({doneWord})</span>}
+        {isChecked ? children : <a href={href}>{children}</a>}
+        {isChecked && <span className="lc-unseen"> ({doneWord})</span>}
       </span>
     </li>
   );

@@ -6,12 +6,12 @@ import type { ReadCourse } from "../content.ts";
 import { inLanguage } from "../language.ts";
 import { formerSlugs } from "../moved.tsx";
 import { lessonPath } from "../pages.ts";
-import type { TaskOf } from "./done.ts";
+import type { SavedTask } from "./done.ts";
 import { TaskItem } from "./progress.tsx";
 import type { Task } from "./tasks.ts";
 
 /** Tasks of a lesson, with the slugs under which their marks may be saved. */
-export function asSaved(course: ReadCourse, lesson: LessonIR, tasks: readonly Task[]): TaskOf[] {
+export function asSaved(course: ReadCourse, lesson: LessonIR, tasks: readonly Task[]): SavedTask[] {
   const slugs = { slug: lesson.slug, former: formerSlugs(course, lesson) };
   return tasks.map(({ kind, id }) => ({ kind, id, lesson: slugs }));
 }

@@ -1,15 +1,12 @@
 import { address } from "../address.ts";
 import type { ReadCourse, ReadPart } from "../content.ts";
-import { labTitle } from "../labs/lab-title.ts";
 import { inLanguage } from "../language.ts";
-import { labPath, lessonPath } from "../pages.ts";
 import { NextStep, PlannedNextStep, plansWithout } from "../plans/neighbors.tsx";
-import { plansOf, type Step } from "../plans/plans.ts";
+import { labTarget, lessonTarget, plansOf, type Target } from "../plans/plans.ts";
 
 type Way = NonNullable<ReadPart["ending"]>["next"][number];
-type Target = Pick<Step, "path" | "title" | "language">;
 
-/** The ways on from a part. The first one is the main button, unless the reader's plan has a next step. */
+/** The ways to go on after a part. The first one is the main button, unless the reader's plan has a next step. */
 export function WaysOn({ course, part }: { readonly course: ReadCourse; readonly part: ReadPart }) {
   const { slug } = part.lessons.at(-1)!;
   const ways = part.ending!.next.flatMap((way) => {
@@ -49,10 +46,9 @@ export function WaysOn({ course, part }: { readonly course: ReadCourse; readonly
 /** The loader has checked the names, but a preview leaves out a lab that is broken. */
 function targetOf(course: ReadCourse, way: Way): Target | undefined {
   const lab = course.labs.find(({ name }) => name === way.lab);
-  if (lab)
-    return { path: labPath(lab.name), title: labTitle(lab, course.translation), language: lab.language };
+  if (lab) return labTarget(lab, course.translation);
   const lesson = course.parts.flatMap(({ lessons }) => lessons).find(({ slug }) => slug === way.lesson);
-  if (lesson) return { path: lessonPath(lesson.slug), title: lesson.title, language: lesson.language };
+  if (lesson) return lessonTarget(lesson);
   const plan = plansOf(course).find(({ kind, title }) => kind === "path" && title === way.path);
   return plan && { path: plan.overview, title: plan.title, language: plan.language };
 }

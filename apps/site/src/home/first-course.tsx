@@ -8,7 +8,7 @@ import { LessonEntry } from "./lesson-entry.tsx";
 
 type Props = { readonly course: ReadCourse; readonly part: ReadPart };
 
-/** A first part that is a course of its own, as a row of numbered lessons. Labs are optional, so they get no number. */
+/** A first part that is a course of its own, as a row of numbered lessons. Labs are optional, so the row leaves them out. */
 export function FirstCourse({ course, part: { anchor, title, summary, lessons } }: Props) {
   const t = messagesOf(siteMessages, course.translation);
   const entries = entriesFor(course, lessons).filter(({ listed }) => !listed.isLab);

@@ -62,7 +62,7 @@ function Part({ course, part: { anchor, title, summary, picture, lessons }, isOp
         <span className="about">{summary}</span>
         <span className="minutes">
           {t.node("lessonCount", { count: lessons.length })}
-          <PartProgress lessons={entries.map(({ listed }) => listed).filter(({ isLab }) => !isLab)} />
+          <PartProgress entries={entries.map(({ listed }) => listed)} />
         </span>
       </summary>
       <ol>

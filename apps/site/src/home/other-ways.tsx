@@ -6,7 +6,7 @@ import { lessonPath } from "../pages.ts";
 import { Paths, PathsNote } from "../paths.tsx";
 import { waysIn } from "./ways-in.ts";
 
-/** The end of the home page, with what a newcomer does not need yet: the paths, and a line of links. The footer has the other pages. */
+/** The end of the home page, which a newcomer does not need yet: the paths, and a line of links. The footer has the other pages. */
 export function OtherWays({ course }: { readonly course: ReadCourse }) {
   const { parts, paths, labs, language, translation } = course;
   const t = messagesOf(siteMessages, translation);

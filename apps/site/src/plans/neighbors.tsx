@@ -1,13 +1,13 @@
 import { siteMessages } from "@lightcone/base";
 import { messagesOf } from "@lightcone/components/messages";
-import { neighbors, type LessonIR } from "@lightcone/lessons";
+import { neighbors } from "@lightcone/lessons";
 import { address } from "../address.ts";
 import { Deadline } from "../assignments/deadline.tsx";
 import type { ReadCourse } from "../content.ts";
 import { inLanguage } from "../language.ts";
 import { lessonPath } from "../pages.ts";
 import { noPlan } from "./plan-script.ts";
-import { plansOf, stepAt, type Plan, type Step } from "./plans.ts";
+import { lessonTarget, plansOf, stepAt, stepsAround, type Plan, type Step, type Target } from "./plans.ts";
 
 /** The choices under which a lesson keeps its place in the table of contents. */
 export const plansWithout = (plans: readonly Plan[], slug: string): string[] => [
@@ -15,23 +15,20 @@ export const plansWithout = (plans: readonly Plan[], slug: string): string[] => 
   ...plans.filter((plan) => !stepAt(plan, lessonPath(slug))).map(({ id }) => id),
 ];
 
+const endMessages = { path: "endOfPath", syllabus: "endOfSyllabus" } as const;
+
 /** The links to the previous and the next step, for each plan that contains a page. */
 export function PlanNeighbors({ course, path }: { readonly course: ReadCourse; readonly path: string }) {
   const t = messagesOf(siteMessages, course.translation);
-  return plansOf(course).map(({ id, kind, steps }) => {
-    const index = steps.findIndex((step) => step.path === path);
-    if (index < 0) return null;
-    const previous = steps[index - 1];
-    const next = steps[index + 1];
-    const label = t("neighborsOf", { position: steps[index]!.position });
+  return plansOf(course).map((plan) => {
+    const around = stepsAround(plan, path);
+    if (around === null) return null;
+    const { previous, current, next } = around;
+    const label = t("neighborsOf", { position: current.position });
     return (
-      <nav key={id} className="neighbors" lang={t.mark().lang} aria-label={label} data-plans={id}>
+      <nav key={plan.id} className="neighbors" lang={t.mark().lang} aria-label={label} data-plans={plan.id}>
         {previous && <Neighbor course={course} rel="prev" to={previous} />}
-        {next ? (
-          <Neighbor course={course} rel="next" to={next} />
-        ) : (
-          <p>{t.node(kind === "path" ? "endOfPath" : "endOfSyllabus")}</p>
-        )}
+        {next ? <Neighbor course={course} rel="next" to={next} /> : <p>{t.node(endMessages[plan.kind])}</p>}
       </nav>
     );
   });
@@ -39,28 +36,18 @@ export function PlanNeighbors({ course, path }: { readonly course: ReadCourse; r
 
 type OfLesson = { readonly course: ReadCourse; readonly slug: string };
 
-const targetOf = ({ slug, title, language }: LessonIR): Target => ({
-  path: lessonPath(slug),
-  title,
-  language,
-});
-
 /** The button to the step after a lesson, in the reader's plan or else in the table of contents. */
 export function NextStep({ course, slug }: OfLesson) {
-  const t = messagesOf(siteMessages, course.translation);
   const plans = plansOf(course);
   const { next } = neighbors(course, slug);
   return (
     <>
-      <p className="ending-next" data-plans={plansWithout(plans, slug).join(" ")}>
-        {next ? (
-          <Neighbor course={course} rel="next" to={targetOf(next)} className="next-step" />
-        ) : (
-          <>
-            {t.node("endOfCourse")} <a href={address("/map/")}>{t.node("map")}</a>
-          </>
-        )}
-      </p>
+      <NextButton
+        course={course}
+        to={next ? lessonTarget(next) : undefined}
+        endMessage="endOfCourse"
+        shownIn={plansWithout(plans, slug)}
+      />
       <PlannedNextStep course={course} slug={slug} plans={plans} />
     </>
   );
@@ -68,27 +55,41 @@ export function NextStep({ course, slug }: OfLesson) {
 
 /** The same button for each of these plans that contains the lesson. */
 export function PlannedNextStep({ course, slug, plans }: OfLesson & { readonly plans: readonly Plan[] }) {
-  const t = messagesOf(siteMessages, course.translation);
-  return plans.map(({ id, kind, steps }) => {
-    const index = steps.findIndex((step) => step.path === lessonPath(slug));
-    if (index < 0) return null;
-    const next = steps[index + 1];
+  return plans.map((plan) => {
+    const around = stepsAround(plan, lessonPath(slug));
+    if (around === null) return null;
+    const { id, kind } = plan;
     return (
-      <p key={id} className="ending-next" data-plans={id}>
-        {next ? (
-          <Neighbor course={course} rel="next" to={next} className="next-step" />
-        ) : (
-          <>
-            {t.node(kind === "path" ? "endOfPath" : "endOfSyllabus")}{" "}
-            <a href={address("/map/")}>{t.node("map")}</a>
-          </>
-        )}
-      </p>
+      <NextButton key={id} course={course} to={around.next} endMessage={endMessages[kind]} shownIn={[id]} />
     );
   });
 }
 
-/** The link to the step before a lesson. Its ending usually leads to the next one, so this does so only with `showsNext`. */
+type ButtonProps = {
+  readonly course: ReadCourse;
+  readonly to: Target | undefined;
+  /** The sentence that replaces the button after the last step. */
+  readonly endMessage: "endOfCourse" | "endOfPath" | "endOfSyllabus";
+  /** The ids of the plans whose readers see it. */
+  readonly shownIn: readonly string[];
+};
+
+function NextButton({ course, to, endMessage, shownIn }: ButtonProps) {
+  const t = messagesOf(siteMessages, course.translation);
+  return (
+    <p className="ending-next" data-plans={shownIn.join(" ")}>
+      {to ? (
+        <Neighbor course={course} rel="next" to={to} className="next-step" />
+      ) : (
+        <>
+          {t.node(endMessage)} <a href={address("/map/")}>{t.node("map")}</a>
+        </>
+      )}
+    </p>
+  );
+}
+
+/** The link to the step before a lesson. The ending usually leads to the next one, so a link to that needs `showsNext`. */
 export function LessonNeighbors({ course, slug, showsNext }: OfLesson & { readonly showsNext: boolean }) {
   const t = messagesOf(siteMessages, course.translation);
   const plans = plansOf(course);
@@ -103,16 +104,17 @@ export function LessonNeighbors({ course, slug, showsNext }: OfLesson & { readon
           aria-label={t(following ? "neighbors" : "previous")}
           data-plans={plansWithout(plans, slug).join(" ")}
         >
-          {previous && <Neighbor course={course} rel="prev" to={targetOf(previous)} />}
-          {following && <Neighbor course={course} rel="next" to={targetOf(following)} />}
+          {previous && <Neighbor course={course} rel="prev" to={lessonTarget(previous)} />}
+          {following && <Neighbor course={course} rel="next" to={lessonTarget(following)} />}
         </nav>
       )}
-      {plans.map(({ id, steps }) => {
-        const index = steps.findIndex((step) => step.path === lessonPath(slug));
-        if (index < 1) return null;
+      {plans.map((plan) => {
+        const step = stepsAround(plan, lessonPath(slug))?.previous;
+        if (step === undefined) return null;
+        const { id } = plan;
         return (
           <nav key={id} className="neighbors" lang={t.mark().lang} aria-label={t("previous")} data-plans={id}>
-            <Neighbor course={course} rel="prev" to={steps[index - 1]!} />
+            <Neighbor course={course} rel="prev" to={step} />
           </nav>
         );
       })}
@@ -126,8 +128,6 @@ const prepareNext = JSON.stringify({
   prerender: [{ where: { selector_matches: "a[rel=next][href*='/lessons/']" }, eagerness: "moderate" }],
 });
 
-type Target = Pick<Step, "path" | "title"> & Partial<Step>;
-
 function Neighbor({
   course,
   rel,
@@ -136,7 +136,7 @@ function Neighbor({
 }: {
   readonly course: ReadCourse;
   readonly rel: "prev" | "next";
-  readonly to: Target;
+  readonly to: Target & Partial<Step>;
   readonly className?: string;
 }) {
   const t = messagesOf(siteMessages, course.translation);

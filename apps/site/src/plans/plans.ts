@@ -1,15 +1,19 @@
 /** A plan is an order in which a reader can take the course: the syllabus or a path. */
 import { siteMessages, translator } from "@lightcone/base";
 import { createHash } from "node:crypto";
-import { labSlug, type Week } from "@lightcone/lessons";
+import { labSlug, type Lab, type LessonIR, type Week } from "@lightcone/lessons";
 import type { ReadCourse } from "../content.ts";
 import { assignmentPath, labPath, lessonPath, weekPath } from "../pages.ts";
 import { labTitle } from "../labs/lab-title.ts";
 
-export type Step = {
+/** The page to which a link leads. */
+export type Target = {
   readonly path: `/${string}`;
   readonly title: string;
   readonly language?: string | undefined;
+};
+
+export type Step = Target & {
   /** Such as "Week 3, lesson 4 of 4". */
   readonly position: string;
   /** The page that lists its week or path. */
@@ -60,6 +64,24 @@ export const plansOf = (course: Course): Plan[] => [
 
 export const stepAt = ({ steps }: Plan, path: string): Step | undefined =>
   steps.find((step) => step.path === path);
+
+/** The steps before and after a page; null if the plan does not contain it. */
+export function stepsAround({ steps }: Plan, path: string) {
+  const index = steps.findIndex((step) => step.path === path);
+  return index < 0 ? null : { previous: steps[index - 1], current: steps[index]!, next: steps[index + 1] };
+}
+
+export const lessonTarget = ({ slug, title, language }: LessonIR): Target => ({
+  path: lessonPath(slug),
+  title,
+  language,
+});
+
+export const labTarget = (lab: Lab, translation: Course["translation"]): Target => ({
+  path: labPath(lab.name),
+  title: labTitle(lab, translation),
+  language: lab.language,
+});
 
 function pathPlan(course: Course, index: number): Plan {
   const t = translator(siteMessages, course.translation);
@@ -133,9 +155,9 @@ function lessonPages(
 ): Page[] {
   const lessons = parts.flatMap((part) => part.lessons);
   return slugs.map((slug, index) => {
-    const { title, language } = lessons.find((lesson) => lesson.slug === slug)!;
+    const lesson = lessons.find((each) => each.slug === slug)!;
     const position = positionOf({ number: index + 1, total: slugs.length });
-    return { path: lessonPath(slug), slug, title, language, position };
+    return { ...lessonTarget(lesson), slug, position };
   });
 }
 
@@ -146,8 +168,7 @@ function labPages({ labs, translation }: Course, goals: Week["labs"], position: 
   return labNames(goals).flatMap((name) => {
     const lab = labs.find((each) => each.name === name);
     if (!lab) return []; // while another lab is broken, the preview does not check these names
-    const title = labTitle(lab, translation);
-    return { path: labPath(name), slug: labSlug(name), title, language: lab.language, position };
+    return { ...labTarget(lab, translation), slug: labSlug(name), position };
   });
 }
 

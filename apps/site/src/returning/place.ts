@@ -103,8 +103,9 @@ export function beginningOf(step: Order[number], lessons: readonly Listed[]): Pl
 
 /** The ids of the exercises that the reader has solved in a lesson, also under its earlier slugs. */
 export function solvedIn(
-  { progress }: Work,
+  work: Work | null,
   { slug, former = [] }: Pick<Listed, "slug" | "former">,
 ): string[] {
+  const progress = work?.progress ?? [];
   return progress.filter(({ lesson }) => lesson === slug || former.includes(lesson)).map(({ id }) => id);
 }

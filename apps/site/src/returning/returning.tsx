@@ -13,16 +13,13 @@ import {
   type Orders,
   type Place,
 } from "./place.ts";
+import { WorkContext } from "./work-context.tsx";
 
 /** Where the reader continues, and where the reader's plan begins. */
 type Places = Readonly<Record<"place" | "first", Place | Homework | null>>;
 
 const PlaceContext = createContext<Places>({ place: null, first: null });
-const WorkContext = createContext<Work | null>(null);
 const ListContext = createContext<readonly Listed[]>([]);
-
-/** The saved work that `Returning` has read for the page around it. */
-export const useListedWork = () => use(WorkContext);
 
 function usePlaces(work: Work | null, lessons: readonly Listed[], orders: Orders | undefined): Places {
   const plan = usePlan();
@@ -130,7 +127,7 @@ export function ListedProgress({ lesson }: { readonly lesson: Listed }) {
   return (
     <SolvedCount
       exercises={lesson.exercises}
-      solved={work ? solvedIn(work, lesson) : []}
+      solved={solvedIn(work, lesson)}
       message={lesson.isLab ? "stages" : "exercises"}
     />
   );
@@ -142,7 +139,7 @@ type StageProps = { readonly lab: Listed; readonly id: string; readonly number: 
 export function StageMark({ lab, id, number }: StageProps) {
   const t = useMessages(navigationMessages);
   const work = use(WorkContext);
-  const isPassed = work !== null && solvedIn(work, lab).includes(id);
+  const isPassed = solvedIn(work, lab).includes(id);
   return (
     <span
       className="stage-mark"
@@ -166,7 +163,7 @@ export function TotalProgress() {
   const exercises = all(false);
   const stages = all(true);
   if (exercises.length + stages.length === 0) return null;
-  const solved = lessons.flatMap((each) => named(each, work ? solvedIn(work, each) : []));
+  const solved = lessons.flatMap((each) => named(each, solvedIn(work, each)));
   const counts = [
     exercises.length > 0 && <SolvedCount key="exercises" exercises={exercises} solved={solved} />,
     stages.length > 0 && <SolvedCount key="stages" exercises={stages} solved={solved} message="labStages" />,
