@@ -9,7 +9,7 @@ function problemOf(source: string) {
 
 const names = { "}": "brace", ")": "parenthesis", "]": "bracket" };
 
-// In each source, ▸ stands before the extra bracket.
+// In each source, ▸ marks the extra bracket.
 test.each([
   ["before a return", "function f(a) {\n  if (a) {\n    return 1;\n  }\n  ▸}\n  return 2;\n}"],
   ["outdented by the editor", "function f(a) {\n  if (a) {\n    g();\n  }\n▸}\n  g();\n}"],

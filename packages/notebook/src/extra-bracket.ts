@@ -1,19 +1,10 @@
 /**
- * Finds a closing bracket too many. The parser pairs it with the bracket around it, and fails only later: at the next
+ * Finds an extra closing bracket. The parser pairs it with the bracket around it, and fails only later: at the next
  * `return`, or at the last line. This runs only after a syntax error.
  */
 import type { CellProblem } from "./rules.ts";
 import { parseProgram } from "./syntax.ts";
-import { closings, tokensOf } from "./unclosed.ts";
-
-type Token = {
-  readonly text: string;
-  readonly offset: number;
-  readonly line: number;
-  readonly column: number;
-  /** The indentation of its line. */
-  readonly indent: number;
-};
+import { closings, type Token, tokensOf } from "./tokens.ts";
 
 const kinds: Readonly<Record<string, { readonly name: string; readonly opening: string }>> = {
   "}": { name: "brace", opening: "{" },
@@ -26,9 +17,9 @@ const mostExtras = 6;
 const mostSuspects = 100;
 const mostRepairs = 12;
 
-/** The first closing bracket that is too many; null if there is none, or if another mistake comes first. */
+/** The first extra closing bracket; null if there is none, or if another mistake comes first. */
 export function extraBracketIn(source: string): CellProblem | null {
-  const tokens = readTokens(source);
+  const tokens = tokensOf(source);
   const surpluses = Object.keys(kinds).map((closing) => surplusOf(closing, tokens));
   const extras = surpluses.reduce((sum, surplus) => sum + surplus);
   if (extras === 0 || extras > mostExtras || surpluses.some((surplus) => surplus < 0)) return null;
@@ -56,14 +47,6 @@ function problemAt(removed: readonly Token[]): CellProblem {
     message: `There is an extra ${name}, \`${text}\`.`,
     hint: `Remove it, or add the \`${opening}\` that it should close.`,
   };
-}
-
-function readTokens(source: string): Token[] {
-  const indents = source.split(/\r\n?|[\n\u2028\u2029]/).map((line) => line.search(/\S|$/));
-  return tokensOf(source).map(({ type, start, loc }) => {
-    const { line, column } = loc!.start;
-    return { text: type.label, offset: start, line, column, indent: indents[line - 1]! };
-  });
 }
 
 const surplusOf = (closing: string, tokens: readonly Token[]) =>

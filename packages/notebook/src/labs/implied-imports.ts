@@ -1,6 +1,6 @@
 import type { LabTests } from "../exercises/lab.ts";
 
-/** Stands for an import of the services that the code gets in another way. */
+/** The import that is assumed for code which gets the services in another way. */
 export const servicesImport = 'import "lightcone/services";';
 
 /**
