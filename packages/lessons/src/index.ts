@@ -35,8 +35,8 @@ export { ownerOf, tasksOf, type Task } from "./assignments/tasks.ts";
 export { combinationsOf, type Combination } from "./text/choices.ts";
 export {
   exerciseTest,
+  lessonRunBy,
   piecesOf,
-  piecesSeenBy,
   publishedCode,
   publishedSolution,
 } from "./model/lesson-code.ts";

@@ -9,7 +9,7 @@ import { type TopLevel, topLevelOf } from "@lightcone/services/compile";
 import type { Body } from "./compile.ts";
 import type { Prepared } from "./prepare.ts";
 import { apply, valuesOf } from "./pristine.ts";
-import type { Helper } from "./services.ts";
+import type { ServicesHelper } from "./services.ts";
 import { rewritten, type Transpiled } from "./transpile.ts";
 
 export type Names = Readonly<Record<string, unknown>>;
@@ -35,7 +35,7 @@ export type NodeMemory = {
 type Surroundings = {
   readonly later: readonly Prepared[];
   /** Undefined if the chain has no services. */
-  readonly helper: Helper | undefined;
+  readonly helper: ServicesHelper | undefined;
   freeze(this: void, values: readonly unknown[]): void;
 };
 
@@ -96,12 +96,12 @@ type Hooked = { readonly transpiled: Transpiled; readonly functions: readonly st
 const remembered = new WeakMap<Transpiled, Hooked>();
 
 function withHooks(transpiled: Transpiled): Hooked {
-  const known = remembered.get(transpiled) ?? hooked(transpiled);
+  const known = remembered.get(transpiled) ?? addHooks(transpiled);
   remembered.set(transpiled, known);
   return known;
 }
 
-function hooked(transpiled: Transpiled): Hooked {
+function addHooks(transpiled: Transpiled): Hooked {
   const { code } = transpiled;
   const { variables, functions, assignments } = topLevelIn(code);
   const additions = [

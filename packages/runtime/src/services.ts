@@ -34,14 +34,15 @@ export function bindingsFor(
 }
 
 /** The functions of the services that the runtime itself calls. */
-export type Helper = {
+export type ServicesHelper = {
   listenToCaught(listener: (error: unknown) => void): void;
   /** The running node, as an object that is new after each restart; null outside of services. */
   owner(): object | null;
   needsNode(error: unknown): boolean;
 };
 
-export const helperIn = (bindings: Bindings | null) => bindings?.get(helperName) as Helper | undefined;
+export const helperIn = (bindings: Bindings | null) =>
+  bindings?.get(helperName) as ServicesHelper | undefined;
 
 const remembered = new WeakMap<Transpiled, Transpiled>();
 

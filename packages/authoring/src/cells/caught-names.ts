@@ -1,8 +1,8 @@
 /** Words and warnings for the globals and methods whose errors async code has caught. */
-import type { LessonIR } from "@lightcone/lessons";
+import { type LessonIR, lessonRunBy } from "@lightcone/lessons";
 import type { CellResult, CaughtName } from "@lightcone/runtime";
 import { foldByCause, type Problem } from "../course/problem.ts";
-import { inPiece, lessonRunBy } from "./in-cell.ts";
+import { inPiece } from "./in-cell.ts";
 
 const lacks = { undefined: "does not exist here", notFunction: "is not a function here" } as const;
 

@@ -1,10 +1,10 @@
 import { readChart } from "@lightcone/diagrams";
-import type { LessonCell, LessonIR } from "@lightcone/lessons";
+import { type LessonCell, type LessonIR, lessonRunBy } from "@lightcone/lessons";
 import type { CellError, CellResult } from "@lightcone/runtime";
 import { inputId, type Notebook } from "@lightcone/notebook";
 import type { Execution } from "@lightcone/simulation";
 import { placed } from "./finding.ts";
-import { inCell, inPiece, lessonRunBy, type Place } from "./in-cell.ts";
+import { inCell, inPiece, type Place } from "./in-cell.ts";
 import { drawnRuns, lostCaptions } from "./lost-captions.ts";
 import { adviceOnImport, isOurs } from "../types/import-advice.ts";
 import { foldByCause, type Problem } from "../course/problem.ts";

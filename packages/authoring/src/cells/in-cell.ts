@@ -11,12 +11,6 @@ export function inCell(lesson: LessonIR, cell: LessonCell, place: Place, words: 
   return { file: lesson.file, line, column: cell.position.column + place.column - 1, ...words };
 }
 
-/** The lesson in which problems of the cell `id` are located: a scene has run the starter of the exercise that names it. */
-export const lessonRunBy = (lesson: LessonIR, id: string): LessonIR => ({
-  ...lesson,
-  exercises: lesson.exercises.map((each) => (each.scene === id ? { ...each, solution: each.start } : each)),
-});
-
 /** A problem in a cell or in the solution of an exercise; null for any other id. */
 export function inPiece(lesson: LessonIR, id: string, { line, column }: Place, words: Words): Problem | null {
   const cell = lesson.cells.find((each) => each.id === id);

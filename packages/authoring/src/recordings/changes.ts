@@ -8,10 +8,12 @@ export type Drift = { readonly problems: readonly Problem[]; readonly notes: rea
 
 const mostLines = 20;
 
-const linesOf = (recording: object) => formatRecording(recording).split("\n");
+/** The lines in which two texts differ. */
+export const diffOf = (recorded: string, now: string): string[] =>
+  showDiff(diffLines(recorded.split("\n"), now.split("\n")), mostLines);
 
 export const changedLines = (recorded: unknown, now: object): string[] =>
-  showDiff(diffLines(linesOf(recorded as object), linesOf(now)), mostLines);
+  diffOf(formatRecording(recorded as object), formatRecording(now));
 
 /** The note on a difference from another release's recording. `record` is the command that renews it. */
 export const noteOn = (subject: string, lines: readonly string[], record: string): string =>

@@ -14,8 +14,7 @@ import { formatJson } from "../course/format-json.ts";
 import { readIfPresent, writeIfChanged } from "../course/files.ts";
 import { openCourseAt } from "../course/load.ts";
 import { locateCompiled, type Locate } from "../course/locate.ts";
-import { noteOn } from "../recordings/changes.ts";
-import { diffLines, showDiff } from "../recordings/line-diff.ts";
+import { diffOf, noteOn } from "../recordings/changes.ts";
 import type { ResultCache } from "../cache/result-cache.ts";
 import type { Problem } from "../course/problem.ts";
 import { chosen } from "./choose.ts";
@@ -85,11 +84,11 @@ export async function checkClaims(
     renewed.every(isUnchanged) &&
     isDeepStrictEqual(figuresOf(reading.claims), figuresOf(known))
   ) {
-    context.note?.(noteOn("the list of claims", changedLines(reading.claims, current), record));
+    context.note?.(noteOn("the list of claims", changedClaims(reading.claims, current), record));
     return [];
   }
   const message = "the results of the claims have changed (- recorded, + now)";
-  const details = changedLines(reading.claims, known);
+  const details = changedClaims(reading.claims, known);
   const hint = `Find out why. If the new results are right, record them: ${record}.`;
   const earlier = known.filter(({ id }) => reading.claims.some((claim) => claim.id === id));
   const isUnrecorded =
@@ -101,10 +100,8 @@ export async function checkClaims(
 
 const withoutRelease = ({ release: _, ...claim }: RecordedClaim): RecordedClaim => claim;
 
-const linesOf = (claims: readonly RecordedClaim[]) => format(claims.map(withoutRelease)).split("\n");
-
-const changedLines = (recorded: readonly RecordedClaim[], now: readonly RecordedClaim[]) =>
-  showDiff(diffLines(linesOf(recorded), linesOf(now)), 20);
+const changedClaims = (recorded: readonly RecordedClaim[], now: readonly RecordedClaim[]) =>
+  diffOf(format(recorded.map(withoutRelease)), format(now.map(withoutRelease)));
 
 /** The results of claims without their sentences. */
 const figuresOf = (claims: readonly RecordedClaim[]) =>

@@ -1,7 +1,7 @@
 /** The page does not have the solution of a graded exercise. The student's answer takes its place, so other code may use only the starter's names. */
 import type { LessonCell, LessonProblem } from "../model/ir.ts";
 import type { LessonExercise } from "../model/exercises.ts";
-import { clashesOfStarter, type Code, usesOfUnstartedNames } from "./starter-names.ts";
+import { clashesOfStarter, type Code, usesOfSolutionOnlyNames } from "./starter-names.ts";
 
 /**
  * Finds the code of a lesson that would not work in the page without the solutions of its graded exercises.
@@ -43,7 +43,7 @@ export function gradedProblems(
 const writtenTest = ({ scene, test }: LessonExercise) => (scene === undefined ? [test] : []);
 
 function secretUses(exercise: LessonExercise, users: readonly Code[], home: string): LessonProblem[] {
-  return usesOfUnstartedNames(exercise, users).map(({ name, ...place }) => ({
+  return usesOfSolutionOnlyNames(exercise, users).map(({ name, ...place }) => ({
     ...place,
     message: `only the solution of the graded exercise \`${exercise.id}\` defines \`${name}\`, and students do not see it`,
     hint: `Define it in start.ts too, or move it into ${home}.`,

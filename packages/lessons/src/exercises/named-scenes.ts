@@ -3,7 +3,7 @@ import { notebook, parseCell } from "@lightcone/notebook";
 import { didYouMean } from "../diagnostics/nearest.ts";
 import type { ExerciseSource, LessonExercise } from "../model/exercises.ts";
 import type { LessonCell, LessonProblem } from "../model/ir.ts";
-import { clashesOfStarter, usesOfUnstartedNames } from "./starter-names.ts";
+import { clashesOfStarter, usesOfSolutionOnlyNames } from "./starter-names.ts";
 import { sceneTest } from "./scene-test.ts";
 
 type Place = Pick<LessonProblem, "file" | "line" | "column">;
@@ -47,14 +47,14 @@ export function readSceneTest(
   return { test: { file: at.file, text }, problems: [] };
 }
 
-type Code = {
+type LessonCode = {
   readonly file: string;
   readonly cells: readonly LessonCell[];
   readonly exercises: readonly LessonExercise[];
 };
 
 /** Finds the reasons why the scene of an exercise would not run the reader's answer, or not its starter. */
-export function namedSceneProblems(exercise: LessonExercise, code: Code): LessonProblem[] {
+export function namedSceneProblems(exercise: LessonExercise, code: LessonCode): LessonProblem[] {
   const { id, scene } = exercise;
   const { file, cells, exercises } = code;
   if (scene === undefined) return [];
@@ -70,7 +70,7 @@ export function namedSceneProblems(exercise: LessonExercise, code: Code): Lesson
   const users = cells
     .filter((cell) => chain.includes(cell.id))
     .map(({ source, position }) => ({ file, text: source, firstLine: position.line }));
-  return usesOfUnstartedNames(exercise, users).map(({ name, ...place }) => ({
+  return usesOfSolutionOnlyNames(exercise, users).map(({ name, ...place }) => ({
     ...place,
     message: `the scene \`${scene}\` first runs the starter of \`${id}\`, which does not define \`${name}\``,
     hint: `Define it in start.ts too, or move it from solution.ts into a cell.`,

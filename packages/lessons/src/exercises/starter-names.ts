@@ -5,7 +5,7 @@ import type { LessonCell, LessonProblem } from "../model/ir.ts";
 
 export type Code = ExerciseSource & { readonly firstLine?: number };
 
-/** In the page, the names of the initial code belong to the whole lesson. */
+/** In the page, the names of the starter belong to the whole lesson. */
 export function clashesOfStarter(
   { id, start }: LessonExercise,
   cells: readonly LessonCell[],
@@ -28,7 +28,7 @@ export function clashesOfStarter(
 }
 
 /** The first use in each piece of code of a name that the solution defines and the starter lacks. */
-export function usesOfUnstartedNames({ start, solution }: LessonExercise, users: readonly Code[]) {
+export function usesOfSolutionOnlyNames({ start, solution }: LessonExercise, users: readonly Code[]) {
   const given = namesIn(start);
   const missing = namesIn(solution).filter((name) => !given.includes(name));
   return firstUses(missing, users);

@@ -324,7 +324,7 @@ type Ending = {
   }[];
 };
 
-/** The lessons to which the first screen of the home page leads. The page skips those that the site leaves out, such as drafts. */
+/** The lessons to which the home page draws attention. The page skips those that the site leaves out, such as drafts. */
 type Home = {
   /** The slug of a lesson that sums up the course. */
   readonly shortVersion?: string | undefined;

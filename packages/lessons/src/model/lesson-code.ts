@@ -14,13 +14,15 @@ export function piecesOf(
 
 const toPiece = ({ id, source, scene }: Piece): Piece => ({ id, source, ...(scene && { scene }) });
 
-/** The code of a lesson as the cell `id` sees it before a reader has answered: a scene has the starter of the exercise that names it. */
-export const piecesSeenBy = (
-  lesson: Pick<LessonIR, "inputs" | "cells" | "exercises">,
-  id: string,
-  solutionOf = ({ solution }: LessonExercise) => solution.text,
-): Piece[] =>
-  piecesOf(lesson, (exercise) => (exercise.scene === id ? exercise.start.text : solutionOf(exercise)));
+/** The lesson as the cell `id` runs it. For a scene, the starter of the exercise that names it replaces the solution. Other cells get the same object. */
+export function lessonRunBy<Lesson extends Pick<LessonIR, "exercises">>(lesson: Lesson, id: string): Lesson {
+  const exercise = lesson.exercises.find(({ scene }) => scene === id);
+  if (exercise === undefined) return lesson;
+  const exercises = lesson.exercises.map((each) =>
+    each === exercise ? { ...each, solution: each.start } : each,
+  );
+  return { ...lesson, exercises };
+}
 
 /** The site never has the solution of a graded exercise. Its starter takes that place. */
 export const publishedSolution = ({ isGraded, start, solution }: LessonExercise): string =>
@@ -32,9 +34,10 @@ export function ancestorsOf(
   solutionOf?: (exercise: LessonExercise) => string,
 ): Readonly<Record<string, readonly string[]>> {
   const shared = notebook(piecesOf(lesson, solutionOf));
-  const isScene = (id: string) => lesson.exercises.some(({ scene }) => scene === id);
-  const chainOf = (id: string) =>
-    (isScene(id) ? notebook(piecesSeenBy(lesson, id, solutionOf)) : shared).chainOf(id);
+  function chainOf(id: string) {
+    const run = lessonRunBy(lesson, id);
+    return (run === lesson ? shared : notebook(piecesOf(run, solutionOf))).chainOf(id);
+  }
   const ids = [...lesson.cells, ...lesson.exercises].map(({ id }) => id);
   return Object.fromEntries(ids.map((id) => [id, chainOf(id).filter((other) => other !== id)]));
 }

@@ -97,7 +97,7 @@ function useFor({ kind, word, frame }: Clue, uses: readonly Use[][], above: numb
   // The reader's code usually comes after the code of the lesson.
   const inCells = uses[frame?.cell ?? unknownCell] ?? uses.toReversed().flat();
   const candidates = inCells.filter((use) => use.kind === kind && use.word === word);
-  // WebKit has no line for the error of an absent name. Every use of that name fails, so the first one stands for all.
+  // WebKit has no line for the error of an absent name. Every use of that name fails, so we report the first.
   if (frame === null) return kind === "undefined" ? candidates[0] : undefined;
   const line = frame.line - above;
   const around = candidates.filter(({ lines }) => lines.includes(line));

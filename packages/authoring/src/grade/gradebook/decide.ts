@@ -98,7 +98,7 @@ function compareMark(book: Gradebook, row: Enrolled, mark: number): MarkOutcome 
   const decimals = /[.,](\d+)$/.exec(cell)?.[1]!.length ?? 0;
   const shows = (number: number) => Math.abs(book.numberIn(cell) - number) < 0.501 / 10 ** decimals;
   if (earlier !== null && !shows(earlier) && !shows(mark)) return "changedByTutor";
-  // A 63 may stand for 62.5. Sending a mark that Moodle already has is harmless.
+  // A 63 may be a rounded 62.5. Sending a mark that Moodle already has is harmless.
   if (book.platform === "Moodle" && earlier === null && decimals < 2) return change;
   const present = earlier !== null && shows(earlier) ? earlier : book.numberIn(cell);
   return present === mark ? "unchanged" : change;

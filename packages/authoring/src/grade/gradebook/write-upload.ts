@@ -22,7 +22,7 @@ export async function writeUpload(
 ): Promise<void> {
   const { book, request, file, downloadedAt } = download;
   const { commentsAt, assumedYes } = book.source.layout;
-  // An earlier upload that stands for its download is replaced, unless it may have the marks of another column.
+  // An earlier upload that was given in place of its download is replaced, unless it may have the marks of another column.
   const name = uploadName(request.column === undefined ? file : request.file);
   const isMoodle = book.platform === "Moodle";
   // A worksheet may have only one group, so its age is compared student by student.
