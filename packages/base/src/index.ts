@@ -38,6 +38,7 @@ export {
   readSite,
   replaceHandler,
   replaceSites,
+  serviceHandler,
   splitAtCells,
   statusIn,
   tableVerdictIn,
@@ -56,6 +57,7 @@ export {
   type Translator,
   withAreas,
 } from "./translator.ts";
+export { withPeriod } from "./with-period.ts";
 export { inOneLanguage } from "./one-language.ts";
 export { dateIn, directionOf, isEnglish, listedIn, numberIn } from "./locale.ts";
 

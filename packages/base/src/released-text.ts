@@ -45,6 +45,9 @@ export const withoutExplorationRemarks = (checked: string): string =>
 /** The timer at which a Byzantine node acts in the counterexample of an exploration. */
 export const byzantineTimer = "as it likes";
 
+/** The `handler` in the report of an exception if an async service has thrown it. */
+export const serviceHandler = "the service";
+
 /** Whether the description of a run's model begins with asynchronous timing. */
 export const isAsynchronousModel = (description: string): boolean => description.startsWith("asynchronous");
 

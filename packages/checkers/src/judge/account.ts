@@ -1,5 +1,5 @@
 /** Tells a failure in the order in which readers need it: one sentence, the advice, and the event that shows it. */
-import { isBareViolation } from "@lightcone/base";
+import { isBareViolation, withPeriod } from "@lightcone/base";
 import {
   type Evidence,
   hasFailed,
@@ -167,8 +167,6 @@ function noLongerHolds(property: string, execution: Execution, event: number): s
   const loss = lost.length === 1 ? `the message ${typeOf(execution, lost[0]!)} is lost and ` : "";
   return `After ${loss}${briefEventWords(execution, event)}, “${property}” no longer holds.`;
 }
-
-const withPeriod = (text: string): string => (/[.?!]$/.test(text) ? text : `${text}.`);
 
 /** A test's words as a sentence. The name of a node and an identifier keep their spelling. */
 function asSentence(text: string, names: readonly string[]): string {

@@ -1,3 +1,4 @@
+import { serviceHandler } from "@lightcone/base";
 import type { NodeId } from "../protocol/protocol.ts";
 import { Mistake } from "../values/mistake.ts";
 import type { World } from "./world.ts";
@@ -28,7 +29,7 @@ export type RunException = {
 
 /** The code that threw, for sentences. The author of a service has written none of its handlers. */
 export const culpritOf = ({ handler, isInService }: Pick<RunException, "handler" | "isInService">): string =>
-  isInService ? "the service" : handler;
+  isInService ? serviceHandler : handler;
 
 /**
  * Makes the step that threw the last event of the run. Returns null if the error was thrown between steps, or is about a

@@ -38,10 +38,10 @@ export type RunAddress = {
   readonly finding?: string;
   /** The index of a run among those that a cell compares. */
   readonly run?: number;
-  /** The index of a run among the cases of a scene. */
+  /** The index of a run among the cases of a scene. @internal */
   readonly case?: number;
   readonly seed?: number;
-  /** The same run with this option of `simulate`. */
+  /** The same run with this option of `simulate`. @internal */
   readonly choiceSeed?: number;
   /** The property whose violation matters, if the run has several. */
   readonly property?: string;

@@ -33,6 +33,7 @@ export const count = check<number>(
 );
 export const flag = check<boolean>((value) => typeof value === "boolean", "true or false");
 export const text = check<string>((value) => typeof value === "string", "a string");
+export const aFunction = check<never>((value) => typeof value === "function", "a function");
 
 /** An integer of any size, written as a string. */
 export const bigInteger: Shape<bigint> = (value, where) =>

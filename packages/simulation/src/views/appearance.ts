@@ -39,7 +39,7 @@ export type Appearance = {
   readonly wrongAnswer?: number;
   readonly moves?: readonly StoredMove[];
   readonly goal?: StoredGoal;
-  /** The results of the picture's `checks`. A run that has thrown, or whose end is not in the execution, has none. */
+  /** The results of the picture's `checks`. A run that has thrown, or whose end is not in the execution, has none. @internal */
   readonly checks?: readonly CheckResult[];
   /** The faults that the model allows. Only a scene with a goal has it, and keeps to it. */
   readonly allowed?: Allowed;

@@ -66,7 +66,7 @@ export function casesOf({ protocol: { picture: scene = {} } }: Run): Run[] {
   });
 }
 
-/** The functions and the solution of a goal are about its own run. */
+/** The part of a goal that a case inherits. Its functions and its solution apply only to its own run. */
 function rulesOf(goal: PictureOptions["goal"]): PictureOptions["goal"] {
   if (typeof goal !== "object") return goal;
   const { text, moves, faults, horizonMs, repair } = goal;

@@ -1,4 +1,4 @@
-/** Derives the goal of a game from its checks. What the author has written takes precedence. */
+/** Derives the goal of a game from its checks. The author's own fields take precedence. */
 import { isLive } from "../protocol/live.ts";
 import type { AnyProtocol } from "../protocol/protocol.ts";
 import type { Fields } from "./caption-event.ts";
@@ -6,7 +6,7 @@ import type { CheckResult } from "./checks.ts";
 import type { Goal } from "./goal.ts";
 import type { PictureOptions } from "./picture-options.ts";
 
-/** Services wait for seconds, however short the run was that their messages suggest. */
+/** The timeouts of services last for seconds, even if their messages take only milliseconds. */
 const HORIZON_OF_SERVICES_MS = 10_000;
 
 const BETWEEN_SERVICES = ["Call", "Answer"];
@@ -36,7 +36,7 @@ function sparingClients(faults: NonNullable<Goal<Fields>["faults"]>) {
   };
 }
 
-/** The goal for one run, which breaking the first check wins. */
+/** The goal for one run. A play reaches it if the first check fails. */
 export function wonByChecks(goal: Goal<Fields>, results: readonly CheckResult[] | undefined): Goal<Fields> {
   if (goal.when !== undefined || goal.atEnd !== undefined) return goal;
   const failure = results?.[0]?.failure;

@@ -1,15 +1,16 @@
-/** The checks of a scene: what an author writes, and their results on one run. */
+/** The checks of a scene, and their results on one run. */
+import { withPeriod } from "@lightcone/base";
 import { textOfError } from "../engine/exception.ts";
 import type { NodeId, Tagged } from "../protocol/protocol.ts";
 import type { HistoryEvent } from "../trace/history.ts";
 import { isRecord } from "../values/is-record.ts";
 import { Mistake } from "../values/mistake.ts";
-import { check, flag, orAbsent, record, refuse, type Shape, text } from "../values/shape.ts";
+import { aFunction, flag, orAbsent, record, refuse, type Shape, text } from "../values/shape.ts";
 import type { Untyped } from "../values/untyped.ts";
 import type { Fields } from "./caption-event.ts";
 import type { SceneEvent } from "./scene-event.ts";
 
-/** A client's request, and what has become of it. */
+/** A client's request and its outcome. */
 type ClientAnswer = {
   readonly client: NodeId;
   readonly operation: Untyped;
@@ -40,14 +41,13 @@ export type CheckFailure = {
   readonly says: string;
   readonly reason?: string;
   readonly advice?: string;
-  /** Whether the check has thrown, or has returned something that is no result. */
+  /** Whether the check has thrown, or has returned something that is not a result. */
   readonly isMistake?: boolean;
 };
 
 /** The result of a check on one run. */
 export type CheckResult = { readonly id: string; readonly sentence: string; readonly failure?: CheckFailure };
 
-const aFunction = check<never>((value) => typeof value === "function", "a function");
 const checkWithId = record<Check<Fields, Tagged, Fields>>({ sentence: text, check: aFunction });
 
 const example = '{ "A is done": ({ A }) => A.isDone || "A never finishes." }';
@@ -122,7 +122,7 @@ function failureOf(sentence: string, ask: () => unknown): CheckFailure | undefin
   try {
     outcome = ask();
   } catch (error) {
-    const says = `${subject} throws ${textOfError(error).replace(/\.$/, "")}.`;
+    const says = withPeriod(`${subject} throws ${textOfError(error)}`);
     return { says, reason: "throws", isMistake: true };
   }
   if (outcome === true) return undefined;
@@ -133,7 +133,7 @@ function failureOf(sentence: string, ask: () => unknown): CheckFailure | undefin
   return { says, reason: "mistake", isMistake: true };
 }
 
-/** What `fails` returns. Its class belongs to the checkers, which build on this package. */
+/** The result of `fails`. Its class belongs to the checkers, which build on this package. */
 type Reported = {
   readonly says: string;
   readonly reason?: unknown;
@@ -169,7 +169,7 @@ const answersIn = (history: readonly HistoryEvent[]): ClientAnswer[] =>
       : { client, operation, result: null, waitedMs: Infinity },
   );
 
-/** The clients that have not heard of a request again. An error counts as an answer. */
+/** The clients with a request that has no answer. An error counts as an answer. */
 export const unansweredIn = (history: readonly HistoryEvent[]): NodeId[] => [
   ...new Set(
     requestsIn(history)

@@ -2,6 +2,7 @@
 import type { Tagged } from "../protocol/protocol.ts";
 import { Mistake } from "../values/mistake.ts";
 import {
+  aFunction,
   check,
   count,
   dictionaryOf,
@@ -114,13 +115,11 @@ export type StoredGoal = GoalRules & {
   readonly reached?: Told;
   /** Whether the end of the run has decided, for or against the goal. */
   readonly isJudgedAtEnd?: boolean;
-  /** Whether the scene has `checks`. */
+  /** Whether the scene has `checks`. @internal */
   readonly hasChecks?: boolean;
   readonly missed?: string;
   readonly isDeadEnd?: boolean;
 };
-
-const aFunction = check<never>((value) => typeof value === "function", "a function");
 
 const targets = orAbsent(
   check<boolean | readonly string[]>(

@@ -1,7 +1,18 @@
 import type { Tagged } from "../protocol/protocol.ts";
 import type { Value } from "../trace/execution.ts";
 import type { HistoryEvent } from "../trace/history.ts";
-import { check, dictionaryOf, flag, listOf, oneOf, orAbsent, orNull, record, text } from "../values/shape.ts";
+import {
+  aFunction,
+  check,
+  dictionaryOf,
+  flag,
+  listOf,
+  oneOf,
+  orAbsent,
+  orNull,
+  record,
+  text,
+} from "../values/shape.ts";
 import type { Fields } from "./caption-event.ts";
 import { readCases, type SceneCases } from "./cases.ts";
 import { readChecks, type SceneChecks } from "./checks.ts";
@@ -82,7 +93,7 @@ export type PictureOptions<State = Fields, Message = Tagged, Operation = Fields>
   /** A task for the reader. A text alone asks to break the first of the `checks`, or else for a violation or a wrong answer. */
   readonly goal?: string | Goal<State, Message, Operation>;
   /**
-   * What must be true at the end of the run. A check gets the last states of the nodes, the answers to the clients' requests and
+   * Conditions that must hold at the end of the run. A check gets the last states of the nodes, the answers to the clients' requests and
    * the last event. It returns true, or a sentence that says what is wrong. Breaking the first check wins a game, and a repair
    * must keep all of them.
    */
@@ -93,11 +104,9 @@ export type PictureOptions<State = Fields, Message = Tagged, Operation = Fields>
   readonly plays?: boolean;
 };
 
-const aFunction = <Value>() => check<Value>((value) => typeof value === "function", "a function");
-
 export const readPictureOptions = record<PictureOptions>({
   as: orAbsent(readMainView),
-  label: orAbsent(aFunction()),
+  label: orAbsent(aFunction),
   mustLabel: orAbsent(
     listOf(
       check((value) => ["string", "function"].includes(typeof value), "the type of a message, or a function"),
@@ -106,8 +115,8 @@ export const readPictureOptions = record<PictureOptions>({
   stateAtMs: orAbsent(orNull(check((value) => typeof value === "number" && value >= 0, "a time, or null"))),
   clients: orAbsent(listOf(text)),
   opening: orAbsent(text),
-  narrate: orAbsent(aFunction()),
-  check: orAbsent(aFunction()),
+  narrate: orAbsent(aFunction),
+  check: orAbsent(aFunction),
   moves: orAbsent(dictionaryOf(checkMove)),
   goal: orAbsent(checkGoal),
   checks: orAbsent(readChecks),
