@@ -117,6 +117,14 @@ test("labels keep long numbers, and give the size of large answers, which a slow
   expect(captions).toContain("The bank answers with 41 kB of data.");
 });
 
+test("a shortened label splits neither an emoji nor a number with an exponent", () => {
+  const { labels } = calling(
+    'await fetch("http://bank/face"); await fetch("http://bank/debt"); return 1;',
+    `{ "GET /face": () => "x".repeat(34) + "😀😀", "GET /debt": () => "Ann owes the bank all of " + 2 ** 75 }`,
+  );
+  expect([labels[1], labels[3]]).toEqual([`${"x".repeat(34)}…`, "Ann owes the bank all of 3.7778…e+22"]);
+});
+
 test("a slow route shows its change, and a caller's timeout is told", () => {
   const { captions } = calling(
     'await fetch("http://bank/charges", { method: "POST", signal: AbortSignal.timeout(500) }).catch(() => {});',

@@ -19,7 +19,7 @@ export type Incoming = {
 
 /** How the operations of clients become requests, and the responses their outcomes. */
 export type Clients = {
-  /** If not, the other nodes redirect a client to the entry service. */
+  /** If false, the other nodes redirect a client to the entry service. */
   readonly mayAskAnyNode: boolean;
   requestOf(process: Process, request: ClientRequest): Incoming;
   outcomeOf(id: string, response: Response): Effect[];

@@ -18,7 +18,7 @@ const MOST_JOBS = 1_000_000;
 const MOST_EFFECTS = 100_000;
 const MOST_WAITING = 300_000;
 
-/** After this many errors, an event reports them without waiting for its end. */
+/** The number of errors at which an event reports them without waiting for its end. */
 const MOST_NOTICED = 100;
 
 /** A rejected promise without a handler, and the place that ran last before its rejection. */

@@ -1,6 +1,6 @@
 /**
  * Compiles JavaScript for the simulator, and keeps its lines. Async functions become generators, which `web/compiled.ts` drives.
- * Loops count their rounds, each `catch` reports its error, and code that changes a variable checks whose it is.
+ * Loops count their rounds, each `catch` reports its error, and code that changes a variable checks which node owns it.
  */
 import { parse } from "acorn";
 import { entranceOf, generatorAround, tagOf, tagsOfClass } from "./async-texts.ts";

@@ -10,7 +10,7 @@ export type TopLevel = {
   readonly assignments: readonly { readonly name: string; readonly start: number; readonly end: number }[];
 };
 
-/** `code` is the body of a function. Throws a `SyntaxError` if it is none. */
+/** `code` is the body of a function. Throws a `SyntaxError` if it does not parse. */
 export function topLevelOf(code: string): TopLevel {
   const program = parse(code, { ecmaVersion: "latest", allowReturnOutsideFunction: true }) as unknown as Node;
   const statements = (type: string) => childrenOf(program).filter((statement) => statement.type === type);

@@ -4,7 +4,7 @@ import type { SceneEvent } from "@lightcone/simulation";
 import type { Answer, Call } from "../calls.ts";
 import type { ServiceState } from "../types.ts";
 import { shownFacts } from "./cards.ts";
-import { bodyOfResult, contentOf, labelOf, shortened } from "./labels.ts";
+import { bodyOfResult, labelOf, shortened, summaryOf } from "./labels.ts";
 
 type Event = SceneEvent<ServiceState, Call | Answer>;
 
@@ -29,7 +29,7 @@ const subject = (node: string) => (the(node) === node ? node : `The ${node}`);
 const quoted = (text: string) => `“${shortened(text, LONGEST_QUOTE)}”`;
 
 function bodyWords(body: string): string {
-  const { words, isSize } = contentOf(body, LONGEST_QUOTE);
+  const { words, isSize } = summaryOf(body, LONGEST_QUOTE);
   return isSize ? `${words} of data` : `“${words}”`;
 }
 
@@ -73,7 +73,7 @@ function causeOf({ node, kind, call, received, sent, before, state }: Event, has
   return [hasGivenUp ? `${waiting}, and gives up on a call.` : `${waiting}.`];
 }
 
-/** The caption of its client tells a reply. */
+/** Leaves out replies, because the client's own caption reports them. */
 function deedsIn({ node, sent }: Event): string[] {
   const [first, ...others] = sent.filter(({ message }) => message.type !== "Reply");
   if (first === undefined) return [];
@@ -89,7 +89,7 @@ function deedOf(message: Call | Answer, receiver: string): string {
   if (status >= 400) return `refuses with the status ${status}${reason}`;
   if (status >= 300) return `answers with the status ${status}`;
   if (!body) return `answers ${receiver}`;
-  return contentOf(body, LONGEST_QUOTE).isSize
+  return summaryOf(body, LONGEST_QUOTE).isSize
     ? `answers with ${bodyWords(body)}`
     : `answers ${bodyWords(body)}`;
 }
@@ -109,7 +109,7 @@ function changesIn({ kind, node, before, state, sent }: Event): string[] {
 const LONGEST_VALUE = 60;
 
 function valueWords(value: unknown): string {
-  const items = (Array.isArray(value) ? value : [value ?? []].flat()) as unknown[];
+  const items = [value ?? []].flat() as unknown[];
   const text = items.map((item) => (typeof item === "string" ? item : JSON.stringify(item))).join(", ");
   if (text.length > LONGEST_VALUE && items.length > 1) return counted(items.length, "item");
   return shortened(text, LONGEST_VALUE) || "none";

@@ -1,6 +1,7 @@
 /** The labels of messages, which show the values that were read and written. Saved plays name messages by them. */
+import { cutText } from "@lightcone/base";
+import { labelOf as usualLabelOf } from "../appearance.ts";
 import type { Answer, Call } from "../calls.ts";
-import { statusTexts } from "../web/statuses.ts";
 import { byteLengthOf } from "../web/utf8.ts";
 import { parsedBody } from "./bodies.ts";
 
@@ -8,11 +9,15 @@ type Reply = { readonly type: "Reply"; readonly outcome: string; readonly result
 
 const LONGEST_VALUE = 36;
 
-/** A longer text is called by its size, because its beginning says little. */
+/** The label of a longer text is its size, because its beginning says little. */
 const LONGEST_TEXT = 200;
 
-export const shortened = (text: string, most: number): string =>
-  text.length > most ? `${text.slice(0, most - 1).trimEnd()}…` : text;
+export function shortened(text: string, most: number): string {
+  if (text.length <= most) return text;
+  // An emoji has two code units, and must not lose its second one.
+  const start = text.slice(0, most - 1).replace(/[\ud800-\udbff]$/, "");
+  return cutText(text, start.trimEnd().length);
+}
 
 function sizeOf(body: string): string {
   const bytes = byteLengthOf(body);
@@ -28,11 +33,11 @@ const dataText = (json: string): string =>
   });
 
 /** A body in few words: its value, or its size if it is long. */
-export function contentOf(
+export function summaryOf(
   body: string,
   most = LONGEST_VALUE,
 ): { readonly words: string; readonly isSize: boolean } {
-  const value = parsedBody(body) ?? null;
+  const value = parsedBody(body);
   const isText = typeof value === "string";
   const text = isText ? value || '""' : dataText(body);
   return text.length > (isText ? LONGEST_TEXT : most)
@@ -45,16 +50,15 @@ export const bodyOfResult = (result: unknown): string | undefined =>
   result == null || result === "" ? undefined : JSON.stringify(result);
 
 export function labelOf(message: Call | Answer): string {
-  const content = message.body ? contentOf(message.body).words : null;
-  if (message.type === "Call") return content === null ? message.request : `${message.request}: ${content}`;
-  const { status } = message;
-  if (status < 300) return content ?? "OK";
-  return content === null ? `${status} ${statusTexts[status] ?? ""}`.trim() : `${status}: ${content}`;
+  const isSuccess = message.type === "Answer" && message.status < 300;
+  if (!message.body) return isSuccess ? "OK" : usualLabelOf(message);
+  const { words } = summaryOf(message.body);
+  return isSuccess ? words : `${message.type === "Call" ? message.request : message.status}: ${words}`;
 }
 
 function replyLabelOf({ outcome, result }: Reply): string {
   const body = bodyOfResult(result);
-  const words = body === undefined ? "empty answer" : contentOf(body).words;
+  const words = body === undefined ? "empty answer" : summaryOf(body).words;
   return outcome === "ok" || /^\w*Error\b/.test(words) ? words : `error: ${words}`;
 }
 

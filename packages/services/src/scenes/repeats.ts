@@ -7,7 +7,7 @@ import type { ServiceState } from "../types.ts";
 import { shownFacts } from "./cards.ts";
 import { labelOf } from "./labels.ts";
 
-/** This many events of each kind get captions. */
+/** The number of events of each kind that get captions. */
 const MOST_NARRATED = 3;
 
 export function markRepeats(process: Process): void {
