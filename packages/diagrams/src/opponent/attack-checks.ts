@@ -2,21 +2,18 @@
 import type { Meter, Run } from "@lightcone/simulation";
 import { casesOf, listChecks } from "@lightcone/simulation/parts";
 import { movesIn } from "../scene/story/change.ts";
-import { type Defeat, progressOf, type Survival } from "./attack.ts";
+import { type Breach, type Defeat, progressOf, type Survival } from "./attack.ts";
 import { attackWithOtherSeeds } from "./other-seeds.ts";
 import { roundRulesOf } from "./round-rules.ts";
 import { Round } from "./round.ts";
 import type { Observer } from "./table.ts";
-
-/** A play that breaks a check, and where to find its run. */
-export type Breach = Defeat & { readonly case?: number; readonly choiceSeed?: number };
 
 export type ChecksAttack = {
   /** The scene's own run, and then its cases. */
   readonly runs: readonly Run[];
   /** For each check, the clearest play that was found to break it. */
   readonly breaches: readonly (Breach | undefined)[];
-  /** What was tried against the other checks. */
+  /** The extent of the search against the other checks. */
   readonly survival: Survival;
 };
 
@@ -57,7 +54,7 @@ class Search {
   private readonly runs: readonly Run[];
   private readonly meter: Meter;
   /** The places of the runs whose code has drawn a random number. */
-  private readonly random = new Set<number>();
+  private readonly randomRuns = new Set<number>();
 
   constructor(runs: readonly Run[], meter: Meter) {
     this.runs = runs;
@@ -77,7 +74,7 @@ class Search {
     return this.rounds.reduce((sum, { spent }) => sum + spent, 0);
   }
 
-  /** What was tried in each run that the search has reached. */
+  /** The extent of the search in each run that it has reached. */
   attackAll(): Survival[] {
     // Judging a run without a move is cheap and refutes most wrong answers, so it comes before all attacks.
     for (const place of this.runs.keys())
@@ -97,8 +94,8 @@ class Search {
   /** Returns the number of seeds that every random run has survived. */
   attackWithOtherSeeds(): number {
     const counts: number[] = [];
-    const options = { meter: this.meter, checksDuty: true, effort: EFFORT.seeds / this.random.size };
-    for (const place of [...this.random].sort((a, b) => a - b)) {
+    const options = { meter: this.meter, checksDuty: true, effort: EFFORT.seeds / this.randomRuns.size };
+    for (const place of [...this.randomRuns].sort((a, b) => a - b)) {
       const result = attackWithOtherSeeds(this.runs[place]!, options);
       if (result.kind !== "unrefuted") {
         this.note(place, result);
@@ -113,7 +110,7 @@ class Search {
     const run = this.runs[place]!;
     const observer: Observer = {
       ...progressOf(this.meter, () => this.plays),
-      onRun: ({ trace }) => trace.hasDrawn && this.random.add(place),
+      onRun: ({ trace }) => trace.hasDrawn && this.randomRuns.add(place),
     };
     observer.onRun!(run);
     this.rounds.push(new Round(run, roundRulesOf(run)!, observer, isCoarse));

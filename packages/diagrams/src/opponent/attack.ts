@@ -1,11 +1,11 @@
 /** Searches for the shortest play that wins a game, or that makes its code throw. */
-import type { Run } from "@lightcone/simulation";
+import type { Goal, Run } from "@lightcone/simulation";
 import { goalOf, type Outcome, outcomeOf, type Position } from "../game/position.ts";
 import { horizonOf } from "../game/timing.ts";
 import { movesIn, type Turn } from "../scene/story/change.ts";
 import { dutyOf, neglectOf } from "./duty.ts";
 import { costOf, playsOf, type Reach } from "./plays.ts";
-import { parseScript } from "./script-moves.ts";
+import { stepsMovedBy } from "./script-moves.ts";
 import { follow, type Play } from "./script.ts";
 import { type Observer, type Table, tableFor } from "./table.ts";
 
@@ -16,29 +16,25 @@ export type Covered = {
   readonly moves: number;
 };
 
+type DecidingPlay = {
+  readonly turns: readonly Turn[];
+  readonly script: readonly string[];
+  /** The indexes of the scene's checks that fail after this play. */
+  readonly failedChecks?: readonly number[];
+  /** The length of the run in which they fail. */
+  readonly events?: number;
+};
+
 /** The result of a search, as plain data. */
 export type Attack =
   /** This play ends the game. It has no turns if the unchanged run does. */
-  | {
+  | (DecidingPlay & {
       readonly kind: "won" | "threw" | "unjudged";
-      readonly turns: readonly Turn[];
-      readonly script: readonly string[];
       /** The message of the exception, if the code has thrown. */
       readonly thrown?: string;
-      /** The places of the scene's checks that fail after this play. */
-      readonly failedChecks?: readonly number[];
-      /** The length of the run in which they fail. */
-      readonly events?: number;
-    }
+    })
   /** No play wins, but after this one the code has not done its job, which `duty` names. */
-  | {
-      readonly kind: "idle";
-      readonly duty: string;
-      readonly events?: number;
-      readonly failedChecks?: readonly number[];
-      readonly turns: readonly Turn[];
-      readonly script: readonly string[];
-    }
+  | (DecidingPlay & { readonly kind: "idle"; readonly duty: string })
   | {
       readonly kind: "survived";
       readonly tried: Readonly<Record<Reach, Covered>>;
@@ -62,11 +58,19 @@ export type Attack =
 
 export type Defeat = Exclude<Attack, { kind: "survived" }>;
 
+/** A defeat, and where to find its run. */
+export type Breach = Defeat & {
+  /** The index of the run among the scene's cases, if the play is in one of them. */
+  readonly case?: number;
+  /** The option of `simulate` that the play needs, if the code survives with the scene's own seed. */
+  readonly choiceSeed?: number;
+};
+
 export type Survival = Extract<Attack, { kind: "survived" }>;
 
 export type AttackOptions = {
   readonly meter?: Observer | undefined;
-  /** The limit of the work, in events. It is no time, so that every machine gives the same verdict. */
+  /** The limit of the work, in events. It is not a time, so that every machine gives the same verdict. */
   readonly effort?: number | undefined;
   /** False for a run whose inputs are already an attack. */
   readonly checksDuty?: boolean | undefined;
@@ -78,7 +82,7 @@ export const USUAL_EFFORT = 120_000;
 const SHARES = { buttons: 0.3, everything: 0.7, shorter: 0.05 };
 
 /** The moves to try in a game without a limit, unless its solution has more. */
-export const USUAL_MOVES = 3;
+const USUAL_MOVES = 3;
 
 /** Null if the run has no goal. */
 export function attack(
@@ -95,7 +99,7 @@ export function attack(
   // Most plays are only judged, which needs no picture.
   const undrawn = run.drawn({ view: () => ({}), narrate: () => undefined, moves: {} });
   const searched = { ...table, move: tableFor(undrawn, progress).move };
-  const moves = depthOf(table.start);
+  const moves = depthOf(goal);
   const tried = { buttons: { plays: 0, moves: 0 }, everything: { plays: 0, moves: 0 } };
   for (const reach of ["buttons", "everything"] as const) {
     const most = best === null ? moves : movesIn(best.position.turns).length - 1;
@@ -133,9 +137,9 @@ export const progressOf = (meter: Observer | undefined, plays: () => number): Ob
 });
 
 /** The number of moves up to which a game is searched. */
-export function depthOf(start: Position): number {
-  const { moves, solution = [] } = goalOf(start) ?? {};
-  return moves ?? Math.max(USUAL_MOVES, parseScript(solution, start.original).length);
+export function depthOf({ moves, solution = [] }: Pick<Goal<unknown>, "moves" | "solution"> = {}): number {
+  const solving = solution.filter((step) => typeof step === "string" && stepsMovedBy(step) === 0);
+  return moves ?? Math.max(USUAL_MOVES, solving.length);
 }
 
 type Ending = Exclude<Outcome, "open" | "out of moves">;

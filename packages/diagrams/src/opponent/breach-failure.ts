@@ -1,5 +1,5 @@
-/** Tells how a play breaks a check: the sentence, the run, and what the opponent did in it. */
-import { counted } from "@lightcone/base";
+/** Describes how a play breaks a check: the sentence, the run, and the opponent's moves. */
+import { counted, withPeriod } from "@lightcone/base";
 import { Failure } from "@lightcone/checkers/findings";
 import { type Execution, type Meter, replay, type Run } from "@lightcone/simulation";
 import { type CheckFailure, isIdleTimer, unansweredIn, untilException } from "@lightcone/simulation/parts";
@@ -7,7 +7,7 @@ import { stagingOf } from "../scene/staging.ts";
 import { isCut } from "../space-time/end-of-run.ts";
 import { duration } from "../words/duration.ts";
 import { brief } from "../words/visible.ts";
-import type { Breach } from "./attack-checks.ts";
+import type { Breach } from "./attack.ts";
 import { describeMoves } from "./script-moves.ts";
 import { pendingIn } from "./settle.ts";
 import { runAfter, wholeExecutionOf } from "./table.ts";
@@ -28,7 +28,7 @@ export function failureOf(runs: readonly Run[], breach: Breach, check: Check, me
   const clues = [playWords(breach, execution), ...(played.exception ? [] : endWords(played, execution))]
     .filter(Boolean)
     .join(" ");
-  // The picture of a failure is no game, but its checks still judge the faults that a reader adds.
+  // The picture of a failure is not a game, but its checks still judge the faults that a reader adds.
   const run = played.drawn({ game: false, checks: scene.protocol.picture!.checks! });
   const event = played.exception?.event ?? lastDeedIn(execution);
   const told = { advice, ...(clues && { clues }), ...(played.exception && { headline: undefined }) };
@@ -40,7 +40,7 @@ export function failureOf(runs: readonly Run[], breach: Breach, check: Check, me
 function wordsOf(breach: Breach, { place }: Check, run: Run, execution: Execution): CheckFailure {
   if (run.exception !== null) {
     const { node, text } = run.exception;
-    return { says: `At node ${node}, the code throws ${text.replace(/\.$/, "")}.`, reason: "throws" };
+    return { says: withPeriod(`At node ${node}, the code throws ${text}`), reason: "throws" };
   }
   if (isCut(execution))
     return {
@@ -68,13 +68,13 @@ function playWords({ script, turns, choiceSeed }: Breach, execution: Execution):
     .join(" ");
 }
 
-/** What the sentence of a check is unlikely to mention: an error that a service has survived, and a run without an end. */
+/** Facts that the sentence of a check is unlikely to mention: an error that a service has survived, and a run without an end. */
 function endWords(run: Run, execution: Execution): string[] {
   const [error] = Object.values(run.services?.errors ?? {});
   const [client] = unansweredIn(run.history);
   const goesOn = pendingIn(execution).length > 0;
   return [
-    ...(error ? [`In this run, ${error.words}.`] : []),
+    ...(error ? [withPeriod(`In this run, ${error.words}`)] : []),
     ...(goesOn
       ? [`After ${duration(execution.endedAt)}, the run still goes on, so it was judged there.`]
       : []),

@@ -67,7 +67,7 @@ export function survey(run: Run, { meter, effort = SURVEY_EFFORT, onPlay }: Surv
   let isFinished = true;
   for (const reach of ["buttons", "everything"] as const) {
     let spent = 0;
-    for (const play of playsOf(table, reach, depthOf(table.start))) {
+    for (const play of playsOf(table, reach, depthOf(goalOf(table.start)))) {
       if ("position" in play) note(play);
       else if (!refused.has(play.refusal)) refused.set(play.refusal, play);
       spent += costOf(play);

@@ -138,6 +138,14 @@ describe("the mark", () => {
     expect(finding.thrown.stack).toContain("judge-scene.test.ts");
   });
 
+  test("the message of an error keeps its own punctuation", () => {
+    function ask() {
+      throw new Error("Did you mean B?");
+    }
+    expect(resultsOf(game({ onTimer: { again: ask } }))[0]).toMatch(/throws Error: Did you mean B\?$/);
+    expect(resultsOf(game({}, { checks: { ask }, cases: {} }))[0]).toMatch(/Did you mean B\?$/);
+  });
+
   test("a timer that never stops fails with a sentence about it", () => {
     const again = (state, { key }) => [
       { ...state, attempts: state.attempts + 1 },
@@ -201,7 +209,7 @@ describe("the mark", () => {
     [7, "must end with one run"],
     [day(shop()), "has no checks"],
     [game({}, { goal: { ...goal, repair: { text: "", proof: "why" } } }), "cannot be a task"],
-  ])("a value that is no task is a mistake (%#)", (value, words) =>
+  ])("a value that is not a task is a mistake (%#)", (value, words) =>
     expect(() => judgeScene(value, meter)).toThrow(words),
   );
 });

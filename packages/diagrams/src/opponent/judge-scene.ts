@@ -17,7 +17,7 @@ import { failureOf } from "./breach-failure.ts";
 
 /**
  * One finding for each check, as from `judge`. The search has its own limit, so it spends nothing of the meter.
- * Throws a `Mistake` if the value is no scene that can be a task.
+ * Throws a `Mistake` if the value is not a scene that can be a task.
  */
 export function judgeScene(run: Run, meter: Meter): Judgment {
   const scene = taskIn(run);

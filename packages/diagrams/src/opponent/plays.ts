@@ -69,7 +69,7 @@ function* choicesIn(position: Position, reach: Reach): Generator<Choice> {
     if (step !== resting) for (const offer of offersAt(position, step)) yield { step, offer };
 }
 
-/** The work of a run, in events. Its picture and its verdict cost about as much as this many more. */
+/** The work of a run, in events. Its picture and its verdict cost about as much as 30 more. */
 export const costOfRun = (events: number): number => 30 + events;
 
 export const costOf = (play: Play | RefusedPlay): number =>

@@ -3,8 +3,7 @@ import { type Goal, Mistake, type Run } from "@lightcone/simulation";
 import { goalWithChecks, type StoredMove } from "@lightcone/simulation/parts";
 import { storedMove } from "@lightcone/simulation/stored-move";
 import { allowedMoves } from "./allowed-moves.ts";
-import { USUAL_MOVES } from "./attack.ts";
-import { stepsMovedBy } from "./script-moves.ts";
+import { depthOf } from "./attack.ts";
 
 export type Duty = NonNullable<NonNullable<Goal<unknown>["repair"]>["duties"]>[number];
 
@@ -56,10 +55,8 @@ function rulesOfChecks(run: Run, goal: Goal<unknown> | undefined): RoundRules {
   const rules = { always: [], scripted: [], hasChecks: true, listsAttacks: false };
   if (goal === undefined) return { ...rules, goal: { text: "" }, plans: [] };
   const choices = allowedMoves(run, goal);
-  const solving = goal.solution?.filter((step) => typeof step === "string" && stepsMovedBy(step) === 0);
-  const length = goal.moves ?? Math.max(USUAL_MOVES, solving?.length ?? 0);
   // Each turn begins with another move, so that two customers are tried before the same one twice.
-  const plan = Array.from({ length }, (_, turn) =>
+  const plan = Array.from({ length: depthOf(goal) }, (_, turn) =>
     choices.map((_move, place) => choices[(turn + place) % choices.length]!),
   );
   return { ...rules, goal, plans: choices.length === 0 ? [] : [plan] };

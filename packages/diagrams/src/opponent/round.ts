@@ -43,7 +43,7 @@ export function attackRepair(
   return neglect ?? round.survival(round.spent <= effort, effort);
 }
 
-/** All that a repair must survive in one run. The caller decides when to stop. */
+/** The plays that a repair must survive in one run. The caller decides when to stop. */
 export class Round {
   /** The number of attacks so far. */
   plays = 0;

@@ -1,19 +1,12 @@
 /** Searches a whole game: each of its runs, with each setting of its inputs. The page and `check` supply `ask`, which does the work. */
 import { movesIn } from "../scene/story/change.ts";
-import type { Defeat, Survival } from "./attack.ts";
+import type { Breach, Survival } from "./attack.ts";
 import { type Answer, type AttackQuestion, readAttack, readSeedsResult } from "./question.ts";
 
 /** Values by the names of their inputs. */
 type Setting = Readonly<Record<string, string | number | boolean>>;
 
-export type FoundPlay = Defeat & {
-  readonly run: number;
-  readonly setting: Setting;
-  /** The option of `simulate` that the play needs, if the code survives with the scene's own seed. */
-  readonly choiceSeed?: number;
-  /** The place of the run among the scene's cases, if the play is in one of them. */
-  readonly case?: number;
-};
+export type FoundPlay = Breach & { readonly run: number; readonly setting: Setting };
 
 export type Survived = {
   readonly kind: "survived";

@@ -22,6 +22,8 @@ export function decisionIn(view: StateView, field: string): ViewText {
 /** As in a table, a text that begins with a cross is bad news. */
 export const isBadNews = (text: string): boolean => text.startsWith("✗ ");
 
+export const withoutCross = (text: string): string => (isBadNews(text) ? text.slice(2) : text);
+
 function isMarkedWrong(part: ViewPart | undefined): boolean {
   if (typeof part === "string") return isBadNews(part);
   return isGauge(part) && "shouldBe" in part && isWrong(part);

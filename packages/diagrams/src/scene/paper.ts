@@ -53,7 +53,7 @@ export function paperScene(panels: readonly Panel[], story: SharedStory): Markup
   });
   // Logs, trees, rings and clocks are the subject of their captions, so paper has them too.
   const hasFigure = panels.length === 1 && isFigure(panels[0]!.staging);
-  const state = hasFigure && stepPanels(panels, story, { step: story.decisive, isResting: true }, "narrow");
+  const state = hasFigure && stepPanels(panels, story, { step: story.decisive }, "narrow");
   return [
     html("div", "lc-sc-picture", ...diagrams),
     html("div", "lc-sc-legend", captionList(story, t), state),

@@ -32,7 +32,8 @@ export function pictureLabel(staging: Staging, moment: Moment, floor: Floor) {
 
 type Shown = {
   readonly step: number;
-  readonly isResting: boolean;
+  /** False for one step in a series of pictures. */
+  readonly isResting?: boolean;
   /** Whether a game offers a move on a message. A sequence diagram shades it, as the live scene will. */
   readonly isInPlay?: (panel: number, envelope: number) => boolean;
 };
@@ -42,21 +43,20 @@ export function stepPicture(
   panels: readonly Panel[],
   story: SharedStory,
   step: number,
-  isResting = true,
-  isInPlay: Shown["isInPlay"] = () => false,
+  options: Omit<Shown, "step"> = {},
 ): Markup {
   const kinds = ["wide", "narrow"] as const;
   return html(
     "div",
     "lc-sc-picture",
-    ...kinds.map((kind) => stepPanels(panels, story, { step, isResting, isInPlay }, kind)),
+    ...kinds.map((kind) => stepPanels(panels, story, { ...options, step }, kind)),
   );
 }
 
 export function stepPanels(
   panels: readonly Panel[],
   story: SharedStory,
-  { step, isResting, isInPlay }: Shown,
+  { step, isResting = true, isInPlay }: Shown,
   kind: keyof typeof stillWidths,
 ): Markup {
   const size = sizeOf(
@@ -175,7 +175,7 @@ export function stillSteps(
         "div",
         "lc-sc-still",
         html("p", "lc-sc-caption", ...captionOf(step)),
-        stepPicture(panels, story, place, false),
+        stepPicture(panels, story, place, { isResting: false }),
       ),
     );
 }

@@ -134,15 +134,13 @@ export function restaged(original: Staging, execution: Execution): Staging {
   const nodeOf = (name: string) => changed.clients.find((client) => client.name === name)?.node ?? null;
   const known = original.clients.map((client) => ({ ...client, node: nodeOf(client.name) }));
   const added = changed.clients.filter(({ name }) => !known.some((client) => client.name === name));
-  const servers = inOrder([...original.servers, ...changed.servers]);
+  const cast = castWith(original, changed.servers);
   return {
     ...original,
+    ...cast,
     execution,
     layout: changed.layout,
-    servers,
-    idle: inOrder([...changed.idle, ...changed.offstage.filter((node) => servers.includes(node))]),
-    offstage: original.offstage.filter((node) => !servers.includes(node)),
-    hasShortNames: haveShortNames(execution, servers),
+    idle: inOrder([...changed.idle, ...changed.offstage.filter((node) => cast.servers.includes(node))]),
     clients: [...known, ...added],
     fields: [...new Set([...original.fields, ...changed.fields])].slice(0, MOST.fields),
     samples: [...original.samples, ...changed.samples],
@@ -150,7 +148,7 @@ export function restaged(original: Staging, execution: Execution): Staging {
   };
 }
 
-/** Runs that share a frame draw the same servers, so that the reader compares what happens and not who is there. */
+/** Runs that share a frame draw the same servers, so that the reader compares their events and not their nodes. */
 export function withSameCast(stagings: readonly Staging[]): Staging[] {
   const drawn = new Set(
     stagings.flatMap(({ execution, servers }) => servers.map((node) => execution.nodes[node])),
@@ -159,15 +157,18 @@ export function withSameCast(stagings: readonly Staging[]): Staging[] {
     const { execution, idle, offstage } = staging;
     const added = offstage.filter((node) => drawn.has(execution.nodes[node]));
     if (added.length === 0) return staging;
-    const servers = inOrder([...staging.servers, ...added]);
-    return {
-      ...staging,
-      servers,
-      idle: inOrder([...idle, ...added]),
-      offstage: offstage.filter((node) => !added.includes(node)),
-      hasShortNames: haveShortNames(execution, servers),
-    };
+    return { ...staging, ...castWith(staging, added), idle: inOrder([...idle, ...added]) };
   });
+}
+
+/** The fields of a staging that change if further servers are drawn. */
+function castWith({ execution, servers: drawn, offstage }: Staging, added: readonly number[]) {
+  const servers = inOrder([...drawn, ...added]);
+  return {
+    servers,
+    offstage: offstage.filter((node) => !added.includes(node)),
+    hasShortNames: haveShortNames(execution, servers),
+  };
 }
 
 /** The servers that moves can name. Isolating one of them cuts it off from all the others, drawn or not. */

@@ -36,7 +36,7 @@ export function StillScene({ picture }: { readonly picture: Picture }) {
         <Caption story={story} isOpenEnded={isGame}>
           {captionNodes(steps[untouched]!, panels[0]!.staging.t)}
         </Caption>
-        {nodeOf(stepPicture(panels, story, untouched, true, isInPlay))}
+        {nodeOf(stepPicture(panels, story, untouched, { isInPlay }))}
         <Bar
           step={untouched}
           isPoster={untouched > 0}

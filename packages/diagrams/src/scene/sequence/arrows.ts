@@ -1,7 +1,7 @@
 /** The arrows of a sequence diagram. One is level, in the row of its arrival, unless that would show a wrong order. */
 import { spanOf } from "../../cluster/clock.ts";
 import { roughDuration } from "../../words/duration.ts";
-import { isBadNews } from "../conflict.ts";
+import { isBadNews, withoutCross } from "../conflict.ts";
 import type { Staging } from "../staging.ts";
 import type { Beat } from "./beats.ts";
 import { type Excerpt, isFold } from "./excerpt.ts";
@@ -22,7 +22,7 @@ export type Arrow = {
   readonly weight: number;
 };
 
-/** A time is long if it is this many usual delays, and this share of the diagram. A fault needs only a multiple of the shortest delay. */
+/** A long time lasts at least `delays` usual delays and `share` of the diagram. After a fault, `delayed` times the shortest delay is enough. */
 const LONG = { delays: 4, share: 0.06, delayed: 3 };
 
 /** The time from which a wait or a delay is worth a remark, in microseconds. */
@@ -38,7 +38,7 @@ export function longTime({ layout }: Staging, { beats }: Excerpt): number {
   );
 }
 
-/** By their envelopes. */
+/** The arrows of an excerpt, by their envelopes. */
 export function arrowsOf(staging: Staging, excerpt: Excerpt): Map<number, Arrow> {
   const { execution, focus, t } = staging;
   const { envelopes, appearance } = execution;
@@ -77,7 +77,7 @@ export function arrowsOf(staging: Staging, excerpt: Excerpt): Map<number, Arrow>
       envelope,
       from,
       to,
-      label: isBadNews(label) ? label.slice(2) : label,
+      label: withoutCross(label),
       remark: remarks.filter(Boolean).join(", "),
       end,
       isLevel: from === to || !between.some((beat) => comesBetween(staging, envelope, beat)),
@@ -108,7 +108,7 @@ function comesBetween({ execution, layout, servers, focus }: Staging, envelope: 
   const other = execution.envelopes[beat.arrival ?? -1];
   if (beat.cut !== null || (beat.mark !== null && (beat.node === from || beat.node === to))) return true;
   if (beat.news.some(({ node }) => node === from)) return true;
-  // In a story, what reaches the sender in the same instant and changes nothing may as well have come first.
+  // In a story, a message that reaches the sender in the same instant and changes nothing may as well have come first.
   if (focus === null && beat.node === from && beat.micros === sentAt) return beat.sent.length > 0;
   // A copy of a broadcast that the sender gets itself is part of the same step.
   if (beat.node === from) return beat.sent.length > 0 || (other !== undefined && other.sentBy !== sentBy);

@@ -70,7 +70,7 @@ export function beatsOf(staging: Staging): Beats {
   function statesAfter(event: number): NodeFacts[] {
     const { node, kind } = events[event]!;
     const others = (elsewhere.get(event) ?? []).map(([, other]) => other!);
-    // What a crash destroys shows at the restart.
+    // The losses of a crash show at the restart.
     return [...(kind === "crash" ? [] : [node]), ...others]
       .filter((each) => hasState(each) && byNode[each]!.length > 0)
       .map((each) => ({

@@ -6,10 +6,10 @@ import { isGame } from "./messages.ts";
 import { actorsIn, type Row } from "./rows.ts";
 import { lineHeight } from "./texts.ts";
 
-/** Up to this many actors, the diagram also has the servers of the scene that do nothing. A game has them in any case. */
+/** The most actors with which a diagram still draws the servers that do nothing. A game always draws them. */
 const FEW_ACTORS = 5;
 
-/** Servers keep their order. Each client stands on the side where its arrows cross fewer lines. */
+/** Servers keep their order. Each client goes on the side where its arrows cross fewer lines. */
 export function actorsOf(staging: Staging, rows: readonly Row[]): number[] {
   const active = new Set(rows.flatMap(actorsIn));
   const all = new Set([...active, ...staging.servers]);
@@ -65,7 +65,7 @@ export function columnsOf({ execution }: Staging, actors: readonly number[], wid
   const gap = Math.min((width - left - 2 * margin) / Math.max(1, actors.length - 1), GAP.most);
   const room = Math.min(gap, 2 * margin) - 16;
   const nameSize = names.every((name) => fitsOn(1, name, room, "plain")) ? "plain" : "small";
-  // Names that are too long to stand side by side take turns on two levels.
+  // Names that are too long to fit side by side take turns on two levels.
   const levels = names.every((name) => fitsOn(2, name, room + 4)) ? 1 : 2;
   const lines = names.map((name) => wrapped(name, levels === 1 ? room + 4 : 1.5 * gap - 8, nameSize));
   const heightOf = ({ length }: readonly string[]) => 9 + length * lineHeight(nameSize);

@@ -1,5 +1,5 @@
 /** Partitions in a sequence diagram. */
-import type { ExecutionCut } from "@lightcone/simulation";
+import type { ExecutionCut, ExecutionEnvelope } from "@lightcone/simulation";
 import { inOneLanguage } from "@lightcone/base";
 import { severs } from "../../space-time/held.ts";
 import { nodeName } from "../../words/message.ts";
@@ -12,7 +12,10 @@ import type { Columns } from "./columns.ts";
 export const sidesOf = ({ all }: Columns, { from, to }: ExecutionCut): number[][] =>
   [from, to].map((side) => all.filter(({ node }) => side.includes(node)).map(({ x }) => x));
 
-/** The place of the wall that stands for a cut; null if an arrow would go through it. */
+export const isSentDuring = ({ since, until }: ExecutionCut, { sentAt }: ExecutionEnvelope): boolean =>
+  sentAt >= since && sentAt < (until ?? Infinity);
+
+/** The position of the wall that represents a cut; null if an arrow would go through it. */
 export function wallOf(
   { execution }: Staging,
   columns: Columns,
@@ -26,10 +29,9 @@ export function wallOf(
   const x = (last + next) / 2;
   const passes = ({ envelope, from, to, end }: Arrow) => {
     const sent = execution.envelopes[envelope]!;
-    const isDuring = sent.sentAt >= cut.since && sent.sentAt < (cut.until ?? Infinity);
     // A cut can hold a message back, and deliver it after the repair.
     const isStopped = severs(cut, sent) && (end === "lost" || end === "open");
-    return isDuring && !isStopped && columns.xOf(from) < x !== columns.xOf(to) < x;
+    return isSentDuring(cut, sent) && !isStopped && columns.xOf(from) < x !== columns.xOf(to) < x;
   };
   return arrows.some(passes) ? null : x;
 }

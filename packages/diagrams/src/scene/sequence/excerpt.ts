@@ -6,7 +6,7 @@ import { type Fold, foldsIn } from "./folds.ts";
 
 export type Excerpt = {
   readonly first: Beats["first"];
-  /** A fold stands in the place of its beats. */
+  /** A fold replaces its beats. */
   readonly beats: readonly (Beat | Fold)[];
   /** The number of messages that are neither drawn nor folded. */
   readonly omitted: number;
@@ -46,9 +46,9 @@ const withoutMessages = (beats: readonly Beat[], unwanted: ReadonlySet<number | 
 const countIn = (beats: readonly Beat[]): number =>
   new Set(beats.flatMap(({ arrival, sent }) => [arrival ?? [], sent].flat())).size;
 
-/** Up to this many messages that are on their way at a failure are all drawn. */
+/** The most messages on their way at a failure that are all drawn. */
 const FEW_OPEN = 3;
-/** Up to this many that the marked nodes have sent before the failure are drawn too. */
+/** The same limit for those that the marked nodes have sent before the failure. */
 const MOST_OWN = 6;
 
 /** The messages that are still on their way when a check fails, if they are many and say nothing about a marked node. */
@@ -64,7 +64,7 @@ function needlessMessages(
   if (focus === null || open.length <= FEW_OPEN) return new Set();
   const { at } = execution.events[focus.event]!;
   const isAwaited = (one: number) => focus.marked.includes(envelopes[one]!.to) && envelopes[one]!.sentAt < at;
-  // What a marked node has sent earlier explains its state, and shows what the others do not know yet.
+  // The earlier messages of a marked node explain its state, and show what the others do not know yet.
   const own = open.filter(
     (one) => focus.marked.includes(envelopes[one]!.from) && envelopes[one]!.sentAt < at,
   );

@@ -5,7 +5,7 @@ import { roleLabelOf } from "../../state/role-label.ts";
 import { partIn, short } from "../../state/rows.ts";
 import { brief } from "../../words/visible.ts";
 import type { Wording } from "../../words/wording.ts";
-import { isBadNews } from "../conflict.ts";
+import { isBadNews, withoutCross } from "../conflict.ts";
 import { committedIn, partWords } from "../part-words.ts";
 import type { Staging } from "../staging.ts";
 
@@ -38,7 +38,7 @@ export function factsIn(
 function factOf(field: string, name: string, part: ViewPart, t: Wording): Fact {
   const words = valueWords(part, t);
   const isEmpty = words === "–" || words === "";
-  const value = isEmpty ? t("noValue") : isBadNews(words) ? words.slice(2) : words;
+  const value = isEmpty ? t("noValue") : withoutCross(words);
   return {
     field,
     text: `${name} ${value}`.trim(),

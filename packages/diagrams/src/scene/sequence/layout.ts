@@ -6,7 +6,7 @@ import { type Box, boxAround, type Size } from "../floor/marks.ts";
 import type { Staging } from "../staging.ts";
 import type { Arrow } from "./arrows.ts";
 import type { Columns } from "./columns.ts";
-import { wallOf } from "./cuts.ts";
+import { isSentDuring, wallOf } from "./cuts.ts";
 import { isInPlay } from "./messages.ts";
 import type { Row } from "./rows.ts";
 import { type Text, textOf } from "./texts.ts";
@@ -121,7 +121,7 @@ function tipOf({ staging, columns, walls }: Setting, { envelope, from, to, end }
   if (end !== "lost" && end !== "open") return xOf(to);
   const sent = staging.execution.envelopes[envelope]!;
   const stops = ([cut, wall]: [ExecutionCut, number | null]) =>
-    wall !== null && severs(cut, sent) && sent.sentAt >= cut.since && sent.sentAt < (cut.until ?? Infinity);
+    wall !== null && severs(cut, sent) && isSentDuring(cut, sent);
   return [...walls].find(stops)?.[1] ?? xOf(to) - Math.sign(xOf(to) - xOf(from)) * Math.max(16, 0.22 * gap);
 }
 

@@ -1,4 +1,4 @@
-/** What a sequence diagram says about each message. */
+/** The label and the look of each message in a sequence diagram. */
 import { once } from "@lightcone/base";
 import type { Value } from "@lightcone/simulation";
 import { httpText } from "@lightcone/simulation/parts";

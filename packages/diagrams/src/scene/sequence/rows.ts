@@ -30,7 +30,7 @@ export function rowsOf(staging: Staging, excerpt: Excerpt): Row[] {
   const long = longTime(staging, excerpt);
   const states = followStates(staging, excerpt.first);
   const rows = states.first.map((state): Row => ({ ...state, micros: start, event: null }));
-  /** The time of the latest beat. It is null at the start and after a fold, where no wait is told. */
+  /** The time of the latest beat. It is null at the start and after a fold, where no wait is shown. */
   let reached: number | null = null;
   for (const item of excerpt.beats) {
     if (isFold(item)) {
@@ -83,7 +83,7 @@ function unansweredRows(staging: Staging): Row[] {
   }));
 }
 
-/** A box is recent if it is among this many rows. */
+/** The number of rows in which a box counts as recent. */
 const RECENT = 4;
 
 /** Leaves out a wait that is as long as the previous one. If a failure only recalls a recent box, it takes the place of that box. */

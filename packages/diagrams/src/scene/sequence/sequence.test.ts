@@ -140,7 +140,7 @@ describe("arrows", () => {
     expect(weights).toEqual([0, 3]);
   });
 
-  test("clients of the same server stand on the same side", () => {
+  test("clients of the same server are on the same side", () => {
     const operation = { f: "read" };
     const workload = scripted(["Ann", "Bob"].map((client) => ({ client, atMs: 0, at: "A", operation })));
     const staging = stagingOf(executionOf(simulate(eager, { nodes: 3, model, workload })));

@@ -16,7 +16,7 @@ function wantsSequence(staging: Staging): boolean {
   return view === "cards" && (focus !== null || isOfServices) && hasArrows(staging);
 }
 
-/** A short run has at most this many messages, and a box can list this many entries of a log. */
+/** The most messages of a short run, and the most entries of a log that a box can list. */
 const SHORT = { messages: 20, entries: 4 };
 
 /** Logs show only the result of a failure. A short run can show its cause too, if a box has all of each log: it omits terms. */
@@ -35,9 +35,9 @@ function failsEarly({ execution, focus, figure, samples }: Staging): boolean {
 /** With its caption and its bar, a default diagram fits a laptop's window, or a phone's. A chosen one may be higher. */
 const MOST = { wide: 500, upright: 580, chosen: 780 };
 const LEAST_HEIGHT = 130;
-/** A slide is enlarged, so its text can be this much smaller. */
+/** A slide is enlarged, so its text may shrink to this share of its size. */
 const LEAST_MAGNIFICATION = 0.6;
-/** Runs side by side need this width for each actor. */
+/** The width that each actor needs in runs side by side. */
 const ACTOR = 125;
 
 export type Frame = {

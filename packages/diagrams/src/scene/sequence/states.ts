@@ -20,7 +20,7 @@ export function followStates(staging: Staging, first: readonly NodeFacts[]) {
   const shown = new Map(first.map(({ node, facts }) => [node, facts]));
   function at({ event, states, mark, node: acting }: Beat): State[] {
     const fresh = new Map(states.map(({ node, facts }) => [node, freshFacts(shown.get(node) ?? [], facts)]));
-    // What survives a crash matters as much as what is lost.
+    // The facts that survive a crash matter as much as the lost ones.
     for (const { node, facts } of states)
       if (mark?.kind === "restart" && node === acting) fresh.set(node, newsFirst(fresh.get(node)!, facts));
     for (const { node, facts } of states) shown.set(node, facts);
@@ -43,12 +43,12 @@ function blamedAt(staging: Staging, event: number): readonly number[] {
   return blamed.filter((each) => servers.includes(each) && (each !== node || kind !== "crash"));
 }
 
-/** What has just changed, and then the other facts that are not blank. */
+/** The facts that have just changed, and then the others that are not blank. */
 const newsFirst = (fresh: readonly Fact[], all: readonly Fact[]): Fact[] => [
   ...new Set([...fresh, ...all.filter(({ isBlank }) => !isBlank)]),
 ];
 
-/** A box is read like a story, so what was already true comes before what has just changed. */
+/** A box is read like a story, so old facts come before new ones. */
 const oldestFirst = (facts: readonly Fact[], fresh: readonly Fact[]): Fact[] =>
   facts.toSorted((a, b) => Number(fresh.includes(a)) - Number(fresh.includes(b)));
 

@@ -56,7 +56,7 @@ export function textOf(setting: Setting, row: Row): Text | null {
   }
 }
 
-/** A label lies above the first stretch of its arrow, where the sender is plain. A long one may pass the next line. */
+/** A label lies above the first stretch of its arrow, where its sender is obvious. A long one may pass the next line. */
 function labelOf({ columns, size }: Setting, arrows: readonly Arrow[], isSlanting: boolean): Text {
   const { xOf, gap, width, left } = columns;
   const { from, to, label, remark, isWrong, end } =

@@ -138,7 +138,7 @@ function settled(staging: Staging, given: readonly Step[], { title, opensAtStart
   if (title !== null && !opensAtStart)
     steps[decisive] = { ...steps[decisive]!, isWritten: true, words: () => sentence(title) };
   else if (!isTold && decisive === given.length) {
-    // A resting scene shows this caption alone, and the end of the run is no news.
+    // A resting scene shows this caption alone, and the end of the run is not news.
     const words = () => `${given.at(-1)!.words()} ${staging.t("ends")}`;
     steps[decisive] = { ...steps[decisive]!, words };
   }

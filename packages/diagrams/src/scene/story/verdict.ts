@@ -3,7 +3,7 @@ import type { Execution } from "@lightcone/simulation";
 import { brief } from "../../words/visible.ts";
 import type { Step } from "./steps.ts";
 
-/** The first failure, or else all that is true; undefined if the run has no results. */
+/** The first failure, or else the sentences of all checks; undefined if the run has no results. */
 export function verdictOf({ appearance }: Execution): Step["stress"] {
   const checks = appearance?.checks;
   if (checks === undefined) return undefined;
