@@ -1,7 +1,5 @@
 /** Moves a typed `}` left to the line that it closes. */
-
-/** Braces, and the comments and strings whose braces do not count. An open template or comment takes the rest. */
-const parts = /[{}]|\/\/.*|\/\*[^]*?(?:\*\/|$)|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|`(?:\\[^]|[^`\\])*`?/g;
+import { tokens } from "../session/syntax/tokens.ts";
 
 /**
  * The number of spaces before the cursor that an input should replace. An editor selects them just before the input,
@@ -18,13 +16,16 @@ export function spacesReplacedBy({ inputType, data }: InputEvent, text: string, 
 
 const lastLineOf = (text: string): string => text.slice(text.lastIndexOf("\n") + 1);
 
-/** The index of the innermost `{` that is open at the end of a text, unless that end is in a template or comment. */
-function openBraceIn(text: string): number | undefined {
+/** The index of the `{` that a `}` after this text would close. Braces in strings, comments and regular expressions do not count. */
+function openBraceIn(before: string): number | undefined {
+  const code = tokens(`${before}}`)
+    .map(({ kind, text }) => (kind === "plain" ? text : " ".repeat(text.length)))
+    .join("");
+  if (!code.endsWith("}")) return undefined;
   const open: number[] = [];
-  for (const { 0: part, index } of text.matchAll(parts)) {
-    if (index + part.length === text.length) return undefined;
-    if (part === "{") open.push(index);
-    if (part === "}") open.pop();
+  for (const { 0: brace, index } of code.slice(0, -1).matchAll(/[{}]/g)) {
+    if (brace === "{") open.push(index);
+    else open.pop();
   }
   return open.at(-1);
 }
