@@ -62,6 +62,17 @@ describe.each(["light", "Monaco"] as const)("with the %s editor", (kind) => {
     await expect.poll(saved).toBe("42");
   });
 
+  test("edited imports stay in view when the reader takes the edit back", async () => {
+    await cell.button("Show the imports").click();
+    await page.keyboard.type(" ");
+    await expect.poll(saved).toBe(` ${sources.short}`);
+    await page.reload();
+    await cell.open();
+    await page.keyboard.press("Delete");
+    await page.keyboard.type("/**/");
+    await expect.poll(saved).toBe(`/**/${sources.short}`);
+  });
+
   test("Backspace at the start shows what it deletes", { tags: "deep" }, async () => {
     await page.keyboard.press("Backspace");
     await expect.poll(topLine).toBe(importLine);

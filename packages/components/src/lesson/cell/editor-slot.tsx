@@ -49,7 +49,9 @@ export function EditorSlot({
   const editor = useRef<Editor>(null);
   const [status, setStatus] = useState<EditorStatus>({ hint: "editorLoading", isFinal: false });
   const [isUnfolded, setUnfolded] = useState(false);
-  if (wanted !== null && wanted.line <= foldedLines && !isUnfolded) setUnfolded(true);
+  // Lines that have been shown stay shown. Otherwise they would vanish under the cursor when the reader takes back an edit.
+  const showsAllLines = foldedLines === 0 || (wanted !== null && wanted.line <= foldedLines);
+  if (showsAllLines && !isUnfolded) setUnfolded(true);
   const folded = isUnfolded ? 0 : foldedLines;
   const unfold = () => {
     const { top } = host.current!.getBoundingClientRect();
