@@ -64,6 +64,7 @@ export function Panels({ play, width, touching, onPress }: PanelsProps) {
             touching={
               touching && {
                 ...touching,
+                isGame: scene.isGame,
                 menuOf: (target) => menuOf(play, panel, target),
                 onChoose: (target, item) => onPress({ kind: "menu", panel, target, name: item }),
               }
@@ -83,7 +84,7 @@ type PanelProps = FloorSize & {
   /** Differs whenever the states, the marks or the cuts do. */
   readonly stateKey: string;
   /** Null if the reader cannot change the run. */
-  readonly touching: Omit<TargetsProps, "staging" | "moment" | "targets" | "size"> | null;
+  readonly touching: Omit<TargetsProps, "staging" | "moment" | "targets" | "floor"> | null;
 };
 
 /** The drawing of one run at one moment. */
@@ -104,7 +105,7 @@ export function Panel({ name, staging, view, moment, stateKey, touching, ...size
           attributes: { ...floorAttributes(floor), "aria-hidden": "true" },
           children: [marks],
         })}
-        {touching !== null && <Targets {...touching} {...{ staging, moment, targets }} size={floor} />}
+        {touching !== null && <Targets {...touching} {...{ staging, moment, targets, floor }} />}
       </div>
     </div>
   );

@@ -3,6 +3,8 @@ import { longGreeting } from "@lightcone/notebook-files/test/greeting";
 import { executeChain } from "@lightcone/runtime";
 import { renderToString } from "react-dom/server";
 import { expect, test } from "vitest";
+import { withPicture } from "../../session/play/reduce.ts";
+import { Panels } from "./panel.tsx";
 import { StillScene } from "./still-scene.tsx";
 import { TranslationProvider } from "../../ui/page/language.tsx";
 
@@ -37,15 +39,36 @@ const asking = {
 };
 simulate(asking, { nodes: 2, model: steady({ latencyMs: 10, loss: 0 }) })`;
 
-test("a served game already shades the arrows that the reader can strike", async () => {
+const goal = { text: "Lose the answer.", faults: { lose: ["Answer"] } };
+
+async function sequenceWith(options: object) {
   await library.load(["@lightcone/simulation"]);
-  const shades = (options: object) => {
-    const source = `${asking}.drawn(${JSON.stringify({ as: "sequence", ...options })});`;
-    const request = { chain: [{ id: "game", source }], seed: 1, budget: 1_000 };
-    const { data } = executeChain(request, { library, realm: globalThis }).outputs[0].shown;
-    return renderToString(<StillScene picture={{ data, origin: "cell" }} />).split("lc-sq-shade").length - 1;
-  };
+  const source = `${asking}.drawn(${JSON.stringify({ as: "sequence", ...options })});`;
+  const request = { chain: [{ id: "game", source }], seed: 1, budget: 1_000 };
+  const { data } = executeChain(request, { library, realm: globalThis }).outputs[0].shown;
+  return { data, origin: "cell" } as const;
+}
+
+test("a served game already shades the arrows that the reader can strike", async () => {
+  const shades = (picture) =>
+    renderToString(<StillScene picture={picture} />).split("lc-sq-shade").length - 1;
   // The page has a wide drawing and a narrow one.
-  expect(shades({ goal: { text: "Lose the answer.", faults: { lose: ["Answer"] } } })).toBe(2);
-  expect(shades({})).toBe(0);
+  expect(shades(await sequenceWith({ goal }))).toBe(2);
+  expect(shades(await sequenceWith({}))).toBe(0);
+});
+
+test("the picture of a failure shades no arrow, also if its run is that of a game", async () => {
+  const game = await sequenceWith({ goal });
+  const touching = { isMoving: false, early: null, onMenu() {} };
+  const live = (picture) =>
+    renderToString(
+      <Panels
+        play={withPicture(undefined, picture, null)}
+        width={600}
+        touching={touching}
+        onPress={() => {}}
+      />,
+    );
+  expect(live(game)).toContain("data-is-in-play");
+  expect(live({ ...game, failingEvent: 3 })).not.toContain("data-is-in-play");
 });

@@ -26,7 +26,8 @@ export type TargetsProps = {
   readonly staging: Staging;
   readonly moment: Moment;
   readonly targets: readonly Target[];
-  readonly size: Floor;
+  readonly floor: Floor;
+  readonly isGame: boolean;
   readonly isMoving: boolean;
   /** A click into the served picture, which this one carries out. */
   readonly early: EarlyUse["point"];
@@ -50,15 +51,16 @@ export const Targets = memo(TargetButtons, looksTheSame);
 
 /** The arrows of a sequence diagram stay in place, so their buttons need not be rendered for every frame. */
 function looksTheSame(a: TargetsProps, b: TargetsProps): boolean {
-  const isPlaying = ({ size, isMoving }: TargetsProps) => isMoving && size.isSequence === true;
-  return isPlaying(a) && isPlaying(b) && a.size === b.size && a.moment.now.event === b.moment.now.event;
+  const isPlaying = ({ floor, isMoving }: TargetsProps) => isMoving && floor.isSequence === true;
+  return isPlaying(a) && isPlaying(b) && a.floor === b.floor && a.moment.now.event === b.moment.now.event;
 }
 
 function TargetButtons({
   staging,
   moment,
   targets,
-  size,
+  floor,
+  isGame,
   isMoving,
   early,
   onMenu,
@@ -74,7 +76,7 @@ function TargetButtons({
     onMenu(target !== null);
   };
   const hasMenu = ({ thing }: Target) => menuOf(thing).length > 0;
-  const hasArrows = size.isSequence === true;
+  const hasArrows = floor.isSequence === true;
   // Buttons that move in every frame would be costly, and hard to hit. A moving message is found by `targetAt`.
   const listed =
     isMoving && !hasArrows
@@ -84,7 +86,7 @@ function TargetButtons({
 
   function targetAt({ x, y }: { readonly x: number; readonly y: number }, among: readonly Target[]) {
     const { left, top, width } = root.current!.getBoundingClientRect();
-    const scale = size.width / width;
+    const scale = floor.width / width;
     const awayFrom = (box: Target["box"]) =>
       Math.max(
         0,
@@ -147,8 +149,6 @@ function TargetButtons({
   };
   const { t } = staging;
   const labelOf = (text: string) => ({ "aria-label": text, lang: languageMarkOf(t, text).lang });
-  const { goal, moves } = staging.execution.appearance ?? {};
-  const isGame = (goal ?? moves) !== undefined;
   const touches = open === null ? [] : menuOf(open.thing);
   return (
     <div
@@ -201,7 +201,7 @@ function TargetButtons({
           key={keyOf(open.thing)}
           className="lc-menu lc-scene-menu"
           lang={languageMarkOf(t, targetWords(staging, moment, open.thing)).lang}
-          style={placeBeside(open, touches, size)}
+          style={placeBeside(open, touches, floor)}
         >
           <MenuList
             id={id}
