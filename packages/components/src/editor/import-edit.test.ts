@@ -28,7 +28,7 @@ describe("an imported name", () => {
       `import { pong, ping } from "${ping.module}";\npin`,
     ],
     [
-      "among names that stand one in a line",
+      "among names on separate lines",
       `import {\n  pong,\n} from '${ping.module}';\npin`,
       `import {\n  pong,\n  ping,\n} from '${ping.module}';\npin`,
     ],

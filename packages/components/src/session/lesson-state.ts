@@ -71,7 +71,7 @@ export type LessonState = {
   readonly cells: Readonly<Record<string, CellState>>;
   /** The runs that belong to no cell, by their ids: the checks of a lab's stages. */
   readonly checks: Readonly<Record<string, Run>>;
-  /** For a cell or a check, the missing names of a result, if moves or attacks have added some. */
+  /** For a cell or a check, the caught names of a result, if moves or attacks have added some. */
   readonly caughtNames?: Readonly<
     Record<string, { readonly result: CellResult; readonly names: readonly CaughtName[] }>
   >;

@@ -30,22 +30,7 @@ export function currentCheck(state: LessonState, scene: string): EndedRun | null
   return run.chain.some((cell) => cell.id === exercise && cell.source === source) ? run : null;
 }
 
-/** The fingerprint of an execution from the sandbox, whose data has not been checked. */
-export function fingerprintOf(execution: unknown): string | undefined {
-  const { fingerprint } = Object(execution);
-  return typeof fingerprint === "string" ? fingerprint : undefined;
-}
-
-/** The executions in the last result of a cell. */
-export function shownExecutions(state: LessonState, cell: string): unknown[] {
-  const { run } = state.cells[cell]!;
-  return (run.phase === "ended" ? run.result.outputs : [])
-    .flatMap((output) => (output.kind === "shown" ? [output.shown.data] : []))
-    .flatMap((data) => (Array.isArray(data) ? data.map((one) => one?.execution) : [data]))
-    .filter((execution) => fingerprintOf(execution) !== undefined);
-}
-
-/** Whether no other cell or answer stands between an exercise and its scene. Text may. */
+/** Whether a scene is the next cell after its exercise. There may be text between them. */
 export function followsItsExercise(state: LessonState, cells: readonly CellSource[], scene: string): boolean {
   const before = cells[cells.findIndex(({ id }) => id === scene) - 1];
   const exercise = before && exerciseOfTest(before.id);

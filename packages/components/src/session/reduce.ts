@@ -35,7 +35,7 @@ export type Action =
   | ({ readonly type: "ended"; readonly cell: string; readonly isRecorded?: true } & Ending)
   /** A question about the result of a cell or a check has run into these names. */
   | {
-      readonly type: "missed";
+      readonly type: "caught names";
       readonly id: string;
       readonly result: CellResult;
       readonly names: readonly CaughtName[];
@@ -62,7 +62,7 @@ export function reduce(state: LessonState, action: Action): LessonState {
     const cells = action.cells.map(({ id, source }) => [id, withSource(state, id, source)] as const);
     return { ...state, cells: Object.fromEntries(cells), inputs: inputsById(action.inputs) };
   }
-  if (action.type === "missed") return withCaughtNames(state, action.id, action.result, action.names);
+  if (action.type === "caught names") return withCaughtNames(state, action.id, action.result, action.names);
   if (action.type === "linked") return { ...state, ancestors: action.ancestors };
   if (action.type === "storage")
     return state.storageTrouble === action.trouble ? state : { ...state, storageTrouble: action.trouble };

@@ -285,7 +285,7 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
         );
       const outcome = await job.perform(execute, tools);
       const names = typeof outcome === "string" ? undefined : outcome.caughtNames;
-      if (result && names) store.dispatch({ type: "missed", id, result, names });
+      if (result && names) store.dispatch({ type: "caught names", id, result, names });
       return answerIn(outcome);
     });
   }

@@ -1,12 +1,22 @@
 /** What a scene shows after the check of its exercise. All functions are pure. */
+import { fingerprintOf } from "./fingerprint.ts";
 import type { LessonState, SceneRuns } from "./lesson-state.ts";
-import { exerciseOfScene, fingerprintOf, shownExecutions } from "./named-scene.ts";
+import { exerciseOfScene } from "./named-scene.ts";
 import { isAsWritten } from "./shown-output.ts";
 
 export function sceneRunsOf(state: LessonState, scene: string): SceneRuns {
   const executions = shownExecutions(state, scene);
   if (executions.some(failsCheck) && runsAsJudged(state, scene)) return "failing";
   return executions.flatMap((execution) => fingerprintOf(execution) ?? []);
+}
+
+/** The executions in the last result of a cell. */
+function shownExecutions(state: LessonState, cell: string): unknown[] {
+  const { run } = state.cells[cell]!;
+  return (run.phase === "ended" ? run.result.outputs : [])
+    .flatMap((output) => (output.kind === "shown" ? [output.shown.data] : []))
+    .flatMap((data) => (Array.isArray(data) ? data.map((one) => one?.execution) : [data]))
+    .filter((execution) => fingerprintOf(execution) !== undefined);
 }
 
 /** The data comes from the sandbox, and has not been checked. */

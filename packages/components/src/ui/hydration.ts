@@ -1,6 +1,7 @@
 import { useDeferredValue, useState, useSyncExternalStore } from "react";
 
-const never = () => () => {};
+/** For `useSyncExternalStore`, if nothing reports changes. */
+export const noSubscription = () => () => {};
 
 /**
  * False in the served page, true once React controls it. The change is deferred, so that React can update the many
@@ -21,7 +22,7 @@ export function useWasServed(): boolean {
   const [memory] = useState(() => ({ wasServed: false }));
   // React reads the server's value only when it hydrates. Both values are equal, so nothing renders again.
   return useSyncExternalStore(
-    never,
+    noSubscription,
     () => memory.wasServed,
     () => (memory.wasServed = true),
   );

@@ -15,7 +15,7 @@ type Fold = {
 };
 
 /** Calls `onEnter` when the selection reaches the hidden lines. */
-export function foldOf({ frame, copy, area }: Parts, onEnter?: () => void): Fold {
+export function createFold({ frame, copy, area }: Parts, onEnter?: () => void): Fold {
   let folded = 0;
   const firstShownOffset = () => offsetOf(area.value, { line: folded + 1, column: 1 });
   const topOf = (index: number) => (copy.children[index] as HTMLElement | undefined)?.offsetTop ?? 0;

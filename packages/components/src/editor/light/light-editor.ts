@@ -10,7 +10,7 @@ import {
 import { offsetOf, placeAt } from "../../session/syntax/place.ts";
 import { keepAboveKeyboard, keepCaretInPane, placeOfLetter } from "./above-keyboard.ts";
 import { coloredCopy, span } from "./colored-copy.ts";
-import { foldOf } from "./fold.ts";
+import { createFold } from "./fold.ts";
 import { showFrameAround } from "../frame.ts";
 import { holdLine } from "../hold-line.ts";
 import { spacesReplacedBy } from "../outdent.ts";
@@ -80,7 +80,7 @@ export const lightEditor: EditorKind<Editor & { view(): View }> = {
     });
     area.addEventListener("beforeinput", (event) => outdent(event, area));
     draw();
-    const fold = foldOf({ frame, copy, area }, onEnterFold);
+    const fold = createFold({ frame, copy, area }, onEnterFold);
     const endWatching = fillsPane ? keepCaretInPane(area, copy, element) : keepAboveKeyboard(area, copy);
 
     return {

@@ -4,7 +4,7 @@ import { monaco } from "./load-monaco.ts";
 type Hiding = { setHiddenAreas(ranges: readonly monaco.IRange[], source: unknown): void };
 
 /** Returns a function that hides the first lines of an editor. Calls `onEnter` when a selection reaches them. */
-export function folder(
+export function createFold(
   editor: monaco.editor.IStandaloneCodeEditor,
   onEnter?: () => void,
 ): (lines: number) => void {
@@ -17,6 +17,6 @@ export function folder(
     folded = lines;
     if (isInFold()) editor.setPosition({ lineNumber: lines + 1, column: 1 });
     const areas = lines === 0 ? [] : [new monaco.Range(1, 1, lines, 1)];
-    (editor as typeof editor & Hiding).setHiddenAreas(areas, folder);
+    (editor as typeof editor & Hiding).setHiddenAreas(areas, createFold);
   };
 }

@@ -16,7 +16,7 @@ import type { UndoHistory } from "../undo-history.ts";
 import { provideAutoImport } from "./auto-import.ts";
 import { provideDefinitions } from "./definitions.ts";
 import { markExtraBrackets } from "./extra-bracket-marker.ts";
-import { folder } from "./fold.ts";
+import { createFold } from "./fold.ts";
 import { followTheme } from "./follow-theme.ts";
 import { provideHovers } from "./hovers.ts";
 import { provideImportFixes } from "./import-fixes.ts";
@@ -168,7 +168,7 @@ export const monacoEditor: EditorKind<Editor & { resume(view: View): void }> = {
         if (view.highlighted !== null) highlight(view.highlighted);
       },
       setValue: (text) => follow(model, text),
-      fold: folder(editor, onEnterFold),
+      fold: createFold(editor, onEnterFold),
       mark(found) {
         marks.set(found.flatMap((mark) => [lineDecoration(mark), messageDecoration(mark, model)]));
         monaco.editor.setModelMarkers(model, "run", found.map(marker));

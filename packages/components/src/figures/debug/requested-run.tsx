@@ -15,6 +15,7 @@ import { useMessages } from "../../ui/page/language.tsx";
 import type { Messages } from "../../ui/page/messages.tsx";
 import { isNotLoaded } from "../../session/loading/not-loaded.ts";
 import { NotLoaded } from "../../ui/not-loaded.tsx";
+import { noSubscription } from "../../ui/hydration.ts";
 
 /** One of the runs behind a result, and its title on the page. */
 export type RunRequest = Omit<OpenQuestion, "kind"> & { readonly title: string };
@@ -130,7 +131,5 @@ function useIsRunning(): boolean {
   const store = useContext(NotebookContext)?.session.store;
   const cell = useContext(ShownByContext)?.cell ?? "";
   const isRunning = () => store !== undefined && runIn(store.get(), cell)?.phase === "running";
-  return useSyncExternalStore(store?.subscribe ?? never, isRunning, isRunning);
+  return useSyncExternalStore(store?.subscribe ?? noSubscription, isRunning, isRunning);
 }
-
-const never = () => () => {};

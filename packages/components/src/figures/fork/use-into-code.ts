@@ -8,6 +8,7 @@ import { PictureIndexContext, ShownByContext } from "../context.ts";
 import { perPicture } from "./per-picture.ts";
 import type { PlayProps } from "../player/use-play.ts";
 import { tryLoad } from "../../session/loading/loader.ts";
+import { noSubscription } from "../../ui/hydration.ts";
 
 /** What the page says after "Turn into code". */
 type CodeNote = {
@@ -39,7 +40,7 @@ export function useIntoCode({ play, player }: PlayProps): IntoCode {
   const isWorking = useRef(false);
   const applies = () =>
     note?.source === undefined || note.source === session?.store.get().cells[cell ?? ""]?.source;
-  const isShown = useSyncExternalStore(session?.store.subscribe ?? never, applies, applies);
+  const isShown = useSyncExternalStore(session?.store.subscribe ?? noSubscription, applies, applies);
 
   async function turn() {
     if (play.changes === null) return;
@@ -93,8 +94,6 @@ export function useIntoCode({ play, player }: PlayProps): IntoCode {
     close: () => tell(undefined),
   };
 }
-
-const never = () => () => {};
 
 const byHand =
   "Copy this code into the cell, after the line that makes the run, and replace “run” with its name.";

@@ -5,8 +5,7 @@ import { noGames } from "../../session/play/plays.ts";
 import { gameCellOf } from "../../session/saved-work/game-progress.ts";
 import type { Session } from "../../session/session.ts";
 import { ShownByContext } from "../context.ts";
-
-const never = () => () => {};
+import { noSubscription } from "../../ui/hydration.ts";
 
 /** The games of a page that can be attacked. They become known as the page starts, which renders every component again that needs them. */
 export const useGames = ({ plays }: Session, areNeeded: boolean): readonly GameAddress[] =>
@@ -25,7 +24,7 @@ export function useHasMark(): boolean {
     (cell !== undefined && session!.store.get().references[id]?.scene === cell) ||
     session!.plays.games().some((game) => game.cell === cell && game.exercise === id);
   return useSyncExternalStore(
-    session?.store.subscribe ?? never,
+    session?.store.subscribe ?? noSubscription,
     () => Object.keys(session?.store.get().done ?? {}).some(isMark),
     () => false,
   );

@@ -16,9 +16,9 @@ export function StillScene({ picture }: { readonly picture: Picture }) {
         <CannotDraw />
       </div>
     );
-  const { panels, positions, story, failing, isGame, runsOn, untouched } = scene;
+  const { panels, positions, story, failing, isGame, runsOn, initialStep } = scene;
   const { steps } = story;
-  const moves = panels.length === 1 ? buttonsAt(positions[0]!, steps[untouched]!) : [];
+  const moves = panels.length === 1 ? buttonsAt(positions[0]!, steps[initialStep]!) : [];
   const isInPlay = (panel: number, envelope: number) => {
     const position = positions[panel]!;
     const offers = isGame ? messageMenu(position, position.story.steps[0]!, envelope) : [];
@@ -30,16 +30,16 @@ export function StillScene({ picture }: { readonly picture: Picture }) {
         className="lc-scene-player"
         lang={panels[0]!.staging.t.mark().lang}
         data-stops={stopsOf(story, isGame)}
-        data-shows-ending={untouched > story.opening || undefined}
+        data-shows-ending={initialStep > story.opening || undefined}
         data-plays={runsOn || undefined}
       >
         <Caption story={story} isOpenEnded={isGame}>
-          {captionNodes(steps[untouched]!, panels[0]!.staging.t)}
+          {captionNodes(steps[initialStep]!, panels[0]!.staging.t)}
         </Caption>
-        {nodeOf(stepPicture(panels, story, untouched, { isInPlay }))}
+        {nodeOf(stepPicture(panels, story, initialStep, { isInPlay }))}
         <Bar
-          step={untouched}
-          isPoster={untouched > 0}
+          step={initialStep}
+          isPoster={initialStep > 0}
           steps={steps.length}
           runsOn={runsOn}
           isGame={isGame}

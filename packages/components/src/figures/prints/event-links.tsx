@@ -1,6 +1,7 @@
 /** Connects printed lines and errors with the events of the pictures beside them. */
 import { createContext, type ReactNode, useCallback, useState } from "react";
 import { type WantedEvent, WantedEventContext } from "../selection.ts";
+import { fingerprintOf } from "../../session/fingerprint.ts";
 import type { Prints } from "../../session/result.ts";
 
 /** A printed line. It has a fingerprint if a picture shows its run. */
@@ -31,9 +32,4 @@ export function EventLinks({ result, children }: { readonly result: unknown; rea
 export function linesOf(prints: Prints | undefined, picture: unknown): PrintedLine[] {
   const fingerprint = fingerprintOf(picture);
   return prints?.lines.map((line) => ({ ...line, fingerprint })) ?? [];
-}
-
-export function fingerprintOf(picture: unknown): string | undefined {
-  const fingerprint = (picture as { fingerprint?: unknown } | null | undefined)?.fingerprint;
-  return typeof fingerprint === "string" ? fingerprint : undefined;
 }

@@ -72,7 +72,7 @@ function OutputContent({ id, recorded, title, inputs, code }: CellOutputProps) {
   // An output that only waits for the reader's code stays readable, and its note says so.
   const hasOldInputs = drawnOutput(state, id).changed.some((each) => each in state.inputs);
   const isMisleading = isLesson(session) && hidesFailure(state, session.lesson, id);
-  // The verdict of the exercise that names this scene tells the mistakes in the answer.
+  // The verdict of the exercise that names this scene reports the mistakes in the answer.
   const isChecked = useFact(session, (now) => currentCheck(now, id) !== null);
   const isAwaited =
     useFact(session, (now) => isBehindRun(now, id, origin) || isBehindAnswer(now, id)) || isChecked;

@@ -12,18 +12,14 @@ import { CellPartsContext, Frame } from "../../figures/frame.tsx";
 import { ShownView } from "../../figures/shown/shown-view.tsx";
 import { Scene } from "../../figures/player/scene.tsx";
 import { SketchView } from "../../figures/sketch.tsx";
+import { fingerprintOf } from "../../session/fingerprint.ts";
 import { countOfFailures, readJudgment } from "../../session/judgment.ts";
 import type { AskRun } from "../../session/play/player.ts";
 import type { Output, Shown } from "../../session/result.ts";
 import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 import { type Host, hostOf, isSceneKind, isViewKind, withHost } from "./input-host.ts";
 import { Console, omittedText, Printed, RunPrints } from "../../figures/prints/console.tsx";
-import {
-  fingerprintOf,
-  linesOf,
-  type PrintedLine,
-  PrintedLinesContext,
-} from "../../figures/prints/event-links.tsx";
+import { linesOf, type PrintedLine, PrintedLinesContext } from "../../figures/prints/event-links.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
 import { NotLoaded } from "../../ui/not-loaded.tsx";
 

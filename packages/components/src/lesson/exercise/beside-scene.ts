@@ -1,6 +1,6 @@
 import { failingRunOf, type Finding, type Judgment } from "../../session/judgment.ts";
 import type { SceneRuns } from "../../session/lesson-state.ts";
-import { fingerprintOf } from "../../session/named-scene.ts";
+import { fingerprintOf } from "../../session/fingerprint.ts";
 import { firstFailureOf } from "../cell/checklist.tsx";
 
 /**

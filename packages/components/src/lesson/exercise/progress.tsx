@@ -2,9 +2,7 @@
 import { navigationMessages } from "@lightcone/base";
 import { useMessages } from "../../ui/page/language.tsx";
 
-type DoneIds = readonly string[];
-
-type SolvedProps = { readonly exercises: DoneIds; readonly solved: DoneIds };
+type SolvedProps = { readonly exercises: readonly string[]; readonly solved: readonly string[] };
 
 /** For example "2 of 3 exercises". It always takes the same space. */
 export function SolvedCount({

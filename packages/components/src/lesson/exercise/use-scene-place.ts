@@ -1,11 +1,10 @@
 import { type RefObject, useSyncExternalStore } from "react";
 import { cellAnchor } from "../../ui/page/anchors.ts";
 import { useIsPresenting } from "../../ui/presenting.ts";
+import { noSubscription } from "../../ui/hydration.ts";
 
-/** "adjacent": nothing stands between the scene and the exercise. Some pages show an exercise without its scene. */
+/** "adjacent": nothing is between the scene and the exercise. Some pages show an exercise without its scene. */
 export type ScenePlace = "adjacent" | "elsewhere" | "absent";
-
-const never = () => () => {};
 
 /** Where the page shows the scene of the exercise in `frame`. React asks again after each render. */
 export function useScenePlace(frame: RefObject<HTMLElement | null>, scene: string | undefined): ScenePlace {
@@ -18,5 +17,5 @@ export function useScenePlace(frame: RefObject<HTMLElement | null>, scene: strin
       ? "adjacent"
       : "elsewhere";
   }
-  return useSyncExternalStore(never, read, () => "absent");
+  return useSyncExternalStore(noSubscription, read, () => "absent");
 }

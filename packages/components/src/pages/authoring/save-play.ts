@@ -90,7 +90,7 @@ function objectionTo(scene: Scene, playedInputs: readonly string[]): Objection |
   const edits = editsSeenBy(state, cell).map(({ id }) => id);
   const foreign = edits.map(saver.objectionTo).find((objection) => objection !== null);
   if (foreign !== undefined) return { reason: foreign };
-  // An answer that has passed stands for the solution.
+  // An answer that has passed takes the place of the solution.
   const other = edits.find((id) => id !== cell && state.references[id] === undefined);
   if (other !== undefined)
     return {

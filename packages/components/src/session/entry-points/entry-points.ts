@@ -103,7 +103,7 @@ export function openEntryPoints(url: string): EntryPoints {
     sourcesOf: async (cells) =>
       sources((await mentioned(cells)).flatMap(([name, { isInner }]) => (isInner ? [] : [name]))),
     impliedBy(cells) {
-      if (loaded.size === 0) return [];
+      if (loaded.size === 0) return []; // `base` needs a browser
       const { entryPoints = {} } = (loaded.get(base().href) ?? {}) as Partial<Index>;
       const hasServices = Object.entries(entryPoints)
         .filter(([name, { needs }]) => isCourseModule(name) && needs.includes(servicesModule))

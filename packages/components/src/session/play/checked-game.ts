@@ -1,6 +1,7 @@
 /** What a game shows after the exercise that names it has been checked. */
+import { fingerprintOf } from "../fingerprint.ts";
 import { failingRunOf, judgmentIn } from "../judgment.ts";
-import { currentCheck, fingerprintOf } from "../named-scene.ts";
+import { currentCheck } from "../named-scene.ts";
 import type { Game } from "./game.ts";
 import type { Judgment } from "./judge-attack.ts";
 import type { Play } from "./play.ts";

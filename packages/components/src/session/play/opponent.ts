@@ -121,7 +121,7 @@ export function createOpponent({ plays, address, session }: PlayerParts, dispatc
     showResult(game, { ...judged, purpose, edits });
   }
 
-  /** The exercise's Check has made the attack. The game shows a failure that needs no move, or how the repair stands an old attack. */
+  /** The exercise's Check has made the attack. The game shows a failure that needs no move, or how the repair defeats an earlier attack. */
   async function showOutcome(play: Play, game: Game): Promise<void> {
     if (showsFailure(play, game))
       return dispatch({ type: "pressed", press: { kind: "step", step: Infinity } });

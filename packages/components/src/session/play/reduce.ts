@@ -31,7 +31,7 @@ export type Action =
   /** A link leads to an event, by its number in the run with this fingerprint. */
   | { readonly type: "linked"; readonly fingerprint: string; readonly event: number }
   | { readonly type: "toggled"; readonly part: keyof View }
-  /** The page has begun or ceased to show slides, which hold back the ending of a story. */
+  /** The page has started or stopped showing slides, which hold back the ending of a story. */
   | { readonly type: "presented"; readonly isOnSlide: boolean }
   | { readonly type: "restored"; readonly kept: Faults }
   | { readonly type: "cell changed"; readonly cell: CellStatus }
@@ -77,8 +77,8 @@ function applyAction(play: Play, action: Action): Play {
     case "toggled":
       return { ...play, view: { ...play.view, [action.part]: !play.view[action.part] } };
     case "presented": {
-      const { story, untouched } = sceneOf(play);
-      const step = action.isOnSlide ? story.opening : untouched;
+      const { story, initialStep } = sceneOf(play);
+      const step = action.isOnSlide ? story.opening : initialStep;
       return cursor.isResting && step !== cursor.step ? { ...play, cursor: restingAt(story, step) } : play;
     }
     case "restored":
@@ -148,7 +148,7 @@ export function withPicture(before: Play | undefined, picture: Picture, kept: Fa
     refusal: null,
     notice: null,
     cursor:
-      inspected ?? (before ? cursorInNewResult(before, scene) : restingAt(scene.story, scene.untouched)),
+      inspected ?? (before ? cursorInNewResult(before, scene) : restingAt(scene.story, scene.initialStep)),
     view: inspected === null ? view : { ...view, isInspecting: true },
     search: before?.search ?? null,
     result: before?.result ? { ...before.result, isStaged: false } : null,

@@ -53,8 +53,8 @@ export function requestKept(play: Play, kind: "repeat" | "transfer"): Play {
   return withRequest(play, { kind, panel, turns, edits, without, playedBy: "reader", now: beginning });
 }
 
-export const firstCursor = ({ story, isGame, runsOn, untouched }: Scene): Cursor =>
-  isGame && runsOn ? playingFrom(story, 0) : restingAt(story, untouched);
+export const firstCursor = ({ story, isGame, runsOn, initialStep }: Scene): Cursor =>
+  isGame && runsOn ? playingFrom(story, 0) : restingAt(story, initialStep);
 
 /** The reader always plays with the scene's own seed. */
 export function startAgain(before: Play): Play {

@@ -33,7 +33,7 @@ export type Scene = {
   /** Whether the scene is meant to play, rather than to be stepped through. */
   readonly runsOn: boolean;
   /** The step that the scene shows before anybody has touched it. */
-  readonly untouched: number;
+  readonly initialStep: number;
 };
 
 export const executionIn = once((data: object) => readExecution(data));
@@ -74,7 +74,7 @@ function readScene(
     failing,
     isGame,
     runsOn,
-    untouched: isGame || runsOn || isPredicted ? story.opening : story.decisive,
+    initialStep: isGame || runsOn || isPredicted ? story.opening : story.decisive,
   };
 }
 
