@@ -29,10 +29,12 @@ export {
 } from "./predicates.ts";
 export { receiptFileName, type ReceiptSubject, withoutReceiptName } from "./receipt-names.ts";
 export {
+  attackSeedIn,
   byzantineTimer,
   deadEndCaption,
   isAsynchronousModel,
   isBareViolation,
+  isSandboxUnreachable,
   pauseMsIn,
   readServiceTimer,
   readSite,

@@ -51,6 +51,16 @@ export const serviceHandler = "the service";
 /** Whether the description of a run's model begins with asynchronous timing. */
 export const isAsynchronousModel = (description: string): boolean => description.startsWith("asynchronous");
 
+/** The seed in the name of a random attack. The entries of the matrix store only the names of attacks. */
+export function attackSeedIn(name: string): number | undefined {
+  const seed = /^random faults, seed (\d+)$/.exec(name)?.[1];
+  return seed === undefined ? undefined : Number(seed);
+}
+
+/** Whether a failure says that the sandbox's document did not arrive. The public type of failures has no field for that. */
+export const isSandboxUnreachable = (message: string): boolean =>
+  message.startsWith("The sandbox did not start:");
+
 /** The status in the name of a service's incident, such as "shop answered POST /pay with 500". */
 export const statusIn = (incident: string): number => Number(/ (\d+)$/.exec(incident)?.[1]);
 

@@ -2,6 +2,7 @@
  * The attacks on a protocol in a setting: those with a name, and random ones. Each attack is legal under its model. Its
  * name identifies it, so that it can be repeated.
  */
+import { attackSeedIn } from "@lightcone/base";
 import {
   crash,
   draw,
@@ -191,7 +192,7 @@ export function randomAttack(setting: Setting, size: Size, seed: number): Attack
 
 /** Finds an attack by its name. */
 export const attackNamed = (setting: Setting, size: Size, name: string): Attack => {
-  const seed = /^random faults, seed (\d+)$/.exec(name)?.[1];
-  if (seed !== undefined) return randomAttack(setting, size, Number(seed));
+  const seed = attackSeedIn(name);
+  if (seed !== undefined) return randomAttack(setting, size, seed);
   return namedAttacks(setting, size).find((attack) => attack.name === name)!;
 };
