@@ -215,7 +215,7 @@ test.each([
       "components:test-browser",
       "components:test-integration",
       "release:test-integration",
-      "site",
+      "render-pages",
       "site-e2e:e2e-quick",
       "site-e2e:sites",
       "site:cell-modules",
@@ -223,11 +223,11 @@ test.each([
       "site:test-integration",
     ],
   ],
-  ["a guide", /^docs\/(grading|performance)\.md$/, ["site", "test-manual"]],
+  ["a guide", /^docs\/(grading|performance)\.md$/, ["render-pages", "test-manual"]],
   [
     "a lesson's text",
     /^content\/.*-cap\/lesson\.mdx$/,
-    ["claims", "lessons", "main-lessons", "release:test-integration", "site", "test-content"],
+    ["claims", "lessons", "main-lessons", "release:test-integration", "render-pages", "test-content"],
   ],
 ])("%s reruns only what reads it", (_edited, pattern, readers) => {
   expect(matching(pattern)).not.toEqual([]);

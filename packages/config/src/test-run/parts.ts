@@ -85,7 +85,7 @@ export const quick: Suite = {
       name: "course",
       covers: "every lesson and lab, a sample of their pages, and the quick claims",
       projects: ["lightcone"],
-      targets: ["lessons", "claims", "site"],
+      targets: ["lessons", "claims", "render-pages"],
     },
     {
       name: "browser",
@@ -132,7 +132,7 @@ const deepParts: readonly Part[] = [
     name: "course",
     covers: "every answer, planted bug and claim, and the pages",
     projects: ["lightcone"],
-    targets: ["again", "site"],
+    targets: ["again", "render-pages"],
   },
   {
     name: "site",
