@@ -49,8 +49,9 @@ test("grammars under the GPL, the LGPL, the MPL or no known license are forbidde
 });
 
 test("the manual lists exactly the forbidden grammars", () => {
-  const table = readFileSync(join(root, "docs/installation.md"), "utf8").split("as plain code:")[1]!;
-  expect(table.match(/(?<=`)[\w-]+(?=`)/g)!.sort()).toEqual(forbiddenGrammars(join(shiki, "dist")).sort());
+  const guide = readFileSync(join(root, "docs/lesson-syntax.md"), "utf8");
+  const list = guide.split("as plain code:")[1]!.split("\n#")[0]!;
+  expect(list.match(/(?<=`)[\w-]+(?=`)/g)!.sort()).toEqual(forbiddenGrammars(join(shiki, "dist")).sort());
 });
 
 test("a package with a copyleft grammar is refused until the grammar is emptied", async () => {
