@@ -126,7 +126,7 @@ describe("the served page", () => {
 
   test("has disabled buttons until the scripts have loaded", () => {
     const buttons = served(null).match(/<button[^>]*>/g) ?? [];
-    expect(buttons).toHaveLength(7); // four of the cell, three under the lesson
+    expect(buttons).toHaveLength(8); // four of the cell, four under the lesson
     for (const button of buttons) expect(button).toContain("disabled");
   });
 
