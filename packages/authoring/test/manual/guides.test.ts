@@ -1,7 +1,10 @@
 import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { sizeOf, stagingOf, stillWidths } from "@lightcone/diagrams/scene";
+import { readExecution } from "@lightcone/simulation";
 import { afterAll, expect, onTestFinished, test } from "vitest";
+import { drawnRuns } from "../../src/cells/lost-captions.ts";
 import { locate, read } from "./examples.ts";
 import { openGuides } from "./guides.ts";
 
@@ -32,14 +35,20 @@ function temporaryGuide() {
   return { folder, open };
 }
 
-test("the MDX in the README passes the check of a lesson", async () => {
-  const { folder, open } = temporaryGuide();
+test("the lesson in the README is a sequence diagram in which one delay loses a like", async () => {
+  const { open } = temporaryGuide();
   const blocks = read("README.md").match(/^(`{3,})mdx\n[^]*?^\1$/gm);
   for (const block of blocks) expect(block).toMatch(/^`+mdx\n---\ntitle: .+\nsummary: .+\n---\n/); // a lesson needs front matter
   const readme = await open(...blocks.map((block) => block.replace("mdx", "mdx preview")));
   expect(await readme.record("a")).toEqual([]);
   expect(await readme.check("a")).toEqual([]);
-  expect(readdirSync(join(folder, "recorded/a"))).toContain("election.json");
+
+  const { results, endings } = await readme.play("a");
+  const [run] = drawnRuns(results[0].outputs).map(readExecution);
+  expect(sizeOf([stagingOf(run)], stillWidths.wide).isSequence).toBe(true);
+  const listing = endings.join("\n");
+  expect(listing).toMatch(/✓ Both likes count\..*\s+\[\]\n.*likes: 2/);
+  expect(listing).toMatch(/Only one like counts\. You win\.\s+\["Delay [^"]+"\]\n.*likes: 1/);
 });
 
 test(

@@ -1,9 +1,10 @@
 /** Records and checks the guides with the code for lessons. */
 import { pathToFileURL } from "node:url";
+import type { LessonIR } from "@lightcone/lessons";
 import { brokenLinks, guideAnchors, notebookSlug, openManual } from "@lightcone/lessons/manual";
 import { builtFile } from "../../src/built/built.ts";
 import type { ResultCache } from "../../src/cache/result-cache.ts";
-import { checkLesson, recordLesson } from "../../src/check/lesson.ts";
+import { checkLesson, type Outcome, recordLesson } from "../../src/check/lesson.ts";
 import type { OpenContext } from "../../src/cells/context.ts";
 import { openCourseAt } from "../../src/course/load.ts";
 import { formatProblem, type Problem } from "../../src/course/problem.ts";
@@ -29,10 +30,7 @@ export async function openGuides(folder: string, cache?: ResultCache) {
   const checkTypes = createTypeCheck(cache);
   const typeCheck: TypeCheck = (cells, _folder, asides) => checkTypes(cells, course, asides);
 
-  async function problemsOf(slug: string, run: typeof checkLesson): Promise<readonly Problem[]> {
-    const guide = readings.get(slug)!;
-    if (!guide.ok) return guide.problems;
-    const { lesson } = guide.value;
+  function runOn(slug: string, lesson: LessonIR, run: typeof checkLesson, endings = false) {
     // A guide has the library and the references of our course, but not its editorial rules.
     const reader: OpenContext["course"] = {
       ...builtIn,
@@ -43,8 +41,21 @@ export async function openGuides(folder: string, cache?: ResultCache) {
       lesson: async () => ({ ok: true, value: lesson }),
       pathOf: manual.folder.pathOf,
     };
-    const context = { root: course, course: reader, typeCheck, stallSeconds: 120, runners, cache };
-    const outcome = await run(context, { slug, path: lesson.file });
+    const context = { root: course, course: reader, typeCheck, stallSeconds: 120, runners, cache, endings };
+    return run(context, { slug, path: lesson.file });
+  }
+
+  /** The results of a guide's cells, and the endings of its games. */
+  async function play(slug: string): Promise<Outcome> {
+    const guide = readings.get(slug)!;
+    return guide.ok ? runOn(slug, guide.value.lesson, checkLesson, true) : guide;
+  }
+
+  async function problemsOf(slug: string, run: typeof checkLesson): Promise<readonly Problem[]> {
+    const guide = readings.get(slug)!;
+    if (!guide.ok) return guide.problems;
+    const { lesson } = guide.value;
+    const outcome = await runOn(slug, lesson, run);
     return [
       ...(outcome.ok ? (outcome.warnings ?? []) : outcome.problems),
       ...(run === checkLesson ? brokenLinks(lesson, pages) : []),
@@ -60,6 +71,7 @@ export async function openGuides(folder: string, cache?: ResultCache) {
     );
   return {
     slugs,
+    play,
     record: async (slug: string) => worded(slug, await problemsOf(slug, recordLesson)),
     check: async (slug: string) => worded(slug, await problemsOf(slug, checkLesson)),
     close: () => Promise.all(runners.map((runner) => runner.end())),
