@@ -18,7 +18,7 @@ export async function animation(course: Course): Promise<Buffer> {
   await camera.hold(2_400);
   camera.turnTo(page.getByText("Your lamp shop never failed"));
   await attack(camera, game);
-  camera.turnTo(page.getByText("The scene runs exactly the lines below"));
+  camera.turnTo(page.getByText("Your shop runs exactly the lines below"));
   await repair(camera, course.cell("checkout"));
   camera.turnTo(game.locator.locator(".lc-scene-caption"));
   await watchReplay(camera, game);
