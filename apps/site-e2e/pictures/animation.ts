@@ -3,24 +3,24 @@ import { type Cell, type Course, expect } from "../src/course.ts";
 import { Camera } from "./camera.ts";
 import { encodeGif } from "./gif.ts";
 
-/** Each of the views below fills this height. */
-const heightPx = 554;
+/** The narrowest window in which the page shows code beside its scene. */
+const viewport = { width: 1200, height: 680 };
 const longestMs = 20_000;
 
 export async function animation(course: Course): Promise<Buffer> {
   const { page } = course;
+  await page.setViewportSize(viewport);
   await course.open("lessons/fallacies/");
   const game = course.resultOf("no-receipt");
+  const checkout = course.cell("checkout");
   await game.scene.wake();
+  await checkout.edit();
+  const frame = page.locator("[data-beside]");
+  await expect(frame.locator(".lc-scene-caption")).toBeVisible();
 
-  const camera = await Camera.start(game.locator, heightPx);
-  camera.turnTo(page.locator("#the-network-is-reliable"), 20);
-  await camera.hold(2_400);
-  camera.turnTo(page.getByText("Your lamp shop never failed"));
+  const camera = await Camera.start(frame);
   await attack(camera, game);
-  camera.turnTo(page.getByText("Your shop runs exactly the lines below"));
-  await repair(camera, course.cell("checkout"));
-  camera.turnTo(game.locator.locator(".lc-scene-caption"));
+  await repair(camera, checkout);
   await watchReplay(camera, game);
 
   const totalMs = camera.frames.reduce((sum, { durationMs }) => sum + durationMs, 0);
@@ -32,6 +32,7 @@ const captionOf = ({ scene }: Cell, hasText: string) => scene.caption.filter({ h
 
 async function attack(camera: Camera, game: Cell): Promise<void> {
   const { scene } = game;
+  await camera.hold(2_400);
   for (const caption of ["Ann sends", "The shop sends", "The bank takes $20"]) {
     await scene.button("Next").click();
     await camera.skipUntil(captionOf(game, caption));
@@ -49,8 +50,7 @@ async function attack(camera: Camera, game: Cell): Promise<void> {
 
 async function repair(camera: Camera, checkout: Cell): Promise<void> {
   const editor = checkout.locator.locator(".lc-light-input");
-  await checkout.edit();
-  await camera.skipUntil(editor);
+  await editor.focus();
   await camera.retype(editor, "crypto.randomUUID() }, // a new key", "order }, // the same key");
   await camera.retype(editor, '"payment failed";', "checkout(order); // try again");
   await camera.click(checkout.button("Check"));

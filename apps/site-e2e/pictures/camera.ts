@@ -14,15 +14,12 @@ const charactersPerFrame = 4;
 const speed = 3;
 const longestWaitMs = 60_000;
 const marginPx = 8;
-/** The picture begins below the header of the site. */
-const topPx = 100;
 
 export class Camera {
   readonly frames: Frame[] = [];
   private readonly page: Page;
   private readonly clip: Box;
-  private subject: Locator;
-  private headroomPx = marginPx;
+  private readonly subject: Locator;
   private pointer: Point;
 
   private constructor(subject: Locator, clip: Box) {
@@ -32,8 +29,8 @@ export class Camera {
     this.pointer = { x: clip.x + clip.width / 2, y: clip.y + clip.height - 30 };
   }
 
-  /** The picture has the subject's width. Stops the clock, which must have been installed before the page was opened. */
-  static async start(subject: Locator, height: number): Promise<Camera> {
+  /** The picture shows the subject, which must fit into the window. Stops the clock, which must have been installed before the page was opened. */
+  static async start(subject: Locator): Promise<Camera> {
     const page = subject.page();
     const now = await page.evaluate(async () => {
       await document.fonts.ready;
@@ -42,14 +39,10 @@ export class Camera {
     // The moment must still be in the future when a busy browser hears of it.
     await page.clock.pauseAt(now + expectTimeoutMs);
     await page.evaluate(addPointer);
-    const { x, width } = await boxOf(subject);
-    return new Camera(subject, { x: x - marginPx, y: topPx, width: width + 2 * marginPx, height });
-  }
-
-  /** From now on, this subject stays at the top of the picture, even if the page scrolls or grows. */
-  turnTo(subject: Locator, headroomPx = marginPx): void {
-    this.subject = subject;
-    this.headroomPx = headroomPx;
+    const { x, y, width, height } = await boxOf(subject);
+    const margins = 2 * marginPx;
+    const clip = { x: x - marginPx, y: y - marginPx, width: width + margins, height: height + margins };
+    return new Camera(subject, clip);
   }
 
   /** Shows the page as it is, without advancing its clock. If nothing has changed, the last frame lasts longer. */
@@ -110,10 +103,11 @@ export class Camera {
     throw new Error(`${sign} did not appear within ${longestWaitMs} ms. Has the lesson changed?`);
   }
 
+  /** Keeps the subject in the picture, even if the page scrolls or grows. */
   private async aim(): Promise<void> {
     await this.subject.evaluate(
       (element, top) => scrollBy({ top: element.getBoundingClientRect().top - top, behavior: "instant" }),
-      topPx + this.headroomPx,
+      this.clip.y + marginPx,
     );
   }
 
