@@ -18,7 +18,8 @@ const lessons = [
   "lossy-network.spec.ts",
 ];
 const published = "published.spec.ts";
-const recorded = "engines/recorded.spec.ts";
+/** The tests that visit the real course in Firefox and WebKit. */
+const lessonsInEngines = ["engines/recorded.spec.ts", "engines/first-course.spec.ts"];
 
 /** Set if Nx runs the tests. */
 const target = process.env["NX_TASK_TARGET_TARGET"];
@@ -42,8 +43,9 @@ export default defineConfig<object, EngineOptions>({
     { name: "published", testMatch: published },
     // The first two sites in every installed engine.
     ...installedEngines().flatMap((engine) => {
+      const testIgnore = [...lessonsInEngines];
       // The first two projects already run the hostile cells and the real lessons in Chromium.
-      const testIgnore = engine === "chromium" ? [recorded, "engines/hostile.spec.ts"] : [recorded];
+      if (engine === "chromium") testIgnore.push("engines/hostile.spec.ts");
       // Only Firefox reports invalid formulas.
       if (engine !== "firefox") testIgnore.push("engines/formulas.spec.ts");
       const site = {
@@ -54,7 +56,7 @@ export default defineConfig<object, EngineOptions>({
       };
       const real = {
         name: `lessons-${engine}`,
-        testMatch: recorded,
+        testMatch: lessonsInEngines,
         testIgnore: engine === "chromium" ? "*" : [],
         use: { engine },
       };

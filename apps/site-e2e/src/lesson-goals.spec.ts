@@ -5,6 +5,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Cell, type Course, expect } from "./course.ts";
+import { type PlayStep, solutionOf } from "./games.ts";
 import { lessons, test } from "./real-course.ts";
 import type { Scene } from "./scene.ts";
 
@@ -17,21 +18,6 @@ const sample: Readonly<Record<string, string>> = {
   raft: "running-cluster", // timers that never stop
   spanner: "phone-call", // a slider
 };
-
-type PlayStep = string | { readonly set: Readonly<Record<string, string | number | boolean>> };
-type Execution = { readonly appearance?: { readonly goal?: { readonly solution?: readonly PlayStep[] } } };
-type Recording = {
-  readonly outputs: { readonly shown?: { readonly data: Execution | { execution: Execution }[] } }[];
-};
-
-/** Of runs side by side, the test plays the last one. */
-function solutionOf(folder: string, cell: string): readonly PlayStep[] {
-  const { outputs } = JSON.parse(readFileSync(join(folder, "recorded", `${cell}.json`), "utf8")) as Recording;
-  const data = outputs.find(({ shown }) => shown)?.shown?.data;
-  const solution = (Array.isArray(data) ? data.at(-1)?.execution : data)?.appearance?.goal?.solution;
-  if (solution === undefined) throw new Error(`The recording of ${cell} has no solution.`);
-  return solution;
-}
 
 function labelOf(folder: string, input: string): string {
   const tags = readFileSync(join(folder, "lesson.mdx"), "utf8").match(/<[A-Z][^<>]*\/>/g);

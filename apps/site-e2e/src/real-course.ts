@@ -20,8 +20,13 @@ export const test = base.extend<object, { site: Site }>({
 const { parts } = JSON.parse(readFileSync(join(content, "course.json"), "utf8")) as Table;
 const chosen = process.env["LIGHTCONE_E2E_LESSONS"]?.split(",");
 
+const withFolder = ({ slug, path }: Lesson) => ({ slug, folder: join(content, dirname(path)) });
+
 /** The chosen lessons, each with its folder. */
-export const lessons: readonly { readonly slug: string; readonly folder: string }[] = parts
+export const lessons = parts
   .flatMap((part) => part.lessons)
   .filter(({ slug }) => chosen?.includes(slug) ?? true)
-  .map(({ slug, path }) => ({ slug, folder: join(content, dirname(path)) }));
+  .map(withFolder);
+
+/** All lessons of the first course, whether they are chosen or not. */
+export const firstCourse = parts[0]!.lessons.map(withFolder);

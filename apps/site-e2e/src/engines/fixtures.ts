@@ -10,7 +10,7 @@ export type EngineOptions = { readonly engine: Engine };
 
 type OfWorker = EngineOptions & { readonly driver: Driver; readonly realSite: Site };
 
-export const test = base.extend<{ tab: Tab; realTab: Tab }, OfWorker>({
+export const test = base.extend<{ tab: Tab; realTab: Tab; newReader: Tab }, OfWorker>({
   engine: ["chromium", { option: true, scope: "worker" }],
 
   driver: [
@@ -31,6 +31,12 @@ export const test = base.extend<{ tab: Tab; realTab: Tab }, OfWorker>({
   /** A reader of the real course. These tests save no work, so they share an origin and the browser's cache. */
   realTab: ({ driver, realSite, hasServiceWorker }, use) =>
     visit(new Tab(driver, realSite.url), hasServiceWorker, use),
+
+  /** A reader of the real course who saves work. The origin may be shared, so this reader gets a new browser. */
+  newReader: async ({ engine, realSite, hasServiceWorker }, use) => {
+    const driver = await startBrowser(engine);
+    await visit(new Tab(driver, realSite.url), hasServiceWorker, use).finally(() => driver.close());
+  },
 });
 
 /** Every error of the browser fails the test, unless the test takes it. */

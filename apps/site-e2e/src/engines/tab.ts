@@ -129,6 +129,14 @@ export class Tab {
     );
   }
 
+  /** Replaces the text of either editor, which must have the focus, through the real clipboard. */
+  async pasteByKeys(source: string): Promise<void> {
+    await this.driver.press(shortcutKey, "a");
+    await this.driver.evaluate(replaceNextCopy, source);
+    await this.driver.press(shortcutKey, "c");
+    await this.driver.press(shortcutKey, "v");
+  }
+
   /** Writes the code of a cell, and runs it by keyboard. */
   async enter(cell: string, source: string): Promise<void> {
     await this.write(cell, source);
@@ -161,6 +169,16 @@ function aimAt(selector: string, text: string): Point | null {
   if (!isFree(middle())) element.scrollIntoView({ block: "center", behavior: "instant" });
   window.clickTarget = element;
   return isFree(middle()) ? middle() : null;
+}
+
+/** Runs in the page. */
+function replaceNextCopy(text: string): void {
+  const replace = (event: ClipboardEvent) => {
+    event.clipboardData!.setData("text/plain", text);
+    event.preventDefault();
+    event.stopImmediatePropagation();
+  };
+  addEventListener("copy", replace, { capture: true, once: true });
 }
 
 /** Runs in the page. It discards the next click if that misses its target. */

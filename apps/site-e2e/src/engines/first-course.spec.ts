@@ -1,0 +1,135 @@
+/** One reader takes the first course of the real site, from the home page to the finale. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { exercisesIn } from "../answers.ts";
+import { gamesIn, solutionOf } from "../games.ts";
+import { firstCourse, lessons } from "../real-course.ts";
+import { expect, test } from "./fixtures.ts";
+import { lastingErrors } from "./lasting-errors.ts";
+import { shortcutKey, type Tab } from "./tab.ts";
+
+const course = firstCourse.map(({ slug, folder }) => ({
+  slug,
+  folder,
+  games: gamesIn(folder),
+  exercises: exercisesIn(folder).map(({ id }) => id),
+}));
+type Lesson = (typeof course)[number];
+
+test.skip(!lessons.some(({ slug }) => slug === course[0]!.slug), "The first lesson is not chosen.");
+test.use({ hasServiceWorker: true });
+
+test("a reader takes the first course", async ({ newReader: tab }) => {
+  test.slow();
+  await test.step("the home page unfolds a part", async () => {
+    await tab.open("");
+    await tab.count(".home-part[open]").toBe(0);
+    await tab.click(".home-part > summary");
+    await tab.pointOf(".home-part[open] .lesson-entry > a");
+  });
+
+  for (const [place, lesson] of course.entries())
+    await test.step(lesson.slug, async () => {
+      await follow(tab, place === 0 ? ".begin" : ".next-step", `/lessons/${lesson.slug}/`);
+      if (place % 2 === 1) await tab.saveData(); // every second lesson has the light editor
+      for (const game of lesson.games) await test.step(`win ${game}`, () => win(tab, lesson, game));
+      await solveExercises(tab, lesson);
+      await test.step("unfold imports", () => unfoldImports(tab));
+    });
+
+  await test.step("the finale has everything done", async () => {
+    const games = course.flatMap((lesson) => lesson.games).length;
+    const exercises = course.flatMap((lesson) => lesson.exercises).length;
+    await tab.text(".lesson-ending").toContain(`You have won ${games} of ${games} games.`);
+    await tab.text(".lesson-ending").toContain(`You have solved ${exercises} of ${exercises} exercises.`);
+    await tab.count(".ending-lesson [data-done=true]").toBe(games + exercises);
+  });
+
+  await test.step("the home page shows the work after a reload", async () => {
+    await follow(tab, "header a[href='/']", "/");
+    await tab.reload();
+    await tab.count(".first-course .lc-progress[data-done=true]").toBe(course.length);
+  });
+});
+
+/** Clicks a link to another page. WebKit forgets the errors of a page that has left, so they are checked first. */
+async function follow(tab: Tab, link: string, path: string): Promise<void> {
+  const { driver } = tab;
+  expect(await driver.evaluate(lastingErrors, await driver.takeErrors())).toEqual([]);
+  await driver.clickAt(await tab.pointOf(link));
+  // A page that is leaving answers no question.
+  await expect(async () => expect(await driver.evaluate(() => location.pathname)).toBe(path)).toPass();
+  await driver.evaluate(() => {});
+  await tab.settle();
+}
+
+async function win(tab: Tab, { folder }: Lesson, game: string): Promise<void> {
+  const cell = `#cell-${game}`;
+  await tab.driver.moveTo(await tab.pointOf(`${cell} .lc-scene-caption`));
+  await tab.count(`${cell} .lc-scene-player[data-step]`).toBe(1);
+  const caption = `${cell} .lc-scene-caption [aria-live]`;
+  for (const move of solutionOf(folder, game)) {
+    if (typeof move !== "string") throw new Error(`This test cannot set the inputs of ${game}.`);
+    const [before] = await tab.texts(caption);
+    expect(before).not.toContain("You win");
+    await makeMove(tab, cell, move);
+    await tab.text(caption).not.toBe(before);
+    await tab.count(`${cell} .lc-scene-player[aria-busy=false]`).toBe(1);
+  }
+  await tab.text(caption).toContain("You win");
+}
+
+/** Presses a button, or else an item in the menu of an arrow or a node in the last run. */
+async function makeMove(tab: Tab, cell: string, move: string): Promise<void> {
+  if ((await tab.texts(`${cell} button`)).includes(move)) return tab.click([`${cell} button`, move]);
+  const [verb, ...words] = move.split(" ");
+  const isMessage = verb === "Lose" || verb === "Delay";
+  const label = `${isMessage ? "Message" : "Node"} ${words.join(" ")}`;
+  await tab.click(`${cell} .lc-sc-panel:last-child [aria-label^="${label}"]`);
+  await tab.click(["[role=menuitem]", isMessage ? `${verb} it` : move]);
+}
+
+async function solveExercises(tab: Tab, { folder, exercises }: Lesson): Promise<void> {
+  for (const [solved, id] of exercises.entries())
+    await test.step(`solve ${id}`, async () => {
+      const exercise = `#exercise-${id}`;
+      await tab.count(".lesson-ending > .ending-tasks [data-done=true]").toBe(solved);
+      await openEditor(tab, exercise);
+      if (solved === 0) await failWithComment(tab, exercise);
+      await tab.pasteByKeys(readFileSync(join(folder, "exercises", id, "solution.ts"), "utf8"));
+      await tab.click([`${exercise} button`, "Check"]);
+      await tab.text(`${exercise} .lc-verdict-line`).toBe("Correct: all checks pass.");
+      await tab.click([`${exercise} button`, "Done"]);
+    });
+  await tab.text(".lesson-ending > .ending-tally").toContain("You have finished this lesson");
+}
+
+async function openEditor(tab: Tab, frame: string): Promise<void> {
+  await tab.driver.moveTo(await tab.pointOf(`${frame} .lc-bar`));
+  await tab.click(`${frame} .lc-edit`);
+  await tab.count(`${frame} .lc-editor[data-ready=true]:focus-within`).toBe(1);
+}
+
+const codeIn = (frame: string) => `${frame} :is(.view-lines, .lc-light)`;
+
+/** Types a comment above the starter code, and checks it by keyboard. */
+async function failWithComment(tab: Tab, exercise: string): Promise<void> {
+  await tab.driver.press(shortcutKey, "Home");
+  await tab.driver.type("// my first try\n");
+  await tab.text(codeIn(exercise)).toContain("// my first try");
+  await tab.driver.press(shortcutKey, "Enter");
+  await tab.text(`${exercise} .lc-verdict-line`).toMatch(/^Not yet/);
+  await tab.pointOf(`${exercise} .lc-scene-caption`);
+  await tab.count(`${exercise} svg.lc-floor`).toBeGreaterThan(0);
+}
+
+/** No starter code of this course has imports, so the reader opens the first cell that has some. */
+async function unfoldImports(tab: Tab): Promise<void> {
+  const id = await tab.driver.evaluate(() => document.querySelector(".lc-imports")!.closest(".lc-cell")!.id);
+  const cell = `#${id}`;
+  await tab.click(`${cell} :is(summary, [data-do=code])`);
+  await tab.text(`${cell} .lc-listing`).not.toMatch(/^import/);
+  await openEditor(tab, cell);
+  await tab.click([`${cell} button`, "Show the imports"]);
+  await tab.pointOf([`${cell} :is(.view-line, .lc-light .line)`, "import"]);
+}
