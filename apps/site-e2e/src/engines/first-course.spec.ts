@@ -16,6 +16,7 @@ const course = firstCourse.map(({ slug, folder }) => ({
 }));
 type Lesson = (typeof course)[number];
 
+// because LIGHTCONE_E2E_LESSONS can limit a run to other lessons
 test.skip(!lessons.some(({ slug }) => slug === course[0]!.slug), "The first lesson is not chosen.");
 test.use({ hasServiceWorker: true });
 
