@@ -1,13 +1,13 @@
 // @ts-check
 /** Compiles the modules of the package. */
-import { existsSync } from "node:fs";
-import { cp, mkdir, readFile, rm, writeFile } from "node:fs/promises";
+import { cp, mkdir, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
-import { dirname, join, posix, relative, resolve, sep } from "node:path";
+import { dirname, join, posix, resolve, sep } from "node:path";
 import { bundle, hasInnerName, innerModule } from "@lightcone/cli/bundle";
 import { sourceHash } from "@lightcone/cli/sources";
 import { entryPoints, inPackage } from "@lightcone/cli/entry-points";
 import { made, root } from "./places.mjs";
+import { shortenMap } from "./source-maps.mjs";
 
 const require = createRequire(join(root, "packages/authoring/package.json"));
 
@@ -51,34 +51,6 @@ function replaceModules(build) {
     return found === undefined ? undefined : { path: found };
   });
 }
-
-/**
- * A source map keeps the text of a source only if a user may debug it and the package has no file for it. A map that then leads to no
- * source at all is removed.
- * @param {string} file
- */
-async function shortenMap(file) {
-  /** @type {{ sources: string[], sourcesContent: (string | null)[] }} */
-  const map = JSON.parse(await readFile(file, "utf8"));
-  let leadsToSource = false;
-  for (const [i, source] of map.sources.entries()) {
-    const copy = join(made.sources, relative(join(root, "packages"), resolve(dirname(file), source)));
-    const isShipped = !isThirdParty(source) && existsSync(copy);
-    if (isShipped) map.sources[i] = relative(dirname(file), copy).replaceAll(sep, "/");
-    if (isShipped || isThirdParty(source) || isOfCommand(source)) map.sourcesContent[i] = null;
-    leadsToSource ||= isShipped || map.sourcesContent[i] !== null;
-  }
-  if (leadsToSource) return writeFile(file, JSON.stringify(map));
-  const module = file.replace(/\.map$/, "");
-  await writeFile(module, (await readFile(module, "utf8")).replace(/\/\/# sourceMappingURL=.*\n$/, ""));
-  await rm(file);
-}
-
-const isThirdParty = (/** @type {string} */ source) => source.includes("node_modules/");
-
-/** A program that simulates or checks something does not run this code. */
-const isOfCommand = (/** @type {string} */ source) =>
-  /\/packages\/(?:authoring|cli|lessons|processes|site-builder)\//.test(source);
 
 /** @param {string} name @param {readonly string[]} files */
 async function copyPackage(name, files) {

@@ -18,7 +18,8 @@ const unused = [
   /\/(?:page|route)\/(?:app-paths|build|next-font|server-reference)-manifest\.json$/,
   // Every browser that can show the site takes the first format of a font, WOFF2.
   /\/KaTeX_[^/]+\.(?:ttf|woff)$/,
-  // Only the compiler reads the metrics, for `next/font`.
+  // Only the compiler unpacks downloads, and reads the metrics for `next/font`.
+  /\/next\/dist\/compiled\/tar$/,
   /\/next\/dist\/server\/(?:capsize-font-metrics\.json|font-utils\.js)$/,
   // The site has no middleware and no route for the edge runtime, and Node draws the pictures for link previews.
   /\/next\/dist\/compiled\/(?:edge-runtime|@vercel\/og\/(?:index\.edge\.js|yoga\.wasm))$/,
