@@ -69,6 +69,9 @@ test("the note also explains a retry loop that never ends", async ({ course, pag
 
   await course.open();
   await course.cell("tight-timeout").write(`${endless}\n${site}\nconst settings = {};`);
-  await page.locator("#exercise-tight-timeout").getByRole("button", { name: "Check" }).click();
-  await expect(lines).toHaveText(["Line 2: process does not exist here."]);
+  const exercise = page.locator("#exercise-tight-timeout");
+  await exercise.getByRole("button", { name: "Check" }).click();
+  await expect(exercise).toContainText(
+    "Line 2: process does not exist here. A catch has hidden this error, and the check could not finish.",
+  );
 });
