@@ -24,6 +24,7 @@ describe.each([1280, 360])("in a window of %i pixels", (width) => {
       "caches/with-lease",
       "quorums/game",
       "quorums/else-latency",
+      "matrix/execution",
     ];
     const sample = names.map((name) => figuresOf(name.split("/")[0]).find((figure) => figure.name === name));
     const { defects, counts } = await examined(sample);

@@ -136,7 +136,7 @@ function stabilizationElement({ line, text, textAt, anchor, title }: Stabilizati
   return element("g", { class: "lc-gst", "aria-hidden": "true" }, [
     element("title", {}, [title]),
     ...(line === null ? [] : [lineElement(line.from, line.to, "lc-gst-line")]),
-    textElement(text, textAt, { class: `lc-label lc-anchor-${anchor}` }),
+    ...(text === "" ? [] : [textElement(text, textAt, { class: `lc-label lc-anchor-${anchor}` })]),
   ]);
 }
 

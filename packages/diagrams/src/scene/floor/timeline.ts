@@ -1,5 +1,5 @@
 /** The space-time view of a scene: the past, each node's role at the tip of its line, and faintly the messages to come. A long run has pages. */
-import type { Drawing, Label, Point } from "../../space-time/drawing.ts";
+import type { Drawing, Label, Point, Stabilization } from "../../space-time/drawing.ts";
 import { place } from "../../space-time/frame.ts";
 import { type Layout, layoutWording } from "../../space-time/layout.ts";
 import { travelersAt } from "../../space-time/moment.ts";
@@ -37,6 +37,8 @@ type Page = {
   readonly lines: SvgElement["children"];
   /** All arrows, faintly, so that the first step already has the shape of the run. */
   readonly preview: SvgElement;
+  /** The name of the stabilization time. It is not among the lines, because the present would cut it in two. */
+  readonly gstCaption: SvgElement | null;
 };
 
 export function timelineFloor(staging: Staging, size: FloorSize): Floor {
@@ -58,7 +60,7 @@ export function timelineFloor(staging: Staging, size: FloorSize): Floor {
     const now = Math.min(position(frame.scale, moment.now.micros), frame.end);
     const from = clamp(Math.ceil((now + TIP + margin - length) / stride) * stride, 0, last);
     if (!pages.has(from)) pages.set(from, pageOf(layout, from + depth, from + length, depth, staging.idle));
-    const { drawing, header, grid, lines, preview } = pages.get(from)!;
+    const { drawing, header, grid, lines, preview, gstCaption } = pages.get(from)!;
     const isOver = moment.now.micros >= execution.endedAt || now >= frame.end;
     /** Shows the part of the page up to a position along time. */
     const upTo = (to: number, children: SvgElement["children"]) => {
@@ -83,6 +85,7 @@ export function timelineFloor(staging: Staging, size: FloorSize): Floor {
         ? { ...label, kind: "violation" as const, text: `✗ ${label.text}` }
         : label,
     );
+    const isStable = execution.gst !== null && execution.gst <= moment.now.micros;
     const travelers = isOver ? [] : travelersAt(layout, now);
     const acting = events.findLast(({ node }) => moment.members[node]!.acts);
     const marks = element(
@@ -94,6 +97,7 @@ export function timelineFloor(staging: Staging, size: FloorSize): Floor {
         upTo(Infinity, [
           ...(acting ? [circle(acting.at, 10, `lc-sc-halo ${nodeClass(acting.node)}`)] : []),
           ...wrong.map(({ at }) => circle(at, 10, "lc-sc-replaced")),
+          ...(gstCaption && (isStable || isOver) ? [gstCaption] : []),
           ...sketchSvg({ ...blank(drawing), labels, events }).children,
           ...travelers.map(({ at, from: sender }) => circle(at, 3.5, `lc-sc-disc ${nodeClass(sender)}`)),
           ...presentRoles(layout, moment, now, from + length),
@@ -121,6 +125,7 @@ function pageOf(layout: Layout, from: number, to: number, depth: number, idle: r
   const drawing = draw(layout, { window: { from, to }, most: MOST_MARKS });
   const empty = blank(drawing);
   const { folds } = drawing.axis;
+  const { stabilization } = drawing;
   const future = frame.lanes
     .filter((lane) => !Number.isNaN(lane))
     .map((lane) => line(place(frame, frame.start, lane), place(frame, frame.end, lane), "lc-sc-future"));
@@ -132,11 +137,12 @@ function pageOf(layout: Layout, from: number, to: number, depth: number, idle: r
       ? at.y - half - 8 >= from && at.y + half <= to
       : at.x - 0.8 * half >= from && at.x + 0.9 * half <= to;
   };
+  const direction = { cosine: 1, sine: 0 };
   const ticks = drawing.axis.ticks.map((tick) =>
-    isWhole({ at: tick.textAt, text: tick.text ?? "", direction: { cosine: 1, sine: 0 } })
-      ? tick
-      : { ...tick, text: null },
+    isWhole({ at: tick.textAt, text: tick.text ?? "", direction }) ? tick : { ...tick, text: null },
   );
+  const isGstWhole =
+    stabilization && isWhole({ at: middleOf(stabilization), text: stabilization.text, direction });
   // The lane of an idle node stays dotted.
   const lanes = drawing.lanes.filter(({ node }) => !idle.includes(node));
   const lines = sketchSvg({
@@ -146,15 +152,25 @@ function pageOf(layout: Layout, from: number, to: number, depth: number, idle: r
     timers: [],
     labels: [],
     events: [],
+    stabilization: stabilization && { ...stabilization, text: "" },
   });
   return {
     drawing: { ...drawing, labels: drawing.labels.filter(isWhole) },
+    gstCaption: isGstWhole ? captionOf(stabilization) : null,
     header: headerSvg(drawing, depth).children.slice(1),
     grid: [...sketchSvg({ ...empty, axis: { ...empty.axis, ticks } }).children, ...future],
     preview: group("lc-sc-preview", sketchedArrows(drawing.arrows)),
     lines: (isTranslated(layoutWording(layout)) ? withoutTooltips(lines) : lines).children,
   };
 }
+
+const captionOf = ({ text, textAt, anchor }: Stabilization) =>
+  group("lc-gst", [textElement(text, textAt, { class: `lc-label lc-anchor-${anchor}` })]);
+
+const middleOf = ({ text, textAt: { x, y }, anchor }: Stabilization): Point => ({
+  x: anchor === "end" ? x - textWidth(text, "label") / 2 : x,
+  y,
+});
 
 /** The tooltips are Inspect's sentences, which are English. */
 const withoutTooltips = (mark: SvgElement): SvgElement => ({
