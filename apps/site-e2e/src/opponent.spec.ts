@@ -3,6 +3,7 @@ import { test as onBadNetwork } from "./bad-network.ts";
 import { barriersInBothPalettes } from "./barriers.ts";
 import { type Cell, type Course, expect, test } from "./course.ts";
 import { choose } from "./notebook/notebook.ts";
+import { savedEdits, savedSections } from "./saved-work.ts";
 import type { Scene } from "./scene.ts";
 
 test.use({ isLight: true });
@@ -266,4 +267,27 @@ test("a notebook does not save the opponent's play", async ({ course, page }) =>
   await expect(rowOf(game)).toContainText("A sends only one message.");
   await expect(game.button("Start again")).toHaveCount(0);
   await expect(game.caption).not.toContainText("You win.");
+});
+
+test("deleting all work leaves no win and no code in the open page, although the reader scrolled after the export", async ({
+  course,
+  page,
+}) => {
+  const button = (name: string) => page.getByRole("button", { name, exact: true });
+  const game = await open(course, "loss");
+  await game.button("Lose a message").click();
+  await expect(markOf(game)).toHaveText("✓ Won");
+  await course.cell("late").write("// my own words");
+  await button("Delete all saved work").click();
+  await expect.poll(() => savedSections(page)).toEqual(["no-deadline-holds"]);
+  await Promise.all([page.waitForEvent("download"), button("1. Export the work").click()]);
+  await page.locator("h1").scrollIntoViewIfNeeded();
+  await expect.poll(() => savedSections(page)).not.toEqual(["no-deadline-holds"]);
+
+  await button("2. Delete it from this browser").click();
+  await expect(page.getByRole("region", { name: "The work is deleted" })).toBeFocused();
+  await game.wake();
+  await expect(markOf(game)).toHaveCount(0);
+  await expect(page.locator("main")).not.toContainText("my own words");
+  expect(await savedEdits(page)).toEqual([]);
 });

@@ -10,7 +10,7 @@ export const workMessages = {
     deleteAll: "Delete all saved work",
     aboutDeleting:
       "This deletes your work on the whole course from this browser: code, answers, progress and notebooks. You export it first, so that you can get it back. Close the course’s other tabs before you begin.",
-    checkExport: "Make sure that the file is in your downloads.",
+    checkExport: "Make sure that the file is in your downloads. On a shared computer, do not leave it there.",
     startAfresh: "You can start afresh, or import the file to get your work back.",
     menu: "More actions for this page",
     cutEdit: "Your edit of the cell “{cell}”, which is no longer on this page",

@@ -60,6 +60,8 @@ export type SavedWork = StudentName & {
   placed(file: WorkFile): WorkFile | Promise<WorkFile>;
   /** Applies an import, which may change any lesson. Resolves when the page shows it: to false if the store has refused it. */
   change(changes: readonly Change[]): Promise<boolean>;
+  /** Applies changes before a reload. The page does not show them, so an open game does not save its deleted win again. */
+  changeUnseen(changes: readonly Change[]): Promise<boolean>;
   /** Loads the saved work and starts to save. Returns a function that ends this. */
   attach(): () => void;
 };
@@ -298,6 +300,10 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
       const isSaved = !keeper.isRefused();
       await refresh(changes);
       return isSaved;
+    },
+    async changeUnseen(changes) {
+      await keeper.keep(changes);
+      return !keeper.isRefused();
     },
     attach() {
       const endListening = keeper.listen((lessons) => {

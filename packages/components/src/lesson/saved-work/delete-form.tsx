@@ -13,22 +13,23 @@ export type Deletion = {
   readonly warning: ReactNode;
   readonly afterExport: ReactNode;
   readonly afterDeletion: ReactNode;
+  readonly savedWork: Pick<SavedWork, "everything" | "change">;
   /** Whether the browser refuses to read or write at this moment. */
   readonly hasTrouble: () => boolean;
   /** Whether the page shows work. New work ends the notice that all work is deleted. */
   readonly showsWork: boolean;
-  readonly onDeleted?: () => void;
+  readonly onDeleted: () => void;
 };
 
 type Props = {
-  readonly savedWork: Pick<SavedWork, "everything" | "change">;
   readonly deletion: Deletion;
   readonly onDeleted: () => void;
   readonly onClose: () => void;
 };
 
 /** Deletes all saved work. A download can fail unnoticed, so the reader confirms that the export has arrived. */
-export function DeleteForm({ savedWork, deletion, onDeleted, onClose }: Props) {
+export function DeleteForm({ deletion, onDeleted, onClose }: Props) {
+  const { savedWork } = deletion;
   const t = useMessages(assignmentMessages);
   const [exported, setExported] = useState<Work | null>(null);
   const [status, setStatus] = useState<ReactNode>(null);

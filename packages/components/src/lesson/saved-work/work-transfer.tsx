@@ -1,5 +1,5 @@
 import { workMessages } from "@lightcone/base";
-import { useRef, useState, type ReactNode } from "react";
+import { useEffect, useRef, useState, type ReactNode } from "react";
 import { useIsHydrated } from "../../ui/hydration.ts";
 import type { SavedWork } from "../../session/saved-work.ts";
 import { useMessages } from "../../ui/page/language.tsx";
@@ -7,6 +7,7 @@ import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 import { NotLoaded } from "../../ui/not-loaded.tsx";
 import type { Deletion } from "./delete-form.tsx";
 import { exportWork } from "./export-work.ts";
+import { followsDeletion } from "./reload-after-deletion.ts";
 
 type Props = {
   readonly savedWork: Pick<SavedWork, "everything" | "placed" | "change">;
@@ -27,11 +28,14 @@ export function WorkTransfer({ savedWork, deletion, children }: Props) {
   const [panel, setPanel] = useState<"form" | "notice" | null>(null);
   const panels = useLoaded(panel !== null, () => import("./delete-form.tsx"));
   if (panel === "notice" && deletion?.showsWork) setPanel(null);
+  useEffect(() => {
+    if (followsDeletion()) setPanel("notice");
+  }, []);
 
   function finishDeletion() {
     setFile(null); // an open import could bring deleted work back
     setPanel("notice");
-    deletion?.onDeleted?.();
+    deletion?.onDeleted();
   }
 
   function closePanel() {
@@ -94,12 +98,7 @@ export function WorkTransfer({ savedWork, deletion, children }: Props) {
         />
       )}
       {deletion && isLoaded(panels) && panel === "form" && (
-        <panels.DeleteForm
-          savedWork={savedWork}
-          deletion={deletion}
-          onDeleted={finishDeletion}
-          onClose={closePanel}
-        />
+        <panels.DeleteForm deletion={deletion} onDeleted={finishDeletion} onClose={closePanel} />
       )}
       {deletion && isLoaded(panels) && panel === "notice" && (
         <panels.DeletedNotice deletion={deletion} onClose={closePanel} />

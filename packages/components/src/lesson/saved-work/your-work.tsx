@@ -9,6 +9,7 @@ import type { LessonMenuProps } from "./lesson-menu.tsx";
 import { CutEdits } from "./cut-edits.tsx";
 import type { Deletion } from "./delete-form.tsx";
 import { exportWork } from "./export-work.ts";
+import { reloadAfterDeletion } from "./reload-after-deletion.ts";
 import { WorkTransfer } from "./work-transfer.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
 import { ErrorBoundary } from "../../ui/error-boundary.tsx";
@@ -49,7 +50,7 @@ function SavedWork() {
   const { cutCells } = session.lesson;
   const [note, setNote] = useState<ReactNode>(null);
   const [status, setStatus] = useState<ReactNode>(null);
-  // An import, its undoing or a deletion may change the edits of cut cells.
+  // An import or its undoing may change the edits of cut cells.
   const [imports, setImports] = useState(0);
   const change: typeof savedWork.change = (changes) =>
     savedWork.change(changes).finally(() => setImports((count) => count + 1));
@@ -58,6 +59,8 @@ function SavedWork() {
     warning: t.node("aboutDeleting"),
     afterExport: t.node("checkExport"),
     afterDeletion: t.node("startAfresh"),
+    savedWork: { everything: savedWork.everything, change: savedWork.changeUnseen },
+    onDeleted: reloadAfterDeletion,
     hasTrouble: () => session.store.get().storageTrouble !== null,
     showsWork: Object.values(state.cells).some(isEdited) || Object.keys(state.done).length > 0,
   };

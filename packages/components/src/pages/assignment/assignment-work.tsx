@@ -21,6 +21,7 @@ export function AssignmentWork({ session, view, onCleared }: Props) {
     warning: t.node("aboutChanging"),
     afterExport: t.node("exported"),
     afterDeletion: t.node("nextStudent"),
+    savedWork: session.savedWork,
     hasTrouble: () => Boolean(session.get()?.trouble),
     showsWork: student !== "" || (view !== null && hasAnswers(view)),
     onDeleted: onCleared,

@@ -1,6 +1,7 @@
 import { localTexts } from "../local-storage.ts";
 import type { SavedWork } from "../saved-work.ts";
 import { databaseName } from "./may-have-work.ts";
+import { readingSlug } from "./reading.ts";
 import { trustedCodePrefix } from "./trust.ts";
 import { kinds, type Change, type Work } from "./work.ts";
 
@@ -9,10 +10,9 @@ export async function clearWork(
   savedWork: Pick<SavedWork, "everything" | "change">,
   exported: Work,
 ): Promise<boolean> {
-  if (JSON.stringify(await savedWork.everything()) !== JSON.stringify(exported)) return false;
-  await savedWork.change(
-    kinds.flatMap((kind) => exported[kind].map((remove) => ({ kind, remove }) as Change)),
-  );
+  const work = await savedWork.everything();
+  if (withoutReadings(work) !== withoutReadings(exported)) return false;
+  await savedWork.change(kinds.flatMap((kind) => work[kind].map((remove) => ({ kind, remove }) as Change)));
   // The marks of foreign code stay, because another tab may still show such code.
   localTexts.keys(trustedCodePrefix)?.forEach(localTexts.remove);
   try {
@@ -23,3 +23,7 @@ export async function clearWork(
   }
   return true;
 }
+
+/** Scrolling changes where the reader stopped, which is no reason to export again. */
+const withoutReadings = (work: Work) =>
+  JSON.stringify({ ...work, answers: work.answers.filter(({ lesson }) => lesson !== readingSlug) });

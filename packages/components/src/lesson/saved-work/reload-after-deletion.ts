@@ -1,0 +1,24 @@
+/** An open lesson remembers deleted work in many places: verdicts, the moves of games, and the editors' Undo. A reload clears them all. */
+import { databaseName } from "../../session/saved-work/may-have-work.ts";
+
+const key = `${databaseName}-deleted`;
+
+export function reloadAfterDeletion(): void {
+  try {
+    sessionStorage.setItem(key, "yes");
+  } catch {
+    // The new page then shows no notice.
+  }
+  location.reload();
+}
+
+/** Whether a deletion has loaded this page. It is true only once. */
+export function followsDeletion(): boolean {
+  try {
+    const isSet = sessionStorage.getItem(key) !== null;
+    sessionStorage.removeItem(key);
+    return isSet;
+  } catch {
+    return false;
+  }
+}
