@@ -150,6 +150,14 @@ test("a translated course has no English that is marked as its own language", as
   const file = join(folder, "course.json");
   const table = JSON.parse(await readFile(file, "utf8"));
   await writeFile(file, JSON.stringify({ ...table, language: "el" }));
+  // The default captions of services are English, so the manual tells the authors of other languages to write their own.
+  const lesson = join(folder, "lessons/first-lesson/lesson.mdx");
+  const narrated = (await readFile(lesson, "utf8")).replace(
+    "  goal: {",
+    '  narrate: () => "Ένα βήμα.",\n  goal: {',
+  );
+  await writeFile(lesson, narrated);
+  await lightcone(folder, "record");
   const sources = (await readdir(folder, { recursive: true })).filter(
     (path) => /^[^.].*\.(?:mdx?|json|ts|bib)$/.test(path) && !/node_modules|README|recorded/.test(path),
   );

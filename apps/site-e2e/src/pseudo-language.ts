@@ -31,7 +31,7 @@ export async function englishOn(page: Page, lang: string, authored: readonly str
         ...["aria-label", "title", "placeholder"].map((name) => element.getAttribute(name) ?? ""),
       ]),
     );
-  const own = authored.join(" ").replace(/\s+/g, " ");
+  const own = authored.join(" ").replace(/\s+/g, " ").toLowerCase(); // a name can begin a sentence
   const phrases = texts.flatMap((text) => text.match(/[a-z]{3,}(?: [a-z]+)*/gi) ?? []);
-  return [...new Set(phrases)].filter((phrase) => phrase !== "min" && !own.includes(phrase));
+  return [...new Set(phrases)].filter((phrase) => phrase !== "min" && !own.includes(phrase.toLowerCase()));
 }
