@@ -130,7 +130,7 @@ async function compareRecordings({ course }: OpenContext, lesson: LessonIR, run:
     { problems, notes },
     await choiceDrift(course, lesson, run.choices ?? []),
     ...(knowsMessages ? [await drillDrift(course, lesson, run.drills)] : []),
-    { problems: await judgedDrift(course, lesson, run.judged), notes: [] },
+    await judgedDrift(course, lesson, run.judged),
   ];
   return { problems: all.flatMap((drift) => drift.problems), notes: all.flatMap((drift) => drift.notes) };
 }

@@ -1,13 +1,13 @@
 import { mkdir, readdir, rm } from "node:fs/promises";
 import { posix } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import type { LessonIR } from "@lightcone/lessons";
+import type { LessonExercise, LessonIR } from "@lightcone/lessons";
 import { recordingsFolder, type CourseReader } from "@lightcone/lessons/load";
 import { reasonsIn } from "@lightcone/notebook/exercises";
 import { thisRelease } from "../compare/release.ts";
 import { writeIfChanged } from "../course/files.ts";
 import { formatRecording, readOutput } from "./recording.ts";
-import { changedLines } from "./changes.ts";
+import { changedLines, type Drift } from "./changes.ts";
 import type { Problem } from "../course/problem.ts";
 import type { JudgedExercise } from "../exercises/judge-exercises.ts";
 import { type TestWordings, wordingsOf } from "../exercises/test-wordings.ts";
@@ -76,11 +76,13 @@ export async function judgedDrift(
   course: CourseReader,
   lesson: LessonIR,
   judged: readonly JudgedExercise[],
-): Promise<Problem[]> {
+): Promise<Drift> {
   const problems: Problem[] = [];
+  const notes: string[] = [];
   const record = `\`npx --no lightcone record --lesson ${lesson.slug}\``;
   for (const one of judged) {
-    const { position } = lesson.exercises.find(({ id }) => id === one.id)!;
+    const exercise = lesson.exercises.find(({ id }) => id === one.id)!;
+    const { position } = exercise;
     const { recorded, release, problems: unread } = await read(course, lesson, one.id);
     problems.push(...unread);
     // Earlier releases recorded no untested checks. Their own warning asks for a new recording.
@@ -91,6 +93,13 @@ export async function judgedDrift(
         ? [failingIn(recorded), one.failing]
         : [recorded, recordingOf(lesson, knowsUntested ? one : withoutUntested, recorded)];
     if (unread.length > 0 || isDeepStrictEqual(before, now)) continue;
+    if (recorded?.test && isDeepStrictEqual({ ...before, test: null }, { ...now, test: null })) {
+      const { message, effect } = testChange(exercise, recorded.test);
+      const hint = `Record it: ${record}. ${effect}`;
+      if (release === thisRelease) problems.push({ file: lesson.file, ...position, message, hint });
+      else notes.push(`${message}\n    ${hint}`);
+      continue;
+    }
     const message =
       recorded === null
         ? `the verdicts on the answers to \`${one.id}\` are not recorded`
@@ -109,7 +118,18 @@ export async function judgedDrift(
     const message = `these are verdicts on an exercise \`${id}\`, which the lesson does not have`;
     problems.push({ file: fileOf(lesson, id), line: 1, column: 1, message, hint: `Remove them: ${record}.` });
   }
-  return problems;
+  return { problems, notes };
+}
+
+/** Describes how a test differs from its recording, and what that means for readers. */
+function testChange({ id, scene, test }: LessonExercise, recorded: TestWordings) {
+  const subject =
+    scene === undefined ? `the test of \`${id}\`` : `the scene \`${scene}\`, which tests \`${id}\`,`;
+  const isReworded = wordingsOf(test.text, recorded).code === recorded.code;
+  return {
+    message: `the ${isReworded ? "wording" : "code"} of ${subject} has changed since it was recorded`,
+    effect: isReworded ? "Solved exercises stay solved." : "Readers must check their answers again.",
+  };
 }
 
 async function leftOver(course: CourseReader, lesson: LessonIR): Promise<string[]> {

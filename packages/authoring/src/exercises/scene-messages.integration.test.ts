@@ -1,0 +1,80 @@
+/** What `check` and `record` tell the author of a game with a repair after a slip or an edit. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { courseIn } from "../../test/course-in.ts";
+import { courseWith } from "../../test/course-with.ts";
+import { thisRelease } from "../compare/release.ts";
+
+const lesson = `---
+title: Tickets
+summary: A request is lost.
+objectives: [retry]
+---
+
+<Exercise id="buy" title="Buy" scene="tickets">
+
+Change \`buy\`, so that Ann gets a ticket.
+
+</Exercise>
+
+\`\`\`ts cell id=tickets
+import { type Routes, simulateServices } from "lightcone/services";
+
+const app: Routes = { "POST /buy": () => buy() };
+const shop: Routes = { state: { isSold: false }, "PUT /ticket": ({ state }) => (state.isSold = true) };
+const ann = { client: "Ann", operation: "POST /buy Ann" };
+
+simulateServices({ app, shop }, { requests: [ann] }).drawn({
+  goal: { text: "Make Ann miss the show.", moves: 1, faults: { lose: true } },
+  checks: { "Ann gets a ticket": ({ shop }) => shop.isSold || "Ann has no ticket." },
+});
+\`\`\`
+`;
+
+const answer = (body: string) => `async function buy() {
+  const put = () => fetch("http://shop/ticket", { method: "PUT", signal: AbortSignal.timeout(500) });
+  ${body}
+}
+`;
+const start = answer("await put().catch(() => {});");
+const solution = answer("await put().catch(put);");
+const solutionFile = "a/exercises/buy/solution.ts";
+
+function ticketCourse(changes: Readonly<Record<string, string>> = {}) {
+  const parts = [{ title: "Part", summary: "All.", lessons: [{ slug: "a", path: "a/lesson.mdx" }] }];
+  const { folder, write } = courseWith({
+    "course.json": JSON.stringify({ title: "Tickets", description: "Made for tests.", parts }),
+    "a/lesson.mdx": lesson,
+    "a/exercises/buy/start.ts": start,
+    [solutionFile]: solution,
+    ...changes,
+  });
+  function edit(file: string, from: string, to: string) {
+    const text = readFileSync(join(folder, file), "utf8");
+    expect(text).toContain(from);
+    write({ [file]: text.replace(from, to) });
+  }
+  async function run(command: string) {
+    const { status, printed } = await courseIn(folder, [command]);
+    return `${status} ${printed.join("\n")}`;
+  }
+  return { edit, run };
+}
+
+test("a changed test with the same verdicts fails the check, unless another release has recorded it", async () => {
+  const { edit, run } = ticketCourse();
+  const recording = "a/recorded/exercises/buy.json";
+  expect(await run("record")).toMatch(/^0 /);
+  edit("a/lesson.mdx", "Make Ann", "Let Ann");
+  const printed = await run("check");
+  expect(printed).toMatch(/^1 [^]*the wording of the scene `tickets`, which tests `buy`, has changed/);
+  expect(printed).not.toContain("verdicts");
+
+  for (const file of [recording, "a/recorded/tickets.json"]) edit(file, `"${thisRelease}"`, '"0.9.0"');
+  expect(await run("check")).toMatch(/^0 [^]*note: the wording of the scene `tickets`/);
+  edit("a/lesson.mdx", "shop.isSold ||", "shop.isSold === true ||");
+  expect(await run("check")).toMatch(/^0 [^]*note: the code of the scene `tickets`/);
+  edit(recording, '"solution": "', '"solution": "0');
+  expect(await run("check")).toMatch(/^1 [^]*the verdicts on the answers to `buy` have changed/);
+});
