@@ -10,6 +10,7 @@ import { adviceOnImport, isOurs } from "../types/import-advice.ts";
 import { foldByCause, type Problem } from "../course/problem.ts";
 import type { TypeProblem } from "../types/type-check.ts";
 import type { LibraryError } from "../execute/run-in-thread.ts";
+import { adviceOnStarterName } from "../exercises/missing-names.ts";
 import { causeOf, adviceFor } from "../types/type-advice.ts";
 
 const start: Place = { line: 1, column: 1 };
@@ -39,7 +40,12 @@ export function cellTypeProblems(lesson: LessonIR, found: readonly TypeProblem[]
       const { code, message, details } = problem;
       const declare = `Correct the code. If the error is intended, write \`expect-error=${code}\` on the fence.`;
       const advice = adviceFor(problem);
-      const hint = problem.hint ?? advice ?? importAdvice(lesson, problem) ?? declare;
+      const hint =
+        problem.hint ??
+        advice ??
+        importAdvice(lesson, problem) ??
+        adviceOnStarterName(lesson.exercises, unknownName(message)) ??
+        declare;
       const reason = advice === null ? message : causeOf(message);
       return inCell(lesson, cell, problem, {
         message: `${code}: ${reason}`,

@@ -25,6 +25,19 @@ export function missingNameWarnings({ id, solution, test, finalTest, wrong }: Le
   });
 }
 
+/** Advice for a cell that uses an unknown name, if a starter defines it. Cells get the names of the solution. */
+export function adviceOnStarterName(
+  exercises: readonly LessonExercise[],
+  name: string | undefined,
+): string | null {
+  if (name === undefined || name.startsWith("_")) return null;
+  const exercise = exercises.find(
+    ({ start, solution }) =>
+      valuesDefinedBy(start)?.includes(name) && valuesDefinedBy(solution)?.includes(name) === false,
+  );
+  return exercise ? `Define \`${name}\` in ${exercise.solution.file}, as start.ts does.` : null;
+}
+
 /** Null if the code has a syntax error, which is reported elsewhere. */
 function valuesDefinedBy({ text }: ExerciseSource): string[] | null {
   const parsed = parseCell(text);

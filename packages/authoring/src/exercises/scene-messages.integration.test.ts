@@ -78,3 +78,10 @@ test("a changed test with the same verdicts fails the check, unless another rele
   edit(recording, '"solution": "', '"solution": "0');
   expect(await run("check")).toMatch(/^1 [^]*the verdicts on the answers to `buy` have changed/);
 });
+
+test("every message about a misspelled name in the solution leads to that file", async () => {
+  const printed = await ticketCourse({ [solutionFile]: solution.replace("buy", "bye") }).run("check");
+  expect(printed).toContain(`${solutionFile}:1:1  the solution of \`buy\` does not define \`buy\``);
+  expect(printed).toContain(`Define \`buy\` in ${solutionFile}`);
+  expect(printed).not.toContain("`bye`");
+});

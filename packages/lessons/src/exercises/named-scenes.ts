@@ -3,7 +3,7 @@ import { notebook, parseCell } from "@lightcone/notebook";
 import { didYouMean } from "../diagnostics/nearest.ts";
 import type { ExerciseSource, LessonExercise } from "../model/exercises.ts";
 import type { LessonCell, LessonProblem } from "../model/ir.ts";
-import { clashesOfStarter, usesOfSolutionOnlyNames } from "./starter-names.ts";
+import { clashesOfStarter, usesOfSolutionOnlyNames, usesOfStarterOnlyNames } from "./starter-names.ts";
 import { sceneTest } from "./scene-test.ts";
 
 type Place = Pick<LessonProblem, "file" | "line" | "column">;
@@ -63,18 +63,31 @@ export function namedSceneProblems(exercise: LessonExercise, code: LessonCode): 
   // Such code has its own problems, and its dependencies are unknown.
   if (related.problems.length > 0) return [];
   const chain = related.chainOf(scene);
-  if (!chain.includes(id)) return [unusedAnswer(exercise, file)];
-
-  const clashes = clashesOfStarter(exercise, cells, exercises);
-  if (clashes.length > 0) return clashes;
   const users = cells
     .filter((cell) => chain.includes(cell.id))
     .map(({ source, position }) => ({ file, text: source, firstLine: position.line }));
+  if (!chain.includes(id)) {
+    const [use] = usesOfStarterOnlyNames(exercise, users);
+    return [use ? missingInSolution(exercise, use.name) : unusedAnswer(exercise, file)];
+  }
+
+  const clashes = clashesOfStarter(exercise, cells, exercises);
+  if (clashes.length > 0) return clashes;
   return usesOfSolutionOnlyNames(exercise, users).map(({ name, ...place }) => ({
     ...place,
     message: `the scene \`${scene}\` first runs the starter of \`${id}\`, which does not define \`${name}\``,
     hint: `Define it in start.ts too, or move it from solution.ts into a cell.`,
   }));
+}
+
+function missingInSolution({ id, scene, solution }: LessonExercise, name: string): LessonProblem {
+  return {
+    file: solution.file,
+    line: 1,
+    column: 1,
+    message: `the solution of \`${id}\` does not define \`${name}\`, which the scene \`${scene}\` uses`,
+    hint: `Define \`${name}\` here, as start.ts does.`,
+  };
 }
 
 function unusedAnswer({ id, scene, solution, position }: LessonExercise, file: string): LessonProblem {

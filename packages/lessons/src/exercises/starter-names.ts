@@ -34,6 +34,13 @@ export function usesOfSolutionOnlyNames({ start, solution }: LessonExercise, use
   return firstUses(missing, users);
 }
 
+/** The first use in each piece of code of a name that the starter shares and the solution lacks. */
+export function usesOfStarterOnlyNames({ start, solution }: LessonExercise, users: readonly Code[]) {
+  const solved = namesIn(solution);
+  const missing = namesIn(start).filter((name) => !name.startsWith("_") && !solved.includes(name));
+  return firstUses(missing, users);
+}
+
 function namesIn({ text }: ExerciseSource): readonly string[] {
   const parsed = parseCell(text);
   return parsed.ok ? parsed.cell.declares.map(({ name }) => name) : [];

@@ -44,6 +44,13 @@ export const namedScenes: readonly Mistake[] = [
       "7:1 the scene `election` does not use the answer to `vote` — Use `vote` in that cell, or name another scene.",
   },
   {
+    name: "a misspelled name in the solution of a scene",
+    broken: withScene({ "solution.ts": "const veto = 2;\n" }),
+    fixed: withScene(),
+    message:
+      "lessons/clocks/exercises/vote/solution.ts:1:1 the solution of `vote` does not define `vote`, which the scene `election` uses — Define `vote` here, as start.ts does.",
+  },
+  {
     name: "a scene that ends in a declaration",
     broken: withScene({}, naming("election") + cell("election", "const result = run(vote);")),
     fixed: withScene(),
