@@ -3,8 +3,9 @@ import type { ExerciseSource, LessonExercise, LessonIR } from "@lightcone/lesson
 import { feedbackOn } from "@lightcone/notebook/exercises";
 import type { CellResult } from "@lightcone/runtime";
 import type { Problem } from "../course/problem.ts";
+import { complaintsWithPlays, misdirectedRequestIn } from "./failing-plays.ts";
 import { complaintsOf, judgmentIn } from "./judgment.ts";
-import { isJudgedByScene, placeInTest } from "./test-place.ts";
+import { isJudgedByScene, placeInScene, placeInTest } from "./test-place.ts";
 
 export type Variant = ExerciseSource & {
   readonly role: "start" | "solution" | "right" | "wrong";
@@ -53,15 +54,22 @@ export function problemOf(
     const hint = 'End it with `judge({ "a sentence that should be true": () => ... })`.';
     return at(test.file, `the test of \`${id}\` returns no judgment`, hint);
   }
-  if (role === "solution" || role === "right")
-    return judgment.passes
-      ? null
-      : at(
-          file,
-          `${nouns[role]} of \`${id}\` fails${isFinal ? " the final test" : ""}`,
-          `Correct it, or correct ${judge}.`,
-          complaintsOf(judgment),
-        );
+  if (role === "solution" || role === "right") {
+    if (judgment.passes) return null;
+    const message = `${nouns[role]} of \`${id}\` fails${isFinal ? " the final test" : ""}`;
+    const hint = `Correct it, or correct ${judge}.`;
+    if (!isJudgedByScene(exercise)) return at(file, message, hint, complaintsOf(judgment));
+    const details = complaintsWithPlays(judgment);
+    const refused = misdirectedRequestIn(judgment);
+    if (refused === undefined) return at(file, message, hint, details);
+    const { operation, node, reason } = refused;
+    return {
+      ...placeInScene(lesson, exercise, operation),
+      message: `${node} refuses the request “${operation}” when the scene \`${exercise.scene}\` runs ${file}`,
+      details: [`${node} answers “${reason}”.`, ...details],
+      hint: `Correct the request, or the routes of ${node}. If the refusal is intended, correct that file or ${judge}.`,
+    };
+  }
   if (judgment.passes) {
     const hint =
       role === "start" ? `Leave something to do, or make ${judge} stricter.` : `Make ${judge} stricter.`;

@@ -62,6 +62,23 @@ function ticketCourse(changes: Readonly<Record<string, string>> = {}) {
   return { edit, run };
 }
 
+test("a failing solution is reported with the moves of its play", async () => {
+  const printed = await ticketCourse({ [solutionFile]: start }).run("record");
+  expect(printed).toMatch(/solution\.ts:1:1 .*\n.*Ann has no ticket\.\n +The opponent's move: Lose /);
+  expect(printed).not.toContain("without any move");
+});
+
+test("a solution that fails without a move is reported as such, although it refuses a request", async () => {
+  const refusing = answer('return new Response("sold out", { status: 409 });');
+  const printed = await ticketCourse({ [solutionFile]: refusing }).run("record");
+  expect(printed).toMatch(/solution\.ts:1:1 .*\n.*Ann has no ticket\.\n +This happens without any move/);
+});
+
+test("a request without a route is reported in the scene, with the routes to try", async () => {
+  const printed = await ticketCourse({ "a/lesson.mdx": lesson.replace("/buy Ann", "/by Ann") }).run("record");
+  expect(printed).toMatch(/lesson\.mdx:18:1 +app refuses the request “POST \/by Ann”.*\n.*try POST \/buy/);
+});
+
 test("a changed test with the same verdicts fails the check, unless another release has recorded it", async () => {
   const { edit, run } = ticketCourse();
   const recording = "a/recorded/exercises/buy.json";
