@@ -1,5 +1,5 @@
 /** Each kind of late download fails once. The page says so, and the next press works. */
-import type { Locator, Page } from "@playwright/test";
+import type { Locator, Page, Request } from "@playwright/test";
 import { type BadNetwork, type Files, test } from "./bad-network.ts";
 import { barriersInBothPalettes } from "./barriers.ts";
 import { type Course, expect } from "./course.ts";
@@ -225,6 +225,10 @@ async function disturb(course: Course, network: BadNetwork, way: "cut" | "hang",
     await page.waitForLoadState("networkidle");
     await before?.(course);
   }
+  const underWay = new Set<Request>();
+  page.on("request", (request) => underWay.add(request));
+  page.on("requestfailed", (request) => underWay.delete(request));
+  page.on("requestfinished", (request) => underWay.delete(request));
   const fault = network[way](files);
   await (press ? press(course) : course.open(path, "domcontentloaded"));
   await expect.poll(() => fault.hits).not.toEqual([]);
@@ -234,6 +238,9 @@ async function disturb(course: Course, network: BadNetwork, way: "cut" | "hang",
       return notice(page).count();
     })
     .toBeGreaterThan(0);
+  // A cut download that the page notices only after the next press would need yet another one.
+  const isDoomed = (request: Request) => fault.hits.some((hit) => request.url().endsWith(hit));
+  if (way === "cut") await expect.poll(() => [...underWay].filter(isDoomed).length).toBe(0);
   return fault;
 }
 
