@@ -12,13 +12,15 @@ export function reloadAfterDeletion(): void {
   location.reload();
 }
 
-/** Whether a deletion has loaded this page. It is true only once. */
-export function followsDeletion(): boolean {
+/** Whether a deletion has loaded this page. */
+export const followsDeletion = takeMark();
+
+function takeMark(): boolean {
   try {
     const isSet = sessionStorage.getItem(key) !== null;
     sessionStorage.removeItem(key);
     return isSet;
   } catch {
-    return false;
+    return false; // on the server, or the browser refuses this storage
   }
 }

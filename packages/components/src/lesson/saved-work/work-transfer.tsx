@@ -1,5 +1,5 @@
 import { workMessages } from "@lightcone/base";
-import { useEffect, useRef, useState, type ReactNode } from "react";
+import { useRef, useState, type ReactNode } from "react";
 import { useIsHydrated } from "../../ui/hydration.ts";
 import type { SavedWork } from "../../session/saved-work.ts";
 import { useMessages } from "../../ui/page/language.tsx";
@@ -25,12 +25,9 @@ export function WorkTransfer({ savedWork, deletion, children }: Props) {
   const [file, setFile] = useState<File | null>(null);
   const form = useLoaded(file !== null, () => import("./import-form.tsx"));
   const opener = useRef<HTMLButtonElement>(null);
-  const [panel, setPanel] = useState<"form" | "notice" | null>(null);
+  const [panel, setPanel] = useState<"form" | "notice" | null>(followsDeletion ? "notice" : null);
   const panels = useLoaded(panel !== null, () => import("./delete-form.tsx"));
   if (panel === "notice" && deletion?.showsWork) setPanel(null);
-  useEffect(() => {
-    if (followsDeletion()) setPanel("notice");
-  }, []);
 
   function finishDeletion() {
     setFile(null); // an open import could bring deleted work back
