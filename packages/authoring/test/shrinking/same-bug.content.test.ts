@@ -3,6 +3,7 @@
 import { beforeAll, expect, test } from "vitest";
 import { variantsOf } from "../../src/exercises/answer-problem.ts";
 import { judgeRequest } from "../../src/exercises/judge-request.ts";
+import { isJudgedByScene } from "../../src/exercises/test-place.ts";
 import { course as folder } from "../../src/course/folders.ts";
 import { openCourseAt } from "../../src/course/load.ts";
 import { compare } from "./compare.ts";
@@ -18,6 +19,7 @@ beforeAll(async () => {
 });
 
 function ofExercise(lesson, exercise) {
+  if (isJudgedByScene(exercise)) return []; // the opponent's plays are not shrunk
   const reference = observe(judgeRequest(lesson, exercise, exercise.solution.text));
   expect(reference.findings.length, `the findings of ${exercise.id}`).toBeGreaterThan(0);
   if (reference.simulating.size === 0) return [];
