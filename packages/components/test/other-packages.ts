@@ -2,3 +2,4 @@
 /* eslint-disable lightcone/boundaries -- test code has no entry point */
 export { gameExecution, wordedScenes } from "../../diagrams/test/worded-scenes.ts";
 export { pseudoAreas } from "../../lessons/test/translations/pseudo-language.ts";
+export { wordedSequences } from "../../diagrams/test/worded-sequences.ts";

@@ -3,7 +3,7 @@ import { gameMessages, languageMarkOf, sceneMessages, translator } from "@lightc
 import { deep } from "@lightcone/config/covered";
 import { translationFor } from "@lightcone/lessons/catalog";
 import { expect, test } from "vitest";
-import { pseudoAreas, wordedScenes } from "../../../test/other-packages.ts";
+import { pseudoAreas, wordedScenes, wordedSequences } from "../../../test/other-packages.ts";
 import { wordedGames } from "../../../test/worded-games.ts";
 
 const file = new URL(
@@ -81,7 +81,7 @@ function checkWithout(missing, scene) {
   return textsOf(words);
 }
 
-const scenes = [...wordedGames, ...wordedScenes];
+const scenes = [...wordedGames, ...wordedScenes, ...wordedSequences];
 const quickScenes = scenes.filter(({ name }) => ["notices", "a crowded card"].includes(name));
 
 const needs = (scene, name, part) => needsAny(survey(scene).signs[part].join(), [name]);
@@ -99,7 +99,9 @@ test.each(deep(quickScenes, scenes))(
   "$name: the language of 1.2.0 is used wherever it has the messages",
   (scene) => {
     expect(textsOf(survey(scene).complete).filter(hasEnglish)).toEqual([]);
-    expect(checkWithout(newer, scene).join()).toMatch(/\p{Script=Cyrillic}/u);
+    const texts = checkWithout(newer, scene);
+    // Release 1.2.0 has no messages for sequence diagrams.
+    if (!wordedSequences.includes(scene)) expect(texts.join()).toMatch(/\p{Script=Cyrillic}/u);
   },
 );
 
@@ -121,7 +123,7 @@ test("in a sample of messages, a missing one makes only the sentences that need 
   expect(sample.filter((name) => !checkRemovalOf(name, quickScenes))).toEqual([]);
 });
 
-/** No scene here shows these messages of 1.2.0, so their removal must only leave the other sentences alone. */
+/** No scene here shows these messages, so their removal must only leave the other sentences alone. */
 const unshown = `
   scene.deedWrote scene.deedArbitrary scene.deedOfService scene.resultUnknown scene.answerLabel
   scene.linksRepaired scene.manyLinksRepaired scene.arrivesTwice scene.isDamaged scene.haveStarted
@@ -131,7 +133,7 @@ const unshown = `
   scene.allNodes scene.moreNodes scene.omittedMessages scene.oneWay scene.lateGst scene.targets
   game.rewound game.switchedRun game.eventOfOriginal game.yourAttackFails game.attackFails game.missesDuty
   game.noVerdict game.opponentWins game.reachesGoal game.attacking game.searching game.searchStopped
-  game.secondRound game.notARepair game.checkNotLoaded game.editedRules
+  game.secondRound game.notARepair game.checkNotLoaded game.editedRules game.repairInExercise
 `.split(/\s+/);
 
 test.each(names)("without %s, only the sentences that need it are English", { tags: "deep" }, (name) => {

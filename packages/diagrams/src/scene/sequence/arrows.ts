@@ -13,7 +13,7 @@ export type Arrow = {
   readonly to: number;
   readonly label: string;
   /** A remark after the label, such as the time that a slow message takes. */
-  readonly remark: string;
+  readonly remark: () => string;
   /** A "lost" message vanishes on its way, a "vain" one at its receiver, and an "open" one has not arrived by the end. */
   readonly end: "delivered" | "lost" | "vain" | "open";
   readonly isLevel: boolean;
@@ -63,7 +63,7 @@ export function arrowsOf(staging: Staging, excerpt: Excerpt): Map<number, Arrow>
     const delay = (arrivesAt ?? sentAt) - sentAt;
     const isDelayed = isStruck(staging, envelope) && delay >= LONG.delayed * shortest;
     const isSlow = end === "delivered" && delay > 0 && (delay >= long || isDelayed);
-    const remarks = [
+    const remarks = () => [
       isCopy && t("duplicate"),
       isSlow && t("takes", { time: roughDuration(delay) }),
       end === "open" && t("onItsWay"),
@@ -78,7 +78,7 @@ export function arrowsOf(staging: Staging, excerpt: Excerpt): Map<number, Arrow>
       from,
       to,
       label: withoutCross(label),
-      remark: remarks.filter(Boolean).join(", "),
+      remark: () => remarks().filter(Boolean).join(", "),
       end,
       isLevel: from === to || !between.some((beat) => comesBetween(staging, envelope, beat)),
       isSlow,

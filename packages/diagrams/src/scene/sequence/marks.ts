@@ -11,19 +11,22 @@ import { isTimeout } from "../story/event-words.ts";
 
 export type Mark = {
   readonly kind: "crash" | "restart" | "pause" | "timeout" | "timer" | "no answer";
-  readonly text: string;
+  readonly words: () => string;
 };
 
 /** `hasEffect` says whether the diagram shows that the event sends or changes something. */
 export function markOf(staging: Staging, event: number, hasEffect: boolean): Mark | null {
   const { execution, t } = staging;
   const { kind, at } = execution.events[event]!;
-  if (kind === "crash") return { kind, text: t("crashed") };
-  if (kind === "restart") return { kind, text: t("restarted") };
+  if (kind === "crash") return { kind, words: () => t("crashed") };
+  if (kind === "restart") return { kind, words: () => t("restarted") };
   if (kind === "timer") return timerMark(staging, event, hasEffect);
   if (kind !== "pause") return null;
   const end = endOfPause(execution, event);
-  return { kind, text: end === Infinity ? t("paused") : t("pausedFor", { time: roughDuration(end - at) }) };
+  return {
+    kind,
+    words: () => (end === Infinity ? t("paused") : t("pausedFor", { time: roughDuration(end - at) })),
+  };
 }
 
 /** A timer that fires more often is the routine of a protocol, such as its rounds. */
@@ -38,7 +41,7 @@ function timerMark(staging: Staging, event: number, hasEffect: boolean): Mark | 
   const isClient = !servers.includes(node);
   const givesUp = (speech: Speech) => speech.event === event && speech.mood === "gave up";
   if (isClient && speechOf(execution, node, t).some(givesUp))
-    return { kind: "no answer", text: t("noAnswer") };
+    return { kind: "no answer", words: () => t("noAnswer") };
   // The other timers of a workload's clients are machinery.
   if (node >= nodes.length - clients) return null;
   const isService = resumedAtIn(states[after]) !== undefined;
@@ -48,7 +51,7 @@ function timerMark(staging: Staging, event: number, hasEffect: boolean): Mark | 
     setting !== undefined &&
     (isService ? !isIdleTimer(execution, event) : hasEffect || event === focus?.event)
   )
-    return { kind: "timeout", text: t("timeoutAfter", { time: roughDuration(at - setting.at) }) };
+    return { kind: "timeout", words: () => t("timeoutAfter", { time: roughDuration(at - setting.at) }) };
   // A timer that wakes an actor for the first time only begins its part in the story.
   const isCue = linksOf(execution).previous[event] === setBy && setting?.kind === "start";
   // Where an author tells the story, the names of timers are only machinery.
@@ -56,7 +59,7 @@ function timerMark(staging: Staging, event: number, hasEffect: boolean): Mark | 
   const isRoutine = firingsOf(execution).get(timer)!.length > FEW_FIRINGS;
   const isNamed = event === focus?.event || (hasEffect && !isCue && !isTold && !isRoutine);
   return isNamed && !isService && !isClient
-    ? { kind: "timer", text: t("timerFired", { timer: timerName(timer) }) }
+    ? { kind: "timer", words: () => t("timerFired", { timer: timerName(timer) }) }
     : null;
 }
 
@@ -74,6 +77,6 @@ export function unansweredClients(staging: Staging, end: number): { node: number
     const isComing = envelopes.some(({ to, fate }) => to === node && fate === "pending");
     return (isOfClient(question) || httpText(question) !== null) && !isComing;
   };
-  const mark = { kind: "no answer", text: t("noAnswer") } as const;
+  const mark = { kind: "no answer", words: () => t("noAnswer") } as const;
   return clients.flatMap(({ node }) => (node !== null && isUnanswered(node) ? { node, mark } : []));
 }

@@ -18,7 +18,11 @@ type Content =
   | { readonly kind: "arrival"; readonly arrow: Arrow }
   | State
   | { readonly kind: "mark"; readonly node: number; readonly mark: Mark }
-  | { readonly kind: "wait" | "fold" | "failure"; readonly nodes: readonly number[]; readonly text: string }
+  | {
+      readonly kind: "wait" | "fold" | "failure";
+      readonly nodes: readonly number[];
+      readonly words: () => string;
+    }
   | { readonly kind: "cut"; readonly cut: ExecutionCut; readonly isEnd: boolean };
 
 /** A row happens at its event, or else at its time. */
@@ -66,7 +70,9 @@ function failureRows({ execution, focus, t }: Staging, rows: readonly Row[]): Ro
   if (focus === null || rows.length === 0 || rows.some(showsFailure)) return [];
   const { event } = focus;
   const nodes = [...new Set(rows.flatMap(actorsIn))];
-  return [{ kind: "failure", nodes, text: t("checkFailsHere"), micros: execution.events[event]!.at, event }];
+  return [
+    { kind: "failure", nodes, words: () => t("checkFailsHere"), micros: execution.events[event]!.at, event },
+  ];
 }
 
 /** A client that still waits when the diagram ends, and that never gets an answer. */
@@ -94,8 +100,8 @@ function withoutEchoes(rows: readonly Row[]): Row[] {
     const recalled = row.kind === "state" && row.isRecalled ? placeOfRecalled(kept, row) : -1;
     const earlier = kept[recalled];
     if (earlier !== undefined) kept[recalled] = { ...row, micros: earlier.micros, event: earlier.event };
-    else if (row.kind !== "wait" || row.text !== lastWait) kept.push(row);
-    if (row.kind === "wait") lastWait = row.text;
+    else if (row.kind !== "wait" || row.words() !== lastWait) kept.push(row);
+    if (row.kind === "wait") lastWait = row.words();
   }
   return kept;
 }
@@ -136,7 +142,7 @@ const explainsWait = ({ arrival, mark }: Beat, arrows: ReadonlyMap<number, Arrow
 
 function waitRow({ execution, t }: Staging, { node, arrival }: Beat, micros: number): Content {
   const nodes = [node ?? execution.envelopes[arrival!]!.to];
-  return { kind: "wait", nodes, text: t("later", { time: roughDuration(micros) }) };
+  return { kind: "wait", nodes, words: () => t("later", { time: roughDuration(micros) }) };
 }
 
 function foldRow({ execution, t }: Staging, { hidden, repeats }: Fold): Row {
@@ -144,12 +150,13 @@ function foldRow({ execution, t }: Staging, { hidden, repeats }: Fold): Row {
   const [question, answer] = messages;
   const isCall =
     messages.length === 2 * repeats && question!.to === answer!.from && question!.from === answer!.to;
-  const text = isCall ? t("moreCalls", { count: repeats }) : t("moreMessages", { count: messages.length });
+  const words = () =>
+    isCall ? t("moreCalls", { count: repeats }) : t("moreMessages", { count: messages.length });
   const { micros, event } = hidden[0]!;
   return {
     kind: "fold",
     nodes: [...new Set(messages.flatMap(({ from, to }) => [from, to]))],
-    text,
+    words,
     micros,
     event,
   };
@@ -174,7 +181,7 @@ function belongTogether(staging: Staging, a: Arrow, b: Arrow): boolean {
   const { envelopes } = staging.execution;
   const isBroadcast = envelopes[a.envelope]!.sentBy === envelopes[b.envelope]!.sentBy && a.to !== b.to;
   const areAnswers = a.isLevel && a.to === b.to && a.from !== b.from;
-  const saySame = a.label === b.label && a.remark === b.remark && !a.isWrong && !b.isWrong;
+  const saySame = a.label === b.label && a.remark() === b.remark() && !a.isWrong && !b.isWrong;
   return saySame && (isBroadcast || areAnswers) && !isInPlay(staging, b.envelope);
 }
 

@@ -1,4 +1,5 @@
 /** The texts of a sequence diagram: their lines, and their boxes. */
+import { inOneLanguage } from "@lightcone/base";
 import type { Point } from "../../space-time/drawing.ts";
 import { type Box, boxAround, clamp, type Size, sizes, widthOf, wrapped } from "../floor/marks.ts";
 import type { Arrow } from "./arrows.ts";
@@ -37,14 +38,14 @@ export function textOf(setting: Setting, row: Row): Text | null {
       return boxed(columns, lines, own, { x: xOf(row.node), y: 0 }, 7, 2);
     }
     case "mark": {
-      const lines = wrapped(row.mark.text, Math.max(gap, 130), "small");
+      const lines = wrapped(row.mark.words(), Math.max(gap, 130), "small");
       return boxed(columns, lines, "small", { x: xOf(row.node), y: 0 }, 7, 2);
     }
     case "wait":
     case "fold":
-      return around(row.nodes.map(xOf), row.kind === "fold" ? `⋮ ${row.text}` : row.text);
+      return around(row.nodes.map(xOf), row.kind === "fold" ? `⋮ ${row.words()}` : row.words());
     case "failure": {
-      const { box, lines } = around([columns.left, columns.width], `✗ ${row.text}`);
+      const { box, lines } = around([columns.left, columns.width], `✗ ${row.words()}`);
       return { lines, box: { ...box, x: columns.left + 3, width: columns.width - columns.left - 6 } };
     }
     case "cut": {
@@ -59,8 +60,15 @@ export function textOf(setting: Setting, row: Row): Text | null {
 /** A label lies above the first stretch of its arrow, where its sender is obvious. A long one may pass the next line. */
 function labelOf({ columns, size }: Setting, arrows: readonly Arrow[], isSlanting: boolean): Text {
   const { xOf, gap, width, left } = columns;
-  const { from, to, label, remark, isWrong, end } =
-    arrows.find((arrow) => arrow.from !== arrow.to) ?? arrows[0]!;
+  const {
+    from,
+    to,
+    label,
+    isWrong,
+    end,
+    remark: writeRemark,
+  } = arrows.find((arrow) => arrow.from !== arrow.to) ?? arrows[0]!;
+  const remark = inOneLanguage(writeRemark);
   const words = `${isWrong ? "✗ " : ""}${label}${remark === "" ? "" : ` (${remark})`}`;
   const side = xOf(to) < xOf(from) ? -1 : 1;
   const room = Math.min(Math.abs(xOf(to) - xOf(from)) + Math.max(gap / 2, 60), width - left - 12);

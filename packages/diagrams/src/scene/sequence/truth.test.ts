@@ -78,7 +78,7 @@ test("every message is drawn once, counted in a fold, or counted as left out", (
     );
     const folded = rows
       .filter(({ row }) => row.kind === "fold")
-      .map(({ row }) => Number.parseInt(row.text) * (row.text.includes("call") ? 2 : 1));
+      .map(({ row }) => Number.parseInt(row.words()) * (row.words().includes("call") ? 2 : 1));
     const drawn = new Set(arrows.map(({ arrow }) => arrow.envelope));
     expect(drawn.size).toBe(arrows.length);
     expect(folded.reduce((sum, count) => sum + count, drawn.size + omitted)).toBe(sent.length);

@@ -21,13 +21,13 @@ export function rowWords(staging: Staging, row: Row): string[] {
       return about(row.node, row.tone === "harm" ? t("whichIsWrong", { answer: state }) : state);
     }
     case "mark":
-      return about(row.node, row.mark.text);
+      return about(row.node, row.mark.words());
     case "cut":
       return [cutWords(staging, row.cut, row.isEnd)];
     case "failure":
-      return [row.text];
+      return [row.words()];
     default:
-      return [`${row.text}.`];
+      return [`${row.words()}.`];
   }
 }
 
@@ -40,7 +40,8 @@ const nameOf = ({ execution, t }: Staging, { label, from, to }: Arrow): string =
 
 function arrowWords(staging: Staging, arrow: Arrow): string {
   const { t } = staging;
-  const { end, remark, isLevel, isWrong } = arrow;
+  const { end, isLevel, isWrong } = arrow;
+  const remark = arrow.remark();
   const message = nameOf(staging, arrow);
   if (end === "lost" || (end === "vain" && isLevel)) return t("isLost", { message });
   if (end === "open") return t("isOnItsWay", { message });
