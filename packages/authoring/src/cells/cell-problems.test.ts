@@ -54,7 +54,7 @@ test("a name that only another cell imports gets the advice to import it again",
       line: 1,
       column: 1,
     };
-    return cellTypeProblems({ file: "lesson.mdx", cells }, [problem])[0].hint;
+    return cellTypeProblems({ file: "lesson.mdx", cells, exercises: [] }, [problem])[0].hint;
   };
   expect(hintFor("tally")).toBe(
     'Each cell has its own imports. Import `tally` from "course/votes" here too.',

@@ -10,7 +10,7 @@ import { adviceOnImport, isOurs } from "../types/import-advice.ts";
 import { foldByCause, type Problem } from "../course/problem.ts";
 import type { TypeProblem } from "../types/type-check.ts";
 import type { LibraryError } from "../execute/run-in-thread.ts";
-import { adviceOnStarterName } from "../exercises/missing-names.ts";
+import { adviceOnStarterName } from "./starter-names.ts";
 import { causeOf, adviceFor } from "../types/type-advice.ts";
 
 const start: Place = { line: 1, column: 1 };
