@@ -48,7 +48,8 @@ function runWith(handlers, options = {}, faults = {}) {
 }
 
 const startsWith = (...first) => ({ init: ({ self }) => [0, ...(self === "A" ? first : [])] });
-const [x, y] = ["X", "Y"].map((type) => send("B", { type }));
+const x = send("B", { type: "X" });
+const y = send("B", { type: "Y" });
 const timers = {
   ...startsWith(x, setTimer("TIMEOUT", { afterMs: 30 })),
   onTimer: { TIMEOUT: (n) => [n, y, setTimer("TICK", { afterMs: 60_000 })], TICK: (n) => [n, x] },
