@@ -46,7 +46,8 @@ export function sizeOf(
   const isUpright = width < UPRIGHT;
   // The served picture has the same height as the live one, so a typical width decides.
   const typical = isUpright ? USUAL.phone : width < WIDE ? USUAL.beside : stillWidths.wide;
-  const slideHeight = isOnSlide && !isUpright ? SLIDE : null;
+  const share = (rows: number) => Math.floor(SLIDE / rows) - (stagings.length > 1 ? TITLE : 0);
+  const slideHeight = isOnSlide && !isUpright ? share : null;
   const sequence = sequenceSize(stagings, shown, { width, typical, isUpright, slideHeight });
   if (sequence !== null) return { ...sequence, isUpright, isSequence: true };
   const columns = isUpright ? uprightColumns(stagings) : columnsFor(stagings, width, isOnSlide);

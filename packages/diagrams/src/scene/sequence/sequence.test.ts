@@ -70,6 +70,7 @@ function drawn(staging, { width = 820, step = -1, future = "shown" } = {}) {
   return { drawing, texts, words: floor.words?.(moment), targets: floor.front(moment).targets };
 }
 
+const game = { goal: { text: "Win.", atEnd: () => false } };
 const arrowsIn = (staging) => sequenceOf(staging, 820, 780).arrows;
 const isSequence = (staging, width = 820) => sizeOf([staging], width).isSequence === true;
 const failureOf = (staging) => focusedOn({ event: staging.execution.events.length - 1 }, staging);
@@ -104,7 +105,6 @@ describe("the choice of the view", () => {
   });
 
   test("a changed run makes the diagram higher, and gets cards if it is far too high", () => {
-    const game = { goal: { text: "Win.", atEnd: () => false } };
     const sizeAfter = (pages) => sizeOf([paging(2, game)], 820, false, [paging(pages, game)]);
     expect(sizeAfter(1).height).toBe(sizeAfter(2).height);
     expect(sizeAfter(5).height).toBeGreaterThan(sizeAfter(2).height);
@@ -118,6 +118,14 @@ describe("the choice of the view", () => {
       true,
     );
     expect([isSequence, height <= 290, magnification < 1]).toEqual([true, true, true]);
+  });
+
+  test.each([1, 2])("%i runs on a slide get cards rather than text that is too small", (runs) => {
+    const stagings = [1, 2, 3, 4, 5, 6].map((pages) => Array(runs).fill(paging(pages, game)));
+    const sizes = stagings.map((each) => sizeOf(each, 724, true));
+    expect(stagings.every((each) => sizeOf(each, 820).isSequence)).toBe(true);
+    expect([sizes[0].isSequence, sizes.at(-1).isSequence]).toEqual([true, undefined]);
+    expect(Math.min(...sizes.map(({ magnification }) => magnification))).toBeGreaterThanOrEqual(0.8);
   });
 });
 

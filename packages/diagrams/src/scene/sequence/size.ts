@@ -35,8 +35,8 @@ function failsEarly({ execution, focus, figure, samples }: Staging): boolean {
 /** With its caption and its bar, a default diagram fits a laptop's window, or a phone's. A chosen one may be higher. */
 const MOST = { wide: 500, upright: 580, chosen: 780 };
 const LEAST_HEIGHT = 130;
-/** A slide is enlarged, so its text may shrink to this share of its size. */
-const LEAST_MAGNIFICATION = 0.6;
+/** A slide is enlarged, so its text may shrink as much as that of cards. It may shrink further to keep the layout after a move. */
+const LEAST_MAGNIFICATION = { original: 0.8, changed: 0.6 };
 /** The width that each actor needs in runs side by side. */
 const ACTOR = 125;
 
@@ -45,8 +45,8 @@ export type Frame = {
   /** The width that decides, so that the served picture and the live one agree. */
   readonly typical: number;
   readonly isUpright: boolean;
-  /** The height that a slide has for all runs; null on a page. */
-  readonly slideHeight: number | null;
+  /** The height that a slide has for each of so many rows of runs; null on a page. */
+  readonly slideHeight: ((rows: number) => number) | null;
 };
 
 export type SequenceSize = Size & { readonly columns: number; readonly magnification: number };
@@ -61,23 +61,28 @@ export function sequenceSize(
   const columns = columnsFor(originals, typical);
   const rows = originals.length / columns;
   const isChosen = originals.every(({ execution }) => execution.appearance?.as === "sequence");
-  const most = (isChosen ? MOST.chosen : isUpright ? MOST.upright : MOST.wide) * (rows > 1 ? 1.4 / rows : 1);
+  const onSlide = slideHeight?.(rows);
+  const onPage =
+    (isChosen ? MOST.chosen : isUpright ? MOST.upright : MOST.wide) * (rows > 1 ? 1.4 / rows : 1);
+  const most = onSlide === undefined ? onPage : onSlide / LEAST_MAGNIFICATION.original;
   const heightOf = (stagings: readonly Staging[], frame: number) =>
     Math.max(
       ...stagings.map(
         (staging) => sequenceOf(staging, Math.floor(frame / columns), most)?.height ?? Infinity,
       ),
     );
-  if (heightOf(originals, typical) > most) return null;
+  // No served picture has to agree with a slide.
+  if (Math.max(LEAST_HEIGHT, heightOf(originals, onSlide === undefined ? typical : width)) > most)
+    return null;
   const needed = Math.max(
     LEAST_HEIGHT,
     heightOf(originals, typical),
     heightOf([...originals, ...shown], width),
   );
   if (needed > Math.max(most, MOST.chosen) + LEAST_HEIGHT) return null;
-  const height = slideHeight === null ? needed : Math.floor(slideHeight / rows);
+  const height = onSlide ?? needed;
   const magnification = Math.min(1, height / needed);
-  return magnification < LEAST_MAGNIFICATION
+  return magnification < LEAST_MAGNIFICATION.changed
     ? null
     : { width: Math.floor(width / columns), height, columns, magnification };
 }
