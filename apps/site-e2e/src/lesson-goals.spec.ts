@@ -5,6 +5,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Cell, type Course, expect } from "./course.ts";
+import { expectTimeoutMs } from "./expect.ts";
 import { type PlayStep, solutionOf } from "./games.ts";
 import { lessons, test } from "./real-course.ts";
 import type { Scene } from "./scene.ts";
@@ -13,7 +14,7 @@ import type { Scene } from "./scene.ts";
 const sample: Readonly<Record<string, string>> = {
   introduction: "lose-the-photo", // menus
   "system-models": "three-networks", // runs side by side
-  "two-generals": "attack-alone", // a chosen step
+  "two-generals": "attack-alone", // a chosen step of a sequence diagram
   cap: "eager", // buttons
   raft: "running-cluster", // timers that never stop
   spanner: "phone-call", // a slider
@@ -48,11 +49,19 @@ async function press(scene: Scene, text: string): Promise<void> {
 
 /** Presses Next until a message is on its way. */
 async function stepTo(scene: Scene, message: string): Promise<void> {
-  while ((await scene.button(new RegExp(`^Message ${message}`)).count()) === 0) {
-    const step = await scene.player.getAttribute("data-step");
-    await scene.button("Next").click();
-    await expect(scene.player).not.toHaveAttribute("data-step", step!);
-  }
+  while ((await scene.button(new RegExp(`^Message ${message}`)).count()) === 0) await stepOn(scene);
+}
+
+/** A sequence diagram opens with all its arrows. From the first step on, it dims those that have not been sent. */
+async function stepUntilSent(scene: Scene, message: string): Promise<void> {
+  do await stepOn(scene);
+  while ((await scene.locator.locator(".lc-sq-future").getByText(message).count()) > 0);
+}
+
+async function stepOn(scene: Scene): Promise<void> {
+  const step = await scene.player.getAttribute("data-step");
+  await scene.button("Next").click();
+  await expect(scene.player).not.toHaveAttribute("data-step", step!);
 }
 
 async function play(cell: Cell, folder: string, solution: readonly PlayStep[]): Promise<void> {
@@ -64,7 +73,7 @@ async function play(cell: Cell, folder: string, solution: readonly PlayStep[]): 
       continue;
     }
     const [move = "", sent] = step.split(" @sent ");
-    if (sent !== undefined) await stepTo(scene, sent);
+    if (sent !== undefined) await stepUntilSent(scene, sent);
     await press(scene, move);
     if (step === "Next" || step === "Back") continue;
     await expect(scene.button("Start again")).toBeVisible();
@@ -79,7 +88,7 @@ async function expectWin({ scene }: Cell): Promise<void> {
       frame.dispatchEvent(new CustomEvent("lc-step", { detail: 9999 })),
     );
     expect(await scene.caption.textContent()).toContain("You win");
-  }).toPass();
+  }).toPass({ timeout: expectTimeoutMs });
 }
 
 const hasSideways = ({ page }: Course) =>

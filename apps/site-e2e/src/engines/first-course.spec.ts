@@ -35,7 +35,8 @@ test("a reader takes the first course", async ({ newReader: tab }) => {
       if (place % 2 === 1) await tab.saveData(); // every second lesson has the light editor
       for (const game of lesson.games) await test.step(`win ${game}`, () => win(tab, lesson, game));
       await solveExercises(tab, lesson);
-      await test.step("unfold imports", () => unfoldImports(tab));
+      // In the first lesson, only the hidden setup cells have imports.
+      if (place > 0) await test.step("unfold imports", () => unfoldImports(tab));
     });
 
   await test.step("the finale has everything done", async () => {
@@ -100,7 +101,8 @@ async function solveExercises(tab: Tab, { folder, exercises }: Lesson): Promise<
       await tab.pasteByKeys(readFileSync(join(folder, "exercises", id, "solution.ts"), "utf8"));
       await tab.click([`${exercise} button`, "Check"]);
       await tab.text(`${exercise} .lc-verdict-line`).toBe("Correct: all checks pass.");
-      await tab.click([`${exercise} button`, "Done"]);
+      // Only long code moves beside its result, and Done ends that.
+      if (await tab.isDrawn(`${exercise} .lc-done`)) await tab.click(`${exercise} .lc-done`);
     });
   await tab.text(".lesson-ending > .ending-tally").toContain("You have finished this lesson");
 }
@@ -124,13 +126,28 @@ async function failWithComment(tab: Tab, exercise: string): Promise<void> {
   await tab.count(`${exercise} svg.lc-floor`).toBeGreaterThan(0);
 }
 
-/** No starter code of this course has imports, so the reader opens the first cell that has some. */
+/** No starter code of this course has imports, so the reader opens the first cell in the text that has some. */
 async function unfoldImports(tab: Tab): Promise<void> {
-  const id = await tab.driver.evaluate(() => document.querySelector(".lc-imports")!.closest(".lc-cell")!.id);
+  const id = await tab.driver.evaluate(
+    () => document.querySelector(".lc-cell:not([data-out-of-text]):has(.lc-imports)")!.id,
+  );
   const cell = `#${id}`;
   await tab.click(`${cell} :is(summary, [data-do=code])`);
   await tab.text(`${cell} .lc-listing`).not.toMatch(/^import/);
   await openEditor(tab, cell);
+  const topLine = expect.poll(() => tab.driver.evaluate(lineAtTop, `${cell} .lc-editor`));
+  await topLine.toMatch(/^(?!import)./);
   await tab.click([`${cell} button`, "Show the imports"]);
-  await tab.pointOf([`${cell} :is(.view-line, .lc-light .line)`, "import"]);
+  await topLine.toMatch(/^import/);
+}
+
+/** Runs in the page. Both editors keep hidden lines in their text, so the place of a line decides. */
+function lineAtTop(selector: string): string {
+  const editor = document.querySelector(selector)!;
+  const y = editor.getBoundingClientRect().top + 20;
+  const line = [...editor.querySelectorAll(".lc-light-line, .view-line")].find((each) => {
+    const { top, bottom } = each.getBoundingClientRect();
+    return top <= y && y < bottom;
+  });
+  return line?.textContent.trim() ?? "";
 }

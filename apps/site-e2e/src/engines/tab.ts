@@ -72,6 +72,9 @@ export class Tab {
   count = (selector: string) =>
     poll(() => this.driver.evaluate((all) => document.querySelectorAll(all).length, selector), selector);
 
+  isDrawn = (selector: string): Promise<boolean> =>
+    this.driver.evaluate((one) => document.querySelector(one)?.checkVisibility() ?? false, selector);
+
   /** Scrolls to an element, and returns its middle once nothing covers it. */
   async pointOf(target: Target): Promise<Point> {
     const [selector, text] = typeof target === "string" ? [target, ""] : target;
