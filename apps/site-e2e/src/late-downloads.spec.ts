@@ -238,10 +238,13 @@ async function disturb(course: Course, network: BadNetwork, way: "cut" | "hang",
       return notice(page).count();
     })
     .toBeGreaterThan(0);
-  // A cut download that the page notices only after the next press would need yet another one.
   const isDoomed = (request: Request) => fault.hits.some((hit) => request.url().endsWith(hit));
-  if (way === "cut") await expect.poll(() => [...underWay].filter(isDoomed).length).toBe(0);
-  return fault;
+  /** The next press would join a cut download whose failure is still to come. The bundler repeats requests, so the fault ends first. */
+  async function end() {
+    fault.end();
+    if (way === "cut") await expect.poll(() => [...underWay].filter(isDoomed).length).toBe(0);
+  }
+  return { ...fault, end };
 }
 
 function testRecovery(way: "cut" | "hang", name: keyof typeof kinds, isQuick: boolean) {
@@ -255,7 +258,7 @@ function testRecovery(way: "cut" | "hang", name: keyof typeof kinds, isQuick: bo
     const fault = await disturb(course, network, way, kind);
     // Once the network works, another download may end the notice before a click could reach it.
     if (again === pressEnter) await button(page, "Try again").last().focus();
-    fault.end();
+    await fault.end();
     await (again === "the same press" ? press! : again)(course);
     await expect(page.locator(result).first()).toBeVisible();
     await expect(notice(page)).toHaveCount(0);
@@ -291,7 +294,7 @@ const offeredFiles: Record<string, Omit<Kind, "result"> & { readonly press: Step
 
 for (const [name, kind] of Object.entries(offeredFiles))
   test(`after a cut, the next press exports ${name}`, async ({ course, network, page }) => {
-    (await disturb(course, network, "cut", kind)).end();
+    await (await disturb(course, network, "cut", kind)).end();
     await Promise.all([
       page.waitForEvent("download"),
       (name === "a notebook" ? kind.press : click("Try again"))(course),
@@ -394,7 +397,7 @@ test("the notice is accessible, keeps its place during an attempt, and can be cl
   page,
 }) => {
   const kind = kinds["the search"];
-  (await disturb(course, network, "cut", kind)).end();
+  await (await disturb(course, network, "cut", kind)).end();
   expect(await barriersInBothPalettes(page)).toEqual([]);
   const place = await button(page, "Try again").boundingBox();
   network.hang(kind.files);
