@@ -127,6 +127,7 @@ export const layers = {
     folder: "packages/bench",
     platform: "node",
     imports: [
+      "authoring",
       "cell-library",
       "cli",
       "config",

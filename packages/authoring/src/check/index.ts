@@ -1,4 +1,5 @@
 /** Checks and records single lessons, and the modules of a course. */
+export { cellRequests } from "../cells/cell-requests.ts";
 export { asidesOf } from "../exercises/judge-exercises.ts";
 export { piecesOf } from "../exercises/judge-request.ts";
 export { checkModules, modulesForSite } from "../modules/check-modules.ts";

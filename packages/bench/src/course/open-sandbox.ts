@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { names } from "@lightcone/cell-library";
 import { kernel } from "@lightcone/cell-library/kernel";
-import { mayImport } from "@lightcone/notebook/module-names";
+import { mayImport, opponentModule } from "@lightcone/notebook/module-names";
 import type { CellResult, RunRequest } from "@lightcone/runtime";
 import { type bundleDocument, bundleEntryPoint } from "@lightcone/sandbox/bundle";
 import { build } from "esbuild";
@@ -67,7 +67,7 @@ const bundles = new Map<string, Promise<string>>();
 
 function entryPointsOf(requests: readonly RunRequest[], resolveDir: string): Promise<EntryPointCode[]> {
   const cells = requests.flatMap(({ chain }) => chain);
-  const used = names.filter(
+  const used = [...names, opponentModule].filter(
     (name) => !core.includes(name) && cells.some(({ source }) => mayImport(source, name)),
   );
   return Promise.all(

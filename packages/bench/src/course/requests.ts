@@ -1,4 +1,5 @@
 /** The requests that the site sends to the sandbox when a reader runs a cell or checks a right answer. */
+import { cellRequests } from "@lightcone/authoring/check";
 import { exerciseTest, piecesOf, type LessonIR } from "@lightcone/lessons";
 import { answerRequest, notebook } from "@lightcone/notebook";
 import type { CellResult, RunRequest } from "@lightcone/runtime";
@@ -11,11 +12,10 @@ export type Job = {
 };
 
 export function cellJobs(lesson: LessonIR): Job[] {
-  const pieces = piecesOf(lesson);
-  const { chainOf } = notebook(pieces);
-  return lesson.cells.map(({ id, seed, budget, expectThrows }) => ({
+  const requests = cellRequests(lesson, notebook(piecesOf(lesson)));
+  return lesson.cells.map(({ id, expectThrows }, place) => ({
     name: `${lesson.slug}, cell ${id}`,
-    request: { chain: chainOf(id).map((each) => pieces.find((piece) => piece.id === each)!), seed, budget },
+    request: requests[place]!,
     isRight: ({ error }) => (error === null) === (expectThrows === null),
   }));
 }

@@ -17,12 +17,13 @@ type Edit = { readonly title: string; readonly old: string; replacement(word: st
 export const edits: readonly Edit[] = [
   {
     title: "prose",
-    old: "There are two nodes so that",
-    replacement: (word) => `${word.toUpperCase()}: There are two nodes so that`,
+    old: "Each server keeps a copy",
+    replacement: (word) => `${word.toUpperCase()}: Each server keeps a copy`,
   },
   {
     title: "a cell",
-    old: '"The link is cut, and Ann is about to move house. B checks with A before it answers."',
+    // The caption of the step at which the scene opens.
+    old: `"B can't reach A and answers from its own copy, so Bob gets Ann's old address."`,
     replacement: (word) => `"${word}".toUpperCase()`,
   },
 ];

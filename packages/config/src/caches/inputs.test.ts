@@ -227,7 +227,15 @@ test.each([
   [
     "a lesson's text",
     /^content\/.*-cap\/lesson\.mdx$/,
-    ["claims", "lessons", "main-lessons", "release:test-integration", "render-pages", "test-content"],
+    [
+      "bench:test-integration",
+      "claims",
+      "lessons",
+      "main-lessons",
+      "release:test-integration",
+      "render-pages",
+      "test-content",
+    ],
   ],
 ])("%s reruns only what reads it", (_edited, pattern, readers) => {
   expect(matching(pattern)).not.toEqual([]);
