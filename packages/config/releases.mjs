@@ -23,6 +23,7 @@ export const releases = [
   { commit: "5c29e7f09", version: "1.1.0" },
   { commit: "38eabbb42", version: "1.2.0" },
   { commit: "5155bee8d", version: "1.3.0" },
+  { commit: "11694b9c1", version: "1.4.0" },
 ];
 
 export const latestRelease = /** @type {Required<Release>} */ (releases.at(-1));
