@@ -19,6 +19,7 @@ export type { Attack } from "./opponent/attack.ts";
 export { doubtAbout, isFinished, movesWords, playsIn } from "./opponent/doubt.ts";
 export type { AttackQuestion } from "./opponent/question.ts";
 export { isReplayQuestion, readReplay, type ReplayQuestion } from "./opponent/replay-question.ts";
+export { limitWords, type RunLimit } from "./opponent/run-limits.ts";
 export { describeMoves, parseScript } from "./opponent/script-moves.ts";
 export { scriptOf } from "./opponent/script-of.ts";
 export {

@@ -31,8 +31,8 @@ export type Host = {
   readonly standing?: WarmRealm;
   /** Called with each output of the last cell, immediately. */
   emit?(output: Output): void;
-  /** Called whenever events are spent, which may be very often, with the total so far. `Meter` explains `status`. */
-  onProgress?(events: number, status?: string): void;
+  /** Called whenever events are spent, which may be very often, with the total so far. `Meter` explains the rest. */
+  onProgress?(events: number, status?: string, plays?: number): void;
   /** Called whenever the `caughtNames` of the result grow, because a host may end the run early. @internal */
   onCaughtNames?(names: readonly CaughtName[]): void;
   /** Is told about slow loops, so that the host can name the loop when it ends a run that makes no progress. */
@@ -93,7 +93,7 @@ function runOnce(
   begin: Begin,
   marks: Marks | null,
 ): { readonly result: CellResult; readonly hasThrown: boolean } {
-  const budget = openBudget(request.budget, (events, status) => host.onProgress?.(events, status));
+  const budget = openBudget(request.budget, (...progress) => host.onProgress?.(...progress));
   const emit = (output: Output) => host.emit?.(output);
   const caught = openCaughtNames(
     request,
@@ -129,9 +129,9 @@ function runOnce(
     return divider(work);
   };
   const current: Meter = {
-    spend(events, status) {
+    spend(events, status, plays) {
       loops.requireNone();
-      meter.spend(events, status);
+      meter.spend(events, status, plays);
     },
     left: () => meter.left?.() ?? budget.limit - budget.spent(),
     failingSeeds: () => request.failingSeeds ?? [],
@@ -161,7 +161,7 @@ function askingOf({ ask, budget: limit }: RunRequest, { library, onProgress }: H
   if (!ask) return null;
   const { shown, question } = ask;
   const answer = (value: unknown, describer?: Describer): Shown | null => {
-    const budget = openBudget(limit, (events, status) => onProgress?.(events, status));
+    const budget = openBudget(limit, (...progress) => onProgress?.(...progress));
     try {
       return library.answer?.(value, question, budget, describer) ?? null;
     } catch (thrown) {

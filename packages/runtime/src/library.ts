@@ -3,10 +3,11 @@ import type { Caller, EventPlace, FailedEvent, HandlerError, Level, Prints, Show
 
 /**
  * Counts simulated events. `spend` throws if the budget is used up, and the host can report progress. `status`
- * describes the progress of computations that count other things, such as "412,000 states, depth 9".
+ * describes the progress of computations that count other things, such as "412,000 states, depth 9". The opponent of a game
+ * has a limit of its own, and reports its `plays` instead.
  */
 export type Meter = {
-  spend(events: number, status?: string): void;
+  spend(events: number, status?: string, plays?: number): void;
   /** The events that may still be spent. A search uses it to end in time with what it has found. */
   left?(): number;
   /** The seeds that failed in earlier runs of the same cell. A test of a service tries them first. */

@@ -12,8 +12,8 @@ export type Budget = Meter & {
   close(): void;
 };
 
-/** Called with the events spent so far and, for computations that count other things, a description of their progress. */
-export type Progress = (events: number, status?: string) => void;
+/** Called with the events spent so far. `Meter` explains `status` and `plays`. */
+export type Progress = (events: number, status?: string, plays?: number) => void;
 
 /** This subclass is created before any cell can replace `Error`. */
 class OverBudget extends Error {}
@@ -28,7 +28,7 @@ export function openBudget(limit: number, onProgress: Progress): Budget {
   let isOpen = true;
   return {
     limit,
-    spend(more, status) {
+    spend(more, status, plays) {
       if (!isOpen) throw new OverBudget("The cell has ended, so a promise can no longer simulate anything.");
       events += more;
       if (events > limit) {
@@ -37,7 +37,7 @@ export function openBudget(limit: number, onProgress: Progress): Budget {
         first ??= error;
         throw error;
       }
-      onProgress(events, status);
+      onProgress(events, status, plays);
     },
     left: () => limit - events,
     spent: () => events,

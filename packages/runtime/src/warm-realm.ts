@@ -61,7 +61,7 @@ export function openWarmRealm(library: Library, realm: Realm, { keepsValues = tr
   let divide: Divide = (work) => work.compute(0, work.count);
   const entryPoints = library.doors(
     {
-      spend: (events, ...status) => meter.spend(events, ...status),
+      spend: (...progress) => meter.spend(...progress),
       left: () => meter.left?.() ?? Infinity,
       failingSeeds: () => meter.failingSeeds?.() ?? [],
       seedOffset: () => meter.seedOffset?.() ?? 0,

@@ -141,6 +141,19 @@ describe("a run ends after", () => {
     expect(await happened()).toBe("end, result: timeout");
   });
 
+  test("TIME-2 each report of the opponent restarts the time, even within one play", async () => {
+    const { run, clock, say, happened } = stage();
+    void run();
+    say(ready);
+    for (let report = 0; report < 3; report++) {
+      say({ ...begun, plays: 0 });
+      clock.pass(4);
+    }
+    expect(await happened()).toBe("open, run");
+    clock.pass(1);
+    expect(await happened()).toBe("end, result: timeout");
+  });
+
   test("TIME-3 stop, immediately", async () => {
     const { sandbox, run, say, happened } = stage();
     sandbox.stop();

@@ -52,14 +52,15 @@ describe("a run", () => {
     const { sandbox, say } = stage();
     const reported: unknown[] = [];
     void sandbox.run(request(), {
-      onProgress: (events, status) => reported.push(events, status),
+      onProgress: (...progress) => reported.push(progress),
       onOutput: (output) => reported.push(output.kind),
     });
     say(ready);
     say({ type: "progress", events: 3, effort: 3, status: "3 states, depth 1" });
     say(value);
     say({ type: "progress", events: 3, effort: 3 });
-    expect(reported).toEqual([3, "3 states, depth 1", "value"]);
+    say({ type: "progress", events: 3, effort: 3, plays: 12 });
+    expect(reported).toEqual([[3, "3 states, depth 1", undefined], "value", [3, undefined, 12]]);
   });
 
   test("STAY-1 that stays does not end its worker before the next one, but a stop does", async () => {

@@ -218,14 +218,16 @@ export function createHost({ open, after, stallSeconds }: HostParts): Sandbox {
       case "progress": {
         // Work that spends no events, such as drawing a long run, changes only the status.
         const hasNewStatus = message.status !== undefined && message.status !== run.status;
-        if (message.effort <= run.effort && !hasNewStatus) return;
+        // The opponent reports only while it simulates, and one of its plays can be long.
+        const isWorking = hasNewStatus || message.plays !== undefined;
+        if (message.effort <= run.effort && !isWorking) return;
         run.effort = Math.max(run.effort, message.effort);
         run.status = message.status;
         run.loop = undefined;
         restartTimeLimit();
-        if (message.events <= run.events && !hasNewStatus) return;
+        if (message.events <= run.events && !isWorking) return;
         run.events = Math.max(run.events, message.events);
-        return run.options.onProgress?.(run.events, message.status);
+        return run.options.onProgress?.(run.events, message.status, message.plays);
       }
       case "work":
         restartTimeLimit();

@@ -83,6 +83,9 @@ export type ToResident = { readonly request: RunRequest };
 /** From the frame to a helper, on its port: the parts of the work to compute, or a round of its team. */
 export type ToHelper = { readonly from: number; readonly count: number } | Round;
 
+/** The progress of work that spends no events: a description, or the plays that the opponent of a game has tried. */
+export type Activity = { readonly status?: string | undefined; readonly plays?: number | undefined };
+
 /**
  * From a worker, on its port. `done` ends its run and `pending` its attempt, both after its outputs. `part` is the
  * answer of a helper. `events` is the number of events that this worker has spent on its current task. A resident
@@ -90,7 +93,7 @@ export type ToHelper = { readonly from: number; readonly count: number } | Round
  */
 export type FromWorker =
   | { readonly type: "spoiled" }
-  | { readonly type: "progress"; readonly events: number; readonly status?: string | undefined }
+  | (Activity & { readonly type: "progress"; readonly events: number })
   | { readonly type: "loop"; readonly loop: LongLoop }
   | { readonly type: "output"; readonly output: Output }
   | { readonly type: "caught"; readonly names: readonly CaughtName[] }
@@ -110,21 +113,15 @@ export type FromFrame =
   /** No worker can be started. */
   | { readonly type: "blocked" }
   | { readonly type: "crashed"; readonly reason: string }
-  | {
-      readonly type: "progress";
-      readonly events: number;
-      readonly effort: number;
-      readonly status?: string | undefined;
-    }
+  | (Activity & { readonly type: "progress"; readonly events: number; readonly effort: number })
   | { readonly type: "loop"; readonly loop: LongLoop }
   | { readonly type: "work"; readonly progress: WorkProgress }
   | { readonly type: "output"; readonly output: Output }
   | { readonly type: "caught"; readonly names: readonly CaughtName[] }
   | { readonly type: "done"; readonly error: CellError | null; readonly events: number };
 
-/** A short description of the progress. */
-const status = z.optional(z.string().check(z.maxLength(200)));
 const count = z.int().check(z.nonnegative());
+const activity = { status: z.optional(z.string().check(z.maxLength(200))), plays: z.optional(count) };
 const place = z.nullable(z.int().check(z.positive()));
 
 const shown = z.object({ type: z.string(), data: z.unknown() }) satisfies z.ZodMiniType<Shown>;
@@ -260,7 +257,7 @@ const done = z.object({ type: z.literal("done"), error: z.nullable(error), event
 
 export const fromWorker = z.discriminatedUnion("type", [
   z.object({ type: z.literal("spoiled") }),
-  z.object({ type: z.literal("progress"), events: count, status }),
+  z.object({ type: z.literal("progress"), events: count, ...activity }),
   z.object({ type: z.literal("pending"), pending, events: count }),
   z.object({ type: z.literal("part"), part }),
   loopMessage,
@@ -292,7 +289,7 @@ export const fromFrame = z.discriminatedUnion("type", [
   z.object({ type: z.literal("pong") }),
   z.object({ type: z.literal("blocked") }),
   z.object({ type: z.literal("crashed"), reason: z.string() }),
-  z.object({ type: z.literal("progress"), events: count, effort: count, status }),
+  z.object({ type: z.literal("progress"), events: count, effort: count, ...activity }),
   z.object({ type: z.literal("work"), progress: pending }), // `progress` has the same fields as `pending`
   loopMessage,
   outputMessage,

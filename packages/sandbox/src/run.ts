@@ -2,6 +2,7 @@ import type { Answer, Attempt, Part, RunRequest } from "@lightcone/runtime";
 import { executeDivided, type PoolWorker, type WorkProgress } from "@lightcone/runtime/division";
 import { afterMessages } from "./after-messages.ts";
 import {
+  type Activity,
   type FromFrame,
   type FromWorker,
   fromWorker,
@@ -52,9 +53,9 @@ export function startRun({ request, helpers, spawn, send, sentOutputs = 0 }: Run
     end();
     send({ type: "crashed", reason: reason.slice(0, 1_000) });
   };
-  const progress = (spent: number, status?: string) => {
+  const progress = (spent: number, { status, plays }: Activity = {}) => {
     events = Math.max(events, spent);
-    send({ type: "progress", events, effort, ...(status !== undefined && { status }) });
+    send({ type: "progress", events, effort, status, plays });
   };
 
   /** Gives a task to a new worker, and passes its messages to `hear`, or to `relay` if they are for its team. */
@@ -102,7 +103,7 @@ export function startRun({ request, helpers, spawn, send, sentOutputs = 0 }: Run
     new Promise<Attempt>((resolve) => {
       const cell = request.chain.at(-1)?.id ?? "";
       const worker = assign({ type: "attempt", request, answers, sentOutputs: outputs }, (message) => {
-        if (message.type === "progress") progress(message.events, message.status);
+        if (message.type === "progress") progress(message.events, message);
         else if (message.type === "output") {
           outputs += 1;
           send(message);
@@ -122,7 +123,7 @@ export function startRun({ request, helpers, spawn, send, sentOutputs = 0 }: Run
       if (message.type === "part") (play ?? answer)(message.part);
       else if (message.type !== "progress") return;
       else if (play === null) progress(0);
-      else progress(before + message.events, message.status); // a member counts the events of its whole team
+      else progress(before + message.events, message); // a member counts the events of its whole team
     };
     const relay = (message: Int32Array) => (play ? play(message) : fail("it sent an invalid message"));
     const worker = assign({ type: "help", request, answers }, hear, relay);

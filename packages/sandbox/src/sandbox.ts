@@ -45,9 +45,9 @@ export type Forecast = {
 export type RunListener = {
   /**
    * Called a few times per second with the events spent so far. `status` describes other kinds of progress: "900
-   * states, depth 9".
+   * states, depth 9". The opponent of a game reports its `plays`.
    */
-  onProgress?(events: number, status?: string): void;
+  onProgress?(events: number, status?: string, plays?: number): void;
   /** Called with each output immediately. The result contains them all again. */
   onOutput?(output: Output): void;
   /**

@@ -99,7 +99,7 @@ function throttled(post: Post, now: () => number) {
   let reportedAt = now();
   let status: string | undefined;
   let statusAt = 0;
-  return (events: number, given?: string) => {
+  return (events: number, given?: string, plays?: number) => {
     const time = now();
     if (given !== undefined || time - statusAt > statusMs) {
       status = given;
@@ -107,7 +107,7 @@ function throttled(post: Post, now: () => number) {
     }
     if (time - reportedAt < progressMs) return;
     reportedAt = time;
-    post({ type: "progress", events, ...(status !== undefined && { status: status.slice(-longestStatus) }) });
+    post({ type: "progress", events, status: status?.slice(-longestStatus), plays });
   };
 }
 

@@ -3,6 +3,7 @@ import {
   doubtAbout,
   type Finding,
   type FoundPlay,
+  limitWords,
   searchGame,
   type StoredGoal,
 } from "@lightcone/diagrams/game";
@@ -70,6 +71,7 @@ function failureIn(found: FoundPlay): string {
     case "threw":
       return `The code throws in the play ${play}.`;
     case "unjudged":
-      return `The goal cannot judge the play ${play}.`;
+      if (found.limit === undefined) return `The goal cannot judge the play ${play}.`;
+      return `${limitWords(found.limit).says} The play is ${play}.`;
   }
 }

@@ -2,19 +2,15 @@
 import type { LessonCell } from "@lightcone/lessons";
 import { hasRules } from "@lightcone/notebook/game-rules";
 import type { Finding } from "../cells/finding.ts";
-import type { Game, Trial } from "./game.ts";
+import type { Game } from "./game.ts";
 
 /** `cells` are the game's own cell, and then those that it needs. */
-export function openCellFindings(
-  { goals }: Game,
-  trials: readonly Trial[],
-  cells: readonly LessonCell[],
-): Finding[] {
-  return goals.flatMap((goal, run) => {
+export function openCellFindings({ goals }: Game, cells: readonly LessonCell[]): Finding[] {
+  return goals.flatMap((goal) => {
     if (goal?.repair === undefined || goal.hasChecks) return [];
     const { cell: repaired = cells[0]!.id, exercise, proof } = goal.repair;
     const awardsMark = exercise === undefined && proof === undefined;
-    if (!awardsMark || !trials.some((trial) => trial.run === run && trial.listsAttacks)) return [];
+    if (!awardsMark || !goal.listsAttacks) return [];
     return cells
       .filter(({ id, isFolded, source }) => id !== repaired && !isFolded && !hasRules(source))
       .map(({ id }) => ({

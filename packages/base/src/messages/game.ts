@@ -55,7 +55,12 @@ export const gameMessages = {
       "The code draws random numbers, and the opponent chose seed {seed} for this play. Your own plays get other numbers.",
     solutionWins: "This solution wins {how}.",
     cannotJudge: "This play cannot be judged.",
-    whyUnjudged: "The run is too long, or the goal cannot read its states.",
+    whyUnjudged: "The goal cannot read the states of this run.",
+    tooManyEvents: "The run is too long to be judged: it has more than {count} events.",
+    lookForLoop: "Look for a loop that never ends.",
+    tooMuchData:
+      "The run is too large to be judged: its states and messages have more than {count} characters.",
+    lookForData: "Send and store less data.",
     hintHeading: "Hint:",
     tryValue: "Try another value of “{label}”.",
     firstMove: "From the start, one winning play begins with: {move}.",

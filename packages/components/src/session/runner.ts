@@ -21,7 +21,8 @@ export type Ask = NonNullable<RunRequest["ask"]>;
 export type AskOptions = {
   /** Asks about the picture that the same code would show with these values. */
   readonly inputs?: Setting;
-  readonly onStatus?: (status: string) => void;
+  /** Called with the number of plays that the opponent has tried. */
+  readonly onPlays?: (plays: number) => void;
   /** Interrupts the question. */
   readonly signal?: AbortSignal;
 };
@@ -257,7 +258,7 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
   function answer(
     id: string,
     ask: Ask,
-    { inputs, onStatus, signal: unwanted }: AskOptions = {},
+    { inputs, onPlays, signal: unwanted }: AskOptions = {},
   ): Promise<Shown> {
     if (unwanted?.aborted) return Promise.resolve(interrupted);
     const job = jobs.repeat(id, ask, inputs);
@@ -265,7 +266,9 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
     const usedSeeds = seeds.forQuestion(id);
     const own: QueuedJob = { id, kind: "question" };
     unwanted?.addEventListener("abort", () => queue.interrupt((other) => other === own, "stopped"));
-    const onProgress = (_: number, status?: string) => status !== undefined && onStatus?.(status);
+    const onProgress = (_events: number, _status?: string, plays?: number) => {
+      if (plays !== undefined) onPlays?.(plays);
+    };
     return queue.add(own, async (signal) => {
       const loaded = await loadUnless(signal, job.sources, importsFor(ask));
       if (signal.aborted) return interrupted;

@@ -8,14 +8,14 @@ const run = game.drawn({ goal: { ...game.protocol.picture.goal, moves: 4, faults
 const question = { kind: "attack", run: 0, searches: 1, checksDuty: true, prefersSolution: false };
 
 test("a solution is the author's, and an attack is the shortest play and reports its progress", () => {
-  const statuses = [];
+  const reported = [];
   const scriptFor = (asked) => {
-    const data = answerAttack([run], asked, { spend: (_, status) => statuses.push(status) });
+    const data = answerAttack([run], asked, { spend: (_events, _status, plays) => reported.push(plays) });
     return readAttack({ type: "attack", data }).script;
   };
   expect(scriptFor({ ...question, prefersSolution: true })).toEqual(solution);
   expect(scriptFor(question)).toEqual(["cut", "write", "read"]);
-  expect(statuses).toContain("5");
+  expect(reported).toContain(5);
 });
 
 test.each([{ run: 1 }, { searches: 0 }, { checksDuty: "yes" }])(

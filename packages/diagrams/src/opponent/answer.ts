@@ -25,7 +25,7 @@ export function answerAttack(
   if (checksDuty && run.protocol.picture?.checks !== undefined) return attackOnChecks(run, meter);
   let { hasDrawn } = run.trace;
   const attacked = attackWithOwnSeed(run, question, {
-    spend: (events, status) => meter.spend(events, status),
+    spend: (...progress) => meter.spend(...progress),
     onRun: ({ trace }) => (hasDrawn ||= trace.hasDrawn),
   });
   return attacked?.kind === "survived" && hasDrawn ? { ...attacked, hasDrawn } : attacked;

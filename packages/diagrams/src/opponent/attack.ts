@@ -5,6 +5,7 @@ import { horizonOf } from "../game/timing.ts";
 import { movesIn, type Turn } from "../scene/story/change.ts";
 import { dutyOf, neglectOf } from "./duty.ts";
 import { costOf, playsOf, type Reach } from "./plays.ts";
+import { limitReachedBy, type RunLimit } from "./run-limits.ts";
 import { stepsMovedBy } from "./script-moves.ts";
 import { follow, type Play } from "./script.ts";
 import { type Observer, type Table, tableFor } from "./table.ts";
@@ -32,6 +33,8 @@ export type Attack =
       readonly kind: "won" | "threw" | "unjudged";
       /** The message of the exception, if the code has thrown. */
       readonly thrown?: string;
+      /** The limit that has cut the run short. */
+      readonly limit?: RunLimit;
     })
   /** No play wins, but after this one the code has not done its job, which `duty` names. */
   | (DecidingPlay & { readonly kind: "idle"; readonly duty: string })
@@ -109,12 +112,14 @@ export function attack(
     best = found ?? best;
   }
   if (best !== null) {
-    const { turns, thrown } = best.position;
+    const { turns, thrown, execution } = best.position;
+    const limit = limitReachedBy(execution);
     return {
       kind: outcomeOf(best.position) as Ending,
       turns,
       script: best.script,
       ...(thrown && { thrown }),
+      ...(limit && { limit }),
     };
   }
   const neglect = checksDuty ? neglectOf(run, progress) : null;
@@ -130,9 +135,9 @@ export function attack(
   };
 }
 
-/** A search has its own limit, so it only tells the host that it is alive. `searchGame` reads the number of plays. */
+/** A search has its own limit, so it spends nothing, and only tells the host how far it has come. */
 export const progressOf = (meter: Observer | undefined, plays: () => number): Observer => ({
-  spend: () => meter?.spend(0, String(plays())),
+  spend: () => meter?.spend(0, undefined, plays()),
   onRun: meter?.onRun,
 });
 

@@ -1,13 +1,13 @@
 /** Describes how a play breaks a check: the sentence, the run, and the opponent's moves. */
-import { counted, withPeriod } from "@lightcone/base";
+import { withPeriod } from "@lightcone/base";
 import { Failure } from "@lightcone/checkers/findings";
 import { type Execution, type Meter, replay, type Run } from "@lightcone/simulation";
 import { type CheckFailure, isIdleTimer, unansweredIn, untilException } from "@lightcone/simulation/parts";
 import { stagingOf } from "../scene/staging.ts";
-import { isCut } from "../space-time/end-of-run.ts";
 import { duration } from "../words/duration.ts";
 import { brief } from "../words/visible.ts";
 import type { Breach } from "./attack.ts";
+import { limitReachedBy, limitWords } from "./run-limits.ts";
 import { describeMoves } from "./script-moves.ts";
 import { pendingIn } from "./settle.ts";
 import { runAfter, wholeExecutionOf } from "./table.ts";
@@ -42,12 +42,9 @@ function wordsOf(breach: Breach, { place }: Check, run: Run, execution: Executio
     const { node, text } = run.exception;
     return { says: withPeriod(`At node ${node}, the code throws ${text}`), reason: "throws" };
   }
-  if (isCut(execution))
-    return {
-      says: `The run is too long to be judged: it has ${counted(execution.total, "event")}.`,
-      advice: "Look for a loop that never ends.",
-      reason: "no end",
-    };
+  const limit = limitReachedBy(execution);
+  if (limit !== undefined)
+    return { ...limitWords(limit), reason: limit === "events" ? "no end" : "too large" };
   const { checks, goal, mistakes = [] } = execution.appearance ?? {};
   const failure = checks?.[place]?.failure;
   if (failure !== undefined) return failure;

@@ -16,7 +16,7 @@ export function doubtAbout(
   t = translator(gameMessages),
 ): string | null {
   if (repair?.exercise !== undefined) return t("exerciseDecides");
-  if (repair?.proof !== undefined) return limitWords(survived, t);
+  if (repair?.proof !== undefined) return proofWords(survived, t);
   if (playsIn(survived, "buttons") + playsIn(survived, "everything") === 0 && survived.settings === 1)
     return t("noMovePossible");
   const [impossible] = survived.searches.flatMap(({ impossibleMove }) => impossibleMove ?? []);
@@ -27,7 +27,7 @@ export function doubtAbout(
 }
 
 /** If no repair can exist, code survives only because of what the game leaves out. */
-function limitWords(survived: Survived, t: Translator<typeof gameMessages>): string {
+function proofWords(survived: Survived, t: Translator<typeof gameMessages>): string {
   const limit = t("theoremHolds");
   if (playsIn(survived, "buttons") + playsIn(survived, "everything") === 0) return limit;
   const moves = Math.max(...survived.searches.map((search) => search.moves));

@@ -155,6 +155,32 @@ describe("the mark", () => {
     expect(judgeScene(run, meter).findings[1].account.clues).toMatch(/still goes on.*Ann has no answer yet/);
   });
 
+  test("a run with too much data is told that limit, in an exercise and in a second round", () => {
+    const run = day(shop({ keyOf: () => "x".repeat(2_000_000) }), order("Ann")).drawn({ checks, goal });
+    expect(resultsOf(run)[0]).toMatch(/more than 2,000,000 characters. Send and store less/);
+    const question = { run: 0, searches: 1, checksDuty: true, prefersSolution: false };
+    expect(answerAttack([run], question, meter)).toMatchObject({ kind: "unjudged", limit: "characters" });
+  });
+
+  test("a run with too many events is told that limit", { tags: "deep" }, () => {
+    const wait = (state) => [state, setTimer("again", { afterMs: 1 })];
+    const protocol = shop({ onRequest: wait, onTimer: { again: wait } });
+    const run = simulate(protocol, {
+      nodes: 2,
+      model,
+      requests: [order("Ann")],
+      until: { timeMs: 110_000, events: 110_000 },
+    });
+    expect(resultsOf(run.drawn({ checks }))[0]).toMatch(/more than 100,000 events. Look for a loop/);
+  });
+
+  test("the search reports its plays as a number", () => {
+    const reported = [];
+    judgeScene(game(), { spend: (_events, _status, plays) => reported.push(plays) });
+    expect(reported.every(Number.isInteger)).toBe(true);
+    expect(Math.max(...reported)).toBeGreaterThan(0);
+  });
+
   test("code that is right only with most random numbers fails with another seed", () => {
     const lucky = {
       onRequest: (state, { id }) => [{ ...state, id }, choose("luck", [...Array(20).keys()])],

@@ -22,7 +22,7 @@ import { failureOf } from "./breach-failure.ts";
 export function judgeScene(run: Run, meter: Meter): Judgment {
   const scene = taskIn(run);
   const progress: Meter = {
-    spend: (_, plays = "0") => meter.spend(0, `${counted(Number(plays), "play")} tried`),
+    spend: (_events, _status, plays = 0) => meter.spend(0, `${counted(plays, "play")} tried`, plays),
   };
   const attacked = attackChecks(scene, progress);
   const findings = listChecks(scene.protocol.picture!.checks!).map(({ id, sentence }, check) => {

@@ -27,7 +27,7 @@ export function attackWithOtherSeeds(run: Run, { meter, checksDuty, effort }: Op
   let spent = 0;
   let plays = 0;
   const observer = {
-    spend: () => meter.spend(0, String(plays)),
+    spend: () => meter.spend(0, undefined, plays),
     onRun({ metrics }: Run) {
       plays++;
       spent += costOfRun(metrics.events);

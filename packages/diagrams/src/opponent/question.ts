@@ -53,7 +53,7 @@ const play = {
 const defeats = {
   won: record(play),
   threw: record({ ...play, thrown: orAbsent(isText) }),
-  unjudged: record(play),
+  unjudged: record({ ...play, limit: orAbsent((limit) => limit === "events" || limit === "characters") }),
   idle: record({ ...play, duty: isText }),
 };
 const isCovered = record({ plays: isCount, moves: isCount });

@@ -33,8 +33,6 @@ export type Review = {
   readonly neglect: readonly string[] | null;
   /** The shortest one for each option. */
   readonly failures: readonly Failure[];
-  /** Whether the second round has `attacks`. */
-  readonly listsAttacks: boolean;
   readonly surveyed: (Inventory & Pick<Survey, "plays" | "isFinished" | "endings">) | null;
 };
 
@@ -43,7 +41,7 @@ export const answerReview = (runs: readonly Run[], question: ReviewQuestion, met
   runs.map((run) => review(run, question, { spend: () => meter.spend(0) }));
 
 function review(run: Run, { checksDuty, share, listsEndings }: ReviewQuestion, meter: Meter): Review {
-  const listsAttacks = roundRulesOf(run)?.listsAttacks ?? false; // throws if the second round names an unknown move
+  roundRulesOf(run); // throws if the second round names an unknown move
   const table = tableFor(run, meter);
   checkLinkNames(run, table.start.execution);
   const failures = new Map<string | null, Failure>();
@@ -69,7 +67,7 @@ function review(run: Run, { checksDuty, share, listsEndings }: ReviewQuestion, m
     surveyed = { ...inventory.close(), plays, isFinished, endings: listsEndings ? endings : [] };
   }
   const neglect = checksDuty ? neglectIn(run, table, meter) : null;
-  return { win, solved, neglect, failures: [...failures.values()], listsAttacks, surveyed };
+  return { win, solved, neglect, failures: [...failures.values()], surveyed };
 }
 
 /** `note` sees the position after each move, as a reader does. */

@@ -7,6 +7,7 @@ import { type Attack, type AttackOptions, type Defeat, progressOf, type Survival
 import { neglectOf } from "./duty.ts";
 import { failedChecks, failedDuty, RoundPlays } from "./round-plays.ts";
 import type { RoundRules } from "./round-rules.ts";
+import { limitReachedBy } from "./run-limits.ts";
 import { follow } from "./script.ts";
 import { type Observer, tableFor } from "./table.ts";
 
@@ -136,8 +137,9 @@ function defeatIn(position: Position, duty = failedDuty(position)): Defeat | nul
     ...(failed.length > 0 && { failedChecks: failed, events: execution.total }),
   };
   const outcome = outcomeOf(position);
+  const limit = limitReachedBy(execution);
   if (outcome !== "open" && outcome !== "out of moves")
-    return { kind: outcome, ...play, ...(thrown && { thrown }) };
+    return { kind: outcome, ...play, ...(thrown && { thrown }), ...(limit && { limit }) };
   if (execution.appearance?.failedOptions?.includes("missed")) return { kind: "unjudged", ...play };
   return duty === undefined ? null : { kind: "idle", duty, ...play };
 }

@@ -26,7 +26,7 @@ export type Finding =
 type Search = {
   readonly ask: (
     question: AttackQuestion,
-    options: { readonly inputs: Setting; readonly onStatus: (status: string) => void },
+    options: { readonly inputs: Setting; readonly onPlays: (plays: number) => void },
   ) => Promise<Answer>;
   /** The places of the runs that have a goal. */
   readonly runs: readonly number[];
@@ -115,14 +115,11 @@ function partsBySetting({
           setting: { number: place + 1, total: settings.length },
           run: { number: runs.indexOf(run) + 1, total: runs.length },
         };
-        // The opponent's status is its number of plays. The cells that run before it may report other things.
-        const report = (status: string) =>
-          onStatus(/^\d+$/.test(status) ? { ...progress, plays: Number(status) } : progress);
         onStatus(progress);
         const checksDuty = isAttack && isSameSetting(setting, usual);
         return ask(
           { kind: "attack", run, searches, checksDuty, prefersSolution, ...changes },
-          { inputs: setting, onStatus: report },
+          { inputs: setting, onPlays: (plays) => onStatus({ ...progress, plays }) },
         );
       },
     })),

@@ -6,6 +6,7 @@ import { editsOf, type Position, positionOf, startOf } from "../game/position.ts
 import { objectionTo, turnsAfter } from "../game/timing.ts";
 import { stagingOf } from "../scene/staging.ts";
 import type { Turn } from "../scene/story/change.ts";
+import { RUN_LIMITS } from "./run-limits.ts";
 
 export type Table = {
   readonly start: Position;
@@ -20,7 +21,7 @@ export type Observer = Meter & { readonly onRun?: ((run: Run) => void) | undefin
 
 /** As much of a run as a page gets. */
 export const wholeExecutionOf = (run: Run): Execution =>
-  executionOf(run, { limit: 100_000, size: 2_000_000 });
+  executionOf(run, { limit: RUN_LIMITS.events, size: RUN_LIMITS.characters });
 
 export function runAfter(run: Run, turns: readonly Turn[], meter?: Meter): Run {
   if (turns.length === 0) return run;

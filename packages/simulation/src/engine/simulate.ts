@@ -6,10 +6,10 @@ import { Simulation } from "./simulation.ts";
 
 /**
  * Counts the events of a run for its host, which may throw to end the run. `status` describes the progress of other
- * computations, such as "412,000 states, depth 9".
+ * computations, such as "412,000 states, depth 9". The opponent of a game has a limit of its own, and reports its `plays` instead.
  */
 export type Meter = {
-  spend(events: number, status?: string): void;
+  spend(events: number, status?: string, plays?: number): void;
   /** The events that may still be spent. A search uses it to end in time with what it has found. */
   left?(): number;
   /** The seeds that failed in earlier runs of the same cell. A test of a service tries them first. */

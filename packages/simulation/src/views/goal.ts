@@ -117,6 +117,8 @@ export type StoredGoal = GoalRules & {
   readonly isJudgedAtEnd?: boolean;
   /** Whether the scene has `checks`. @internal */
   readonly hasChecks?: boolean;
+  /** Whether the second round lists its `attacks`. @internal */
+  readonly listsAttacks?: boolean;
   readonly missed?: string;
   readonly isDeadEnd?: boolean;
 };
@@ -227,6 +229,7 @@ export const readStoredGoal = record<StoredGoal>({
   reached: orAbsent(record<Told>({ event: count, text })),
   isJudgedAtEnd: orAbsent(flag),
   hasChecks: orAbsent(flag),
+  listsAttacks: orAbsent(flag),
   missed: orAbsent(text),
   isDeadEnd: orAbsent(flag),
 });

@@ -64,7 +64,11 @@ export function goalIn(
 ): StoredGoal {
   const goal: Goal<Fields> = typeof given === "string" ? { text: given } : given;
   const { atEnd, when = atEnd ? undefined : isFailure, won, missed, isDeadEnd, duty: _duty, ...rest } = goal;
-  const rules = { ...rest, ...(rest.repair && { repair: storedRound(rest.repair) }) };
+  const rules = {
+    ...rest,
+    ...(rest.repair && { repair: storedRound(rest.repair) }),
+    ...(rest.repair?.attacks && { listsAttacks: true }),
+  };
   const caption = (name: string, write: () => unknown) =>
     tried(name, () => text(write() || "", `The result of ${name}`)) ?? "";
   const reachedAt = (event: number, described: SceneEvent<Fields>) => ({

@@ -22,7 +22,7 @@ export async function judgeAttack(
   if (finding.kind === "failed") return { kind: "failed", verdict };
   if (finding.kind === "threw" || finding.kind === "unjudged")
     return { kind: "play", verdict, found: finding };
-  const review = await reviewEdits(game, finding);
+  const review = await reviewEdits(game);
   const isRealTry = review?.isRealTry ?? false;
   if (finding.kind !== "survived") return { kind: "play", verdict, found: finding, isRealTry };
   if (review === null)
@@ -46,15 +46,14 @@ export async function judgeAttack(
 }
 
 /** Null if the code for this did not arrive. A notebook has no original code to compare with, and awards no marks. */
-async function reviewEdits({ session, ownCode, goal, repairCell, t }: Game, finding: Finding) {
+async function reviewEdits({ session, ownCode, goal, repairCell, t }: Game) {
   if (!isLesson(session)) return { isRealTry: false, objection: null };
   const rules = await tryLoad(() => import("@lightcone/notebook/game-rules"));
   if (rules === null) return null;
   const { cells } = session.store.get();
   // With checks, only one cell may change. Other rounds may expect a part of the repair in a second cell, so a list of
   // attacks protects only the folded ones.
-  const listsAttacks = finding.kind === "survived" && finding.searches.some(({ events }) => events);
-  const fixed = session.cells().filter(({ isFolded }) => goal.hasChecks || (listsAttacks && isFolded));
+  const fixed = session.cells().filter(({ isFolded }) => goal.hasChecks || (goal.listsAttacks && isFolded));
   const edits = ownCode.map(({ id, source }) => ({
     id,
     source,

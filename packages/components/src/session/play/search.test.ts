@@ -104,9 +104,8 @@ test("a translated verdict has no English for the value of a toggle", () => {
 test("the progress of a search has the language of the lesson", async () => {
   const t = translator(gameMessages, translationFor("de"));
   const shown = [];
-  async function ask(_, { onStatus }) {
-    onStatus("drawing, 5 values read");
-    onStatus("1200");
+  async function ask(_, { onPlays }) {
+    onPlays(1_200);
     return { type: "attack", data: survived };
   }
   await searchGame({
@@ -118,7 +117,7 @@ test("the progress of a search has the language of the lesson", async () => {
     isAttack: true,
     onStatus: (progress) => shown.push(describeProgress(progress, t)),
   });
-  expect(shown.slice(1, 4)).toEqual([
+  expect(shown.slice(0, 3)).toEqual([
     "Ablauf 1 von 2",
     "Ablauf 1 von 2, 1.200 Partien ausprobiert",
     "Ablauf 2 von 2",

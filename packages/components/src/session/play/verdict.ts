@@ -7,9 +7,11 @@ import {
   type Finding,
   type FoundPlay,
   isFinished,
+  limitWords,
   movesIn,
   movesWords,
   playsIn,
+  type RunLimit,
   type Survived,
 } from "@lightcone/diagrams/game";
 import type { Setting } from "@lightcone/notebook/input-values";
@@ -69,14 +71,18 @@ function writeVerdict(finding: Finding, purpose: Purpose, rules: Rules): Verdict
   if (finding.kind === "threw")
     return { headline: t("codeThrew", { how }), tone: "bad", text: finding.thrown, isReport: true };
   if (finding.kind === "unjudged")
-    return {
-      headline: t("cannotJudge"),
-      tone: "bad",
-      text: t("whyUnjudged"),
-    };
+    return { headline: t("cannotJudge"), tone: "bad", text: whyUnjudged(finding.limit, t) };
   if (purpose === "attack") return { headline: t("codeLost", { how }), tone: "bad" };
   if (purpose === "solution") return { headline: t("solutionWins", { how }) };
   return { headline: t("hintHeading"), text: hintFrom(finding, rules) };
+}
+
+function whyUnjudged(limit: RunLimit | undefined, t: Rules["t"]): string {
+  if (limit === undefined) return t("whyUnjudged");
+  return inOneLanguage(() => {
+    const { says, advice } = limitWords(limit, t);
+    return `${says} ${advice}`;
+  });
 }
 
 function hintFrom(play: FoundPlay, rules: Rules): string {
