@@ -1,4 +1,6 @@
 export { parseCell, rememberParsed, type Cell, type ParsedCell } from "./parse-cell.ts";
+export { codeOnly, withoutComments } from "./blanked.ts";
+export { essenceOf, isSameProgram } from "./essence.ts";
 export { forbiddenImport } from "./allowed-imports.ts";
 export { exerciseOfTest } from "./exercises/environment.ts";
 export type { Declaration } from "./declarations.ts";

@@ -1,4 +1,4 @@
-/** Reads the tokens of code that has a syntax error, for the modules that find its missing and extra brackets. */
+/** Reads the tokens of code, even if it has a syntax error. */
 import { tokenizer } from "acorn";
 
 export type Token = {
@@ -21,7 +21,10 @@ export const indentsOf = (source: string): number[] =>
   source.split(/\r\n?|[\n\u2028\u2029]/).map((line) => line.search(/\S|$/));
 
 /** The tokens of a text, up to the first that cannot be read. */
-export function tokensOf(source: string): Token[] {
+export const tokensOf = (source: string): Token[] => readTokens(source).tokens;
+
+/** If a token cannot be read, such as an open string, `unread` is the text after the one before it. */
+export function readTokens(source: string): { readonly tokens: Token[]; readonly unread: string } {
   const indents = indentsOf(source);
   const tokens: Token[] = [];
   try {
@@ -31,7 +34,7 @@ export function tokensOf(source: string): Token[] {
       tokens.push({ text: type.label, offset: start, end, line, endLine: loc!.end.line, column, indent });
     }
   } catch {
-    // Such as an open string, which has its own message.
+    return { tokens, unread: source.slice(tokens.at(-1)?.end ?? 0) };
   }
-  return tokens;
+  return { tokens, unread: "" };
 }
