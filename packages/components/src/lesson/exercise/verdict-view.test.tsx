@@ -69,17 +69,32 @@ test("the advice on a name from Python is shown once", async () => {
   expect(visible.match(/Write true/g)).toHaveLength(1);
 });
 
-test("after a caught name, the feedback on a wrong answer is folded and not spoken", async () => {
+/** A result that fails for the reason of the exercise's wrong answer. */
+function withoutReceipt(): CellResult {
   const findings = [{ id: "paid", check: "Ann pays", passes: false, reason: "no receipt" }];
   const shown = { type: "judgment", data: { findings, signature: '[["paid","no receipt"]]' } };
   const outputs = [{ kind: "shown", caption: null, shown }];
-  const result = { cell: testId("pay"), outputs, error: null, events: 0 } as CellResult;
   vi.stubGlobal(
     "DOMParser",
     class {
       parseFromString = (textContent: string) => ({ body: { querySelectorAll: () => [], textContent } });
     },
   );
+  return { cell: testId("pay"), outputs, error: null, events: 0 } as CellResult;
+}
+
+test("the starter gets no feedback of a wrong answer, in writing or in speech", async () => {
+  const result = withoutReceipt();
+  expect((await verdictOn(result)).match(/Ask again/g)).toHaveLength(2);
+  for (const starter of [exercise.start, "// Later.\r\nconst pay = () =>\r\n  0"]) {
+    const html = await verdictOn(result, starter);
+    expect(html).toContain("Ann pays");
+    expect(html).not.toContain("Ask again");
+  }
+});
+
+test("after a caught name, the feedback on a wrong answer is folded and not spoken", async () => {
+  const result = withoutReceipt();
   expect(await verdictOn(result)).not.toContain("More advice");
   const html = await verdictOn({ ...result, caughtNames });
   expect(html).toMatch(/<details[^>]*><summary>.*?More advice.*Ask again/);

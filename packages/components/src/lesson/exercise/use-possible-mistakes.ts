@@ -1,0 +1,24 @@
+import { isSameProgram } from "@lightcone/notebook";
+import { useMemo } from "react";
+import type { ExerciseData } from "../../session/lesson.ts";
+import type { Run } from "../../session/lesson-state.ts";
+import { lessonIn } from "../../session/session.ts";
+import { useNotebook } from "../../ui/page/context.ts";
+
+/**
+ * The wrong answers whose feedback may fit the checked code. None fits the starter: it often fails for the same reason as a wrong
+ * answer, but the reader has not made that mistake.
+ */
+export function usePossibleMistakes(
+  { id, wrong }: Pick<ExerciseData, "id" | "wrong">,
+  run: Run,
+): ExerciseData["wrong"] {
+  const { session } = useNotebook(null);
+  const start = lessonIn(session)?.exercises?.find((one) => one.id === id)?.start;
+  const checked = run.phase === "ended" ? run.chain.find((cell) => cell.id === id)?.source : undefined;
+  const isStarter = useMemo(
+    () => start !== undefined && checked !== undefined && isSameProgram(checked, start),
+    [checked, start],
+  );
+  return isStarter ? [] : wrong;
+}
