@@ -225,7 +225,7 @@ test("a check that runs out of time blames no loop until the same code has had m
     });
   const first = await check("1;");
   expect(first).toMatch(/ran out of time.*Press Check again/);
-  expect(first).not.toMatch(/loop|Your code/);
+  expect(first).not.toMatch(/loop|Your code|\d+ seconds/);
   expect(await check("1;")).toContain("Look for a loop.");
   expect(await check("2;")).toContain("Press Check again");
 });

@@ -28,13 +28,14 @@ import { errorOfAnswer, judgmentOfAnswer } from "./own-code.ts";
 import { SceneErrors } from "./scene-errors.tsx";
 import { SpokenVerdict } from "./spoken-verdict.tsx";
 import { useInView } from "./use-in-view.ts";
+import { usePossibleMistakes } from "./use-possible-mistakes.ts";
 import { Checklist, opensWithScene } from "../cell/checklist.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
 import { StatusText } from "../cell/status.tsx";
 
 const texts = {
   slow: "The check ran out of time.",
-  tryLonger: `Your computer may just be busy. Press Check again, and it waits up to ${longLimit.stallSeconds} seconds.`,
+  tryLonger: "Your computer may just be busy. Press Check again to give it more time.",
 } as const;
 
 type Props = {
@@ -48,7 +49,8 @@ type Props = {
 };
 
 /** The result of the last check: what went wrong, feedback on known mistakes, and the run that shows it. */
-export function VerdictView({ exercise, test = testId(exercise.id), run, answer, sceneRuns }: Props) {
+export function VerdictView({ exercise: given, test = testId(given.id), run, answer, sceneRuns }: Props) {
+  const exercise = { ...given, wrong: usePossibleMistakes(given, run) };
   const t = useMessages(verdictMessages);
   const common = useMessages(cellMessages);
   const { judgment: whole, error: ending } = useMemo(() => outcomeOf(run, test), [run, test]);
