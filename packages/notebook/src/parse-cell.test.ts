@@ -194,13 +194,25 @@ describe("code that a cell cannot contain", () => {
     ["if (not done) {}", 1, 9, "Unexpected `done`.", null],
     ["f({ window=3 });", 1, 11, "A field of an object needs `:` instead of `=`.", /name: value/],
     ["if = 3", 1, 4, "Unexpected `=`.", null],
-    ["let a = 1; let a = 2", 1, 16, "Identifier 'a' has already been declared.", /Rename one of the two/],
+    ["let a = 1; let a = 2", 1, 16, "Identifier 'a' has already been declared.", /Delete or rename one/],
     ["return 1", 1, 1, "'return' outside of function.", /last line/],
   ])("[RULE-5] a syntax error has a position and a message: %j", (source, line, column, message, hint) => {
     const problem = problemOf(source);
     expect(problem).toMatchObject({ line, column, message });
     if (hint === null) expect(problem.hint).toBeNull();
     else expect(problem.hint).toMatch(hint);
+  });
+
+  test.each([
+    ['import { a } from "m";\n\nimport { a } from "m";', "Lines 1 and 3 both import it. Delete one"],
+    ['import type { A } from "m";\nimport { b, type A } from "m";', "Lines 1 and 2 both import it."],
+    ['import * as a from "m";\nimport {\n  b as a,\n} from "n";', "Lines 1 and 3 both import it."],
+    ['import { a, a } from "m";', "Line 1 imports it twice."],
+    ['import { a } from "m";\nconst a = 1;', "Line 1 imports it. Choose another name"],
+    ['import { a as b } from "m"\nlet a;\nlet a;', "Delete or rename one"],
+    ["type A = 1;\ntype A = 2;", "Delete or rename one"],
+  ])("[RULE-5] a doubled name gets the cure that fits: %j", (source, hint) => {
+    expect(problemOf(source).hint).toContain(hint);
   });
 
   test("[RULE-6] very deep nesting is a problem, not a crash", () => {

@@ -1,3 +1,4 @@
+import { cureForDoubledName } from "./doubled-name.ts";
 import { extraBracketIn } from "./extra-bracket.ts";
 import { exported, type CellProblem, type Unit } from "./rules.ts";
 import { parseProgram, type Position } from "./syntax.ts";
@@ -13,7 +14,6 @@ const hints: readonly (readonly [RegExp, string])[] = [
   [/^Unterminated template/, endTemplate],
   [/^Unexpected character '[“”„‘’]'/, "Write straight quotes: \" or '."],
   [/^Unterminated comment/, "Close the comment with */."],
-  [/already been declared/, "Rename one of the two."],
   [/'return' outside of function/, "Write the expression alone on the last line: a cell shows its value."],
 ];
 
@@ -44,6 +44,8 @@ export function problemOfError(error: unknown, source: string, unit: Unit): Cell
   if (extra !== null) return extra;
   const words = wordsOf(error, source.slice(pos), unit);
   const { message } = words;
+  const doubled = /'(.+)' has already been declared/.exec(message)?.[1];
+  if (doubled !== undefined) return { ...place, message, hint: cureForDoubledName(source, doubled) };
   if (error.message.startsWith("Unexpected")) {
     // A language hint says what to write instead.
     if (isFString(source, pos)) return { ...place, message: "TypeScript has no f-strings.", hint: null };

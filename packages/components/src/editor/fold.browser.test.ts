@@ -62,6 +62,15 @@ describe.each(["light", "Monaco"] as const)("with the %s editor", (kind) => {
     await expect.poll(saved).toBe("42");
   });
 
+  test("a pasted import shows the hidden one", async () => {
+    await page.keyboard.press("ControlOrMeta+Shift+End");
+    await page.keyboard.insertText(sources.short);
+    await expect.poll(() => cell.root.locator(".lc-editor").innerText()).toMatch(/import[^]*import/);
+    await expect.poll(() => cell.button("Show the imports").count()).toBe(0);
+    await page.keyboard.type("//!");
+    await expect.poll(saved).toBe(`${importLine}\n\n${sources.short}//!`);
+  });
+
   test("edited imports stay in view when the reader takes the edit back", async () => {
     await cell.button("Show the imports").click();
     await page.keyboard.type(" ");

@@ -10,6 +10,11 @@ test.each([
   ["an edit below the imports", original.replace("8", "9"), 2],
   ["an edit of the imports", original.replace("half }", "half, third }"), 0],
   ["an edit of the blank line", original.replace("\n\n", "\n// mine\n"), 0],
+  ["a pasted copy", original.replace("half(8);", original), 0],
+  ["a pasted copy below a comment", original.replace("half(8);", `// mine\n${original}`), 0],
+  ["an import at the end", `${original}\nimport type { Toy } from "toy";`, 0],
+  ["the word in a comment and in a string", `${original} // import it\n\`\nimport it\`;`, 2],
+  ["the first letters of `important`", `${original}\nimport`, 2],
   ["a program without imports", "1;\n2;\n3;", 0],
 ])("only unchanged lines are hidden: %s", (_, source, lines) => {
   expect(foldedLinesOf({ source, original }, imports, [])).toBe(lines);
