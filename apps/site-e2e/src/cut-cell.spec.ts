@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import { expect } from "./course.ts";
 import { test } from "./real-course.ts";
+import { saveMark, savedSections } from "./saved-work.ts";
 
 test("a cut cell's embed leads to its section, and its saved edit stays readable", async ({
   course,
@@ -64,6 +65,20 @@ test("a repaired game is a solved exercise, whose answer earns a receipt with on
   await expect(exercise.locator(".lc-solved")).toHaveText("✓ Solved");
   await exercise.getByRole("button", { name: /^More actions/ }).click();
   await expect(page.getByRole("menuitem", { name: "Download receipt" })).toBeVisible();
+});
+
+test("the finale counts the old marks of a lesson that the reader has not opened again", async ({
+  course,
+  page,
+}) => {
+  await course.open("lessons/cap/#references");
+  await expect.poll(async () => (await savedSections(page)).length).toBe(1);
+  await saveMark(page, "fallacies", "won.lost-answer.0");
+  await saveMark(page, "fallacies", "repaired.lost-answer.0");
+  await page.reload();
+  const tallies = page.locator(".ending-tally");
+  await expect(tallies.filter({ hasText: /won 1 of \d+ games/ })).toBeVisible();
+  await expect(tallies.filter({ hasText: /solved 1 of \d+ exercises/ })).toBeVisible();
 });
 
 test("the embeds of a repair and of its scene work at their old addresses", async ({ course, page }) => {

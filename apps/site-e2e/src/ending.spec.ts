@@ -1,5 +1,6 @@
 import { barriersInBothPalettes } from "./barriers.ts";
 import { expect, test } from "./course.ts";
+import { savedMarks, saveMark } from "./saved-work.ts";
 
 test.use({ isLight: true });
 
@@ -38,4 +39,10 @@ test("the end of a lesson follows a solved exercise without moving, and leads on
   await page.emulateMedia({ media: "screen" });
   await ending.getByRole("link", { name: /^Next/ }).click();
   await expect(page).toHaveURL(/\/lessons\/scenes\/$/);
+
+  await test.step("any page renames the mark of a replaced game", async () => {
+    await saveMark(page, "opponent", "won.lost-news.0");
+    await course.open("./");
+    await expect.poll(() => savedMarks(page)).toEqual(["won.loss.0", "tight-timeout"]);
+  });
 });

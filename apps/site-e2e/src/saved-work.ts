@@ -15,7 +15,11 @@ export const savedSections = async (page: Page) =>
     .filter(({ lesson }) => lesson === "(reading)")
     .map(({ answer }) => answer?.id);
 
-const savedRows = <Row>(page: Page, kind: "edits" | "answers"): Promise<Row[]> =>
+/** The ids of the solved exercises, and of the won and repaired games. */
+export const savedMarks = async (page: Page) =>
+  (await savedRows<{ readonly id: string }>(page, "progress")).map(({ id }) => id);
+
+const savedRows = <Row>(page: Page, kind: "edits" | "answers" | "progress"): Promise<Row[]> =>
   page.evaluate(
     (store) =>
       new Promise<Row[]>((resolve, reject) => {
@@ -40,15 +44,26 @@ const savedRows = <Row>(page: Page, kind: "edits" | "answers"): Promise<Row[]> =
 export const saveEdit = (
   page: Page,
   edit: { readonly lesson: string; readonly cell: string; readonly source: string },
-): Promise<void> =>
-  page.evaluate(async (edit) => {
-    const opening = indexedDB.open("lightcone");
-    const database = await new Promise<IDBDatabase>((resolve) => {
-      opening.onsuccess = () => resolve(opening.result);
-    });
-    const version = { ...edit, id: "1", original: "", savedAt: 1, isAside: false };
-    const writing = database.transaction("edits", "readwrite");
-    writing.objectStore("edits").put(version, [edit.lesson, edit.cell, version.id]);
-    await new Promise((resolve) => (writing.oncomplete = resolve));
-    database.close();
-  }, edit);
+): Promise<void> => {
+  const version = { ...edit, id: "1", original: "", savedAt: 1, isAside: false };
+  return saveRow(page, "edits", version, [edit.lesson, edit.cell, version.id]);
+};
+
+/** The same for the mark of a game. */
+export const saveMark = (page: Page, lesson: string, id: string): Promise<void> =>
+  saveRow(page, "progress", { lesson, id, doneAt: 1, receipt: null }, [lesson, id]);
+
+const saveRow = (page: Page, kind: "edits" | "progress", row: object, key: string[]): Promise<void> =>
+  page.evaluate(
+    async (saved) => {
+      const opening = indexedDB.open("lightcone");
+      const database = await new Promise<IDBDatabase>((resolve) => {
+        opening.onsuccess = () => resolve(opening.result);
+      });
+      const writing = database.transaction(saved.kind, "readwrite");
+      writing.objectStore(saved.kind).put(saved.row, saved.key);
+      await new Promise((resolve) => (writing.oncomplete = resolve));
+      database.close();
+    },
+    { kind, row, key },
+  );

@@ -1,4 +1,5 @@
 import { forBrowser } from "@lightcone/lessons/catalog";
+import { replacedGamesIn } from "@lightcone/lessons/successors";
 import { withAreas, offlineMessages } from "@lightcone/base";
 import { TranslationProvider } from "@lightcone/components/language";
 import { earlyClicksScript } from "@lightcone/components/early-clicks";
@@ -83,6 +84,8 @@ export default async function Layout({ children }: { children: ReactNode }) {
   const read = await course();
   const { id, allowedHosts, language, translation, theme } = read;
   const plans = plansOf(read);
+  const lessons = read.parts.flatMap((part) => part.lessons);
+  const replacedGames = replacedGamesIn(read.opening ? [read.opening, ...lessons] : lessons, read.successors);
   for (const [role, { pathname }] of Object.entries(firstFonts)) {
     const own = theme.fonts.find((font) => font.role === role && font.face === "regular");
     const at = own ? assetAddress(own.file) : pathname;
@@ -91,7 +94,13 @@ export default async function Layout({ children }: { children: ReactNode }) {
   const style = themeStyle(theme);
   return (
     // The script in the head changes this element before React does.
-    <html {...inLanguage(language)} data-course={id} data-base={address("/")} suppressHydrationWarning>
+    <html
+      {...inLanguage(language)}
+      data-course={id}
+      data-replaced-games={JSON.stringify(replacedGames)}
+      data-base={address("/")}
+      suppressHydrationWarning
+    >
       <head>
         <script dangerouslySetInnerHTML={{ __html: themeScript }} />
         <script dangerouslySetInnerHTML={{ __html: earlyClicksScript }} />

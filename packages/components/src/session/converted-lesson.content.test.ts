@@ -1,11 +1,12 @@
 /** A reader has won and repaired the game of `fallacies`, and edited its cells, before these became exercises. */
 import { openCourse } from "@lightcone/lessons/load";
-import { replacedCellsOf } from "@lightcone/lessons/successors";
+import { replacedGamesIn } from "@lightcone/lessons/successors";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { fakeBrowser } from "../../test/fake-browser.ts";
 import { openLesson } from "../../test/open-lesson.ts";
+import { setReplacedGames } from "../../test/replaced-games.ts";
 import { isEdited, isOutdated } from "./saved-work/cell-work.ts";
 import { planImport } from "./saved-work/import-work.ts";
 import { readWorkFile } from "./saved-work/work-file.ts";
@@ -20,7 +21,6 @@ const { file } = readWorkFile(readFileSync(exported, "utf8"));
 const lesson = {
   ...fallacies,
   questions: [],
-  replacedCells: replacedCellsOf(fallacies),
   exercises: fallacies.exercises.map((exercise) => ({
     ...exercise,
     start: exercise.start.text,
@@ -31,12 +31,13 @@ const lesson = {
 
 test("the edits are the answers, the slider keeps its value, and the game keeps its marks", async () => {
   const browser = fakeBrowser();
-  // The page of another lesson stores the rows as the release has written them.
+  // A page that knows of no replaced game stores the rows as the release has written them.
   const other = openLesson({ slug: "other", cells: [] }, browser);
   void other.session.savedWork.change(planImport(noWork, file, () => "1").additions);
   await other.calm();
   other.close();
 
+  setReplacedGames(replacedGamesIn([fallacies], new Map()));
   const page = openLesson(lesson, browser);
   onTestFinished(page.close);
   const cut = page.session.savedWork.editsWithoutCell();

@@ -1,13 +1,16 @@
 /** A game with an open cell becomes an exercise with a scene: the reader keeps the code and the marks. */
+import { restoreMessages, translator } from "@lightcone/base";
+import { replacedGamesIn } from "@lightcone/lessons/successors";
 import { expect, test } from "vitest";
 import { cellOf } from "../../test/examples/lesson.ts";
 import { fakeBrowser } from "../../test/fake-browser.ts";
 import { openLesson } from "../../test/open-lesson.ts";
+import { setReplacedGames } from "../../test/replaced-games.ts";
+import { readImport } from "../lesson/saved-work/read-import.ts";
 import { passedAnswer } from "./accepted.ts";
 import type { Lesson } from "./lesson.ts";
 import { isOutdated } from "./saved-work/cell-work.ts";
 import { planImport } from "./saved-work/import-work.ts";
-import { readWorkFile } from "./saved-work/work-file.ts";
 import { inverse, noWork } from "./saved-work/work.ts";
 import { writeWorkFile } from "./saved-work/write-work-file.ts";
 
@@ -46,7 +49,11 @@ const after: Lesson = {
 type Browser = ReturnType<typeof fakeBrowser>;
 type Page = ReturnType<typeof openLesson>;
 
-async function visit(lesson: Lesson, browser: Browser, act: (page: Page) => unknown = () => {}) {
+/** Opens a page of a site that has this version of the shop. */
+async function visit(shop: Lesson, browser: Browser, act: (page: Page) => unknown = () => {}, lesson = shop) {
+  const anchors = Object.entries(shop.replacedCells ?? {}).map(([cut, id]) => [`cell-${cut}`, `cell-${id}`]);
+  const parts = { exercises: [], ...shop, formerAnchors: Object.fromEntries(anchors) };
+  setReplacedGames(replacedGamesIn([parts], new Map()));
   const page = openLesson(lesson, browser);
   await page.calm();
   await act(page);
@@ -79,8 +86,8 @@ const marksIn = (browser: Browser) =>
   Object.fromEntries(browser.kept().progress.map(({ id, receipt }) => [id, receipt]));
 
 async function importInto(page: Page, text: string) {
-  const reading = readWorkFile(text);
-  if (!reading.ok) throw new Error(reading.problems.join());
+  const reading = await readImport(new Blob([text]), noWork, translator(restoreMessages));
+  if ("problems" in reading) throw new Error(reading.problems.join());
   const { savedWork } = page.session;
   const kept = page.browser.kept();
   let ids = 0;
@@ -131,6 +138,29 @@ test("a replaced game without an exercise keeps its mark, and so do all other ga
     "won.new-game.0": null,
     "won.constructor.0": ["Crash A"],
   });
+});
+
+const other: Lesson = { slug: "other", cells: [] };
+
+test("the page of another lesson reads the same marks, and deleted ones do not come back", async () => {
+  const browser = await browserWithWork();
+  const deleteMarks = async (page: Page) => {
+    const { savedWork } = page.session;
+    const { progress } = await served(page, savedWork.everything());
+    expect(progress.map(({ id }) => id).sort()).toEqual(["pay", "won.new-game.0"]);
+    await served(page, savedWork.change(progress.map((remove) => ({ kind: "progress", remove }))));
+  };
+  await visit(after, browser, deleteMarks, other);
+  expect(marksIn(browser)).toEqual({});
+});
+
+test("the page of another lesson counts an imported file alike, and finds nothing new in it later", async () => {
+  const file = writeWorkFile((await browserWithWork()).kept(), new Date(0));
+  const importTwice = async (page: Page) => {
+    expect((await importInto(page, file)).counts).toMatchObject({ progress: 1, games: 1 });
+    expect((await importInto(page, file)).counts).toMatchObject({ progress: 0, games: 0 });
+  };
+  await visit(after, fakeBrowser(), importTwice, other);
 });
 
 test("a file from before brings the same work, and its import can be undone", async () => {

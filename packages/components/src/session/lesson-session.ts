@@ -31,7 +31,6 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
   const savedWork = createSavedWork(lesson.slug, store, {
     ...parts,
     formerLessons: lesson.formerLessons,
-    replacements: lesson,
     questions: [...(lesson.questions ?? []), ...(lesson.drills ?? [])].map(({ id }) => id),
     onTrouble: (trouble) => store.dispatch({ type: "storage", trouble: storageTrouble(trouble) }),
   });

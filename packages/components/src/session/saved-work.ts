@@ -5,7 +5,6 @@ import { isEdited, type CellWork } from "./saved-work/cell-work.ts";
 import { adopt, withMovedRows, withoutCell, type FormerLesson, type Heir } from "./saved-work/former-work.ts";
 import { createKeeper, type KeeperParts } from "./saved-work/keeper.ts";
 import { type PageLife, afterPause, type Later } from "./saved-work/page-life.ts";
-import { moveMarks, presentMarks, type Replacements } from "./saved-work/replaced-games.ts";
 import { createSaveTimer } from "./saved-work/save-timer.ts";
 import { createStudentName, type StudentName } from "./saved-work/student-name.ts";
 import { createTrust, type Texts, type Trust } from "./saved-work/trust.ts";
@@ -78,8 +77,6 @@ export type SavedWorkParts = Omit<KeeperParts, "onOutcome"> & {
   readonly later?: Later;
   /** The lessons that had parts of this one under another slug. */
   readonly formerLessons?: readonly FormerLesson[] | undefined;
-  /** What has become of the lesson's earlier games. */
-  readonly replacements?: Replacements;
   /** The ids of the lesson's questions and drills. */
   readonly questions?: readonly string[] | undefined;
   /** Creates an id that no other version has. */
@@ -88,7 +85,6 @@ export type SavedWorkParts = Omit<KeeperParts, "onOutcome"> & {
 
 export function createSavedWork(lesson: string, store: Store, parts: SavedWorkParts): SavedWork {
   const { page, later = afterPause, onTrouble, makeId = newId, formerLessons = [], questions = [] } = parts;
-  const { replacements = {} } = parts;
   const keeper = createKeeper({
     ...parts,
     onOutcome: (cause) => onTrouble(cause === null ? null : { failed: "write", cause }),
@@ -170,7 +166,7 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
     return apply(shown, keeper.unconfirmed());
   }
 
-  /** The saved work on this lesson, with that which was stored under its earlier slugs and ids. */
+  /** The saved work on this lesson, with that which was stored under its earlier slugs. */
   async function readWork(read: (slug: string) => Work | Promise<Work>): Promise<Work> {
     const earlier = await Promise.all(formerLessons.map(async ({ slug }) => read(slug)));
     let work = await read(lesson); // last, so that it has everything that was saved in the meantime
@@ -180,10 +176,7 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
       void keeper.keep(changes);
       work = apply(work, changes);
     }
-    const moves = moveMarks(work.progress, replacements);
-    if (moves.length === 0) return work;
-    void keeper.keep(moves);
-    return apply(work, moves);
+    return work;
   }
 
   /** Shows the stored work. An import is shown even if the store cannot be read. */
@@ -288,12 +281,7 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
       const saved = works.flatMap(({ edits }) => edits);
       return withoutCell(saved, heir(), formerLessons);
     },
-    placed(file) {
-      const { progress, ...rest } = withMovedRows(file, heir(), formerLessons);
-      const own = progress.filter((row) => row.lesson === lesson);
-      const others = progress.filter((row) => row.lesson !== lesson);
-      return { ...rest, progress: [...others, ...presentMarks(own, replacements)] };
-    },
+    placed: (file) => withMovedRows(file, heir(), formerLessons),
     async change(changes) {
       trust.noteImport(changes);
       await keeper.keep(changes);

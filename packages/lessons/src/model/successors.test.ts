@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { Course } from "./ir.ts";
-import { formerLessonsOf, movedAnchors, successorsIn } from "./successors.ts";
+import { formerLessonsOf, movedAnchors, replacedGamesIn, successorsIn } from "./successors.ts";
 
 const textOf = (slug: string, ...formerSlugs: string[]) => ({ slug, path: `${slug}.mdx`, formerSlugs });
 const course: Course = {
@@ -99,5 +99,21 @@ test("the anchor of a cited work follows the citation", () => {
   });
   expect(movedAnchors([citing("a", "flp85"), citing("b", "flp85", "dls88", "dls88")])).toEqual({
     b: ["reference-dls88"],
+  });
+});
+
+test("the marks of replaced games are found under earlier slugs too, unless the earlier lesson still has the game", () => {
+  const models = { slug: "models", cells: [{ id: "vote" }], exercises: [], formerAnchors: {} };
+  const liveness = {
+    slug: "liveness",
+    cells: [{ id: "standby" }, { id: "vote" }],
+    exercises: [{ id: "take-over", scene: "standby" }, { id: "count", scene: "vote" }, { id: "plain" }],
+    formerAnchors: { "cell-backup": "cell-standby", "cell-helpers": "a-heading" },
+  };
+  const cells = { backup: "standby" };
+  expect(replacedGamesIn([models], new Map())).toEqual({});
+  expect(replacedGamesIn([models, liveness], new Map([["models", [models, liveness]]]))).toEqual({
+    models: { cells, exercises: { standby: "take-over" } },
+    liveness: { cells, exercises: { standby: "take-over", vote: "count" } },
   });
 });

@@ -64,6 +64,45 @@ export function replacedCellsOf({
   return Object.fromEntries(pairs);
 }
 
+/** What has become of the games of a course, by the slug under which readers have saved their marks. */
+export type ReplacedGames = Readonly<Record<string, Replacements>>;
+
+type Replacements = {
+  /** The id of today's cell, by the id of the cell that it has replaced. */
+  readonly cells: Readonly<Record<string, string>>;
+  /** The id of an exercise, by the id of the scene that it names. That game's repair solves it. */
+  readonly exercises: Readonly<Record<string, string>>;
+};
+
+/** `successors` has the successors of each former slug. If several of them know a cell, the first one decides. */
+export function replacedGamesIn(
+  lessons: readonly Parts[],
+  successors: ReadonlyMap<string, readonly Parts[]>,
+): ReplacedGames {
+  const heirs = new Map([...lessons.map((lesson) => [lesson.slug, [lesson]] as const), ...successors]);
+  const all = [...heirs].map(([slug, each]) => [slug, replacementsIn(each)] as const);
+  return Object.fromEntries(
+    all.filter(([, { cells, exercises }]) => Object.keys({ ...cells, ...exercises }).length > 0),
+  );
+}
+
+function replacementsIn(heirs: readonly Parts[]): Replacements {
+  const cells: Record<string, string> = {};
+  const exercises: Record<string, string> = {};
+  const known = new Set<string>();
+  for (const heir of heirs) {
+    const replaced = Object.entries(replacedCellsOf(heir)).filter(([cut]) => !known.has(cut));
+    for (const [cut, cell] of replaced) {
+      cells[cut] = cell;
+      known.add(cut);
+    }
+    for (const { id, scene } of heir.exercises)
+      if (scene !== undefined && !known.has(scene)) exercises[scene] = id;
+    for (const { id } of heir.cells) known.add(id);
+  }
+  return { cells, exercises };
+}
+
 /** The anchors of a former lesson that are not in its first successor, by the slug of the lesson that has them. */
 export function movedAnchors(successors: readonly Parts[]): Readonly<Record<string, readonly string[]>> {
   const [first, ...others] = successors;

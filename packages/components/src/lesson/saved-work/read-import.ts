@@ -3,6 +3,7 @@ import { encodingOf } from "@lightcone/lessons/decode-text";
 import { courseId } from "../../session/saved-work/may-have-work.ts";
 import { readReceipt } from "../../session/saved-work/read-receipt.ts";
 import { workInReceipt, type CourseTasks, type ReceiptWork } from "../../session/saved-work/receipt-work.ts";
+import { presentMarks, replacedGamesOfCourse } from "../../session/saved-work/replaced-games.ts";
 import type { Work } from "../../session/saved-work/work.ts";
 import { readWorkFile, type Refused } from "../../session/saved-work/work-file.ts";
 import { loadJson } from "../../session/loading/files.ts";
@@ -23,7 +24,9 @@ export async function readImport(
   if (typeof receipt === "string") return { problems: [receipt] };
   if (receipt === null) {
     const reading = readWorkFile(text, courseId, t);
-    return reading.ok ? { file: reading.file, remarks: [] } : reading;
+    if (!reading.ok) return reading;
+    const progress = presentMarks(reading.file.progress, replacedGamesOfCourse());
+    return { file: { ...reading.file, progress }, remarks: [] };
   }
   const tasks = await loadTasks().catch(() => null);
   return tasks === null ? { problems: [t("noTasks")] } : workInReceipt(receipt, tasks, kept, Date.now(), t);

@@ -2,6 +2,7 @@ import { openDB, type DBSchema, type IDBPDatabase } from "idb";
 import { gameCellOf } from "./game-progress.ts";
 import type { WorkStore } from "./keeper.ts";
 import { databaseName } from "./may-have-work.ts";
+import { replacedGamesOfCourse, withPresentMarks } from "./replaced-games.ts";
 import { keyOf, kinds, rowOf, type Answer, type Change, type Done, type Version } from "./work.ts";
 
 type Schema = DBSchema & {
@@ -11,7 +12,9 @@ type Schema = DBSchema & {
 };
 
 /** Saved work in IndexedDB: database "lightcone", one object store for each kind of row, with `keyOf` as the key. */
-export function idbStore(): WorkStore {
+export const idbStore = (): WorkStore => withPresentMarks(storedRows(), replacedGamesOfCourse);
+
+function storedRows(): WorkStore {
   let opening: Promise<IDBPDatabase<Schema>> | null = null;
   const database = () =>
     (opening ??= open(() => (opening = null)).catch((cause: unknown) => {

@@ -1,47 +1,61 @@
-/** The marks of games whose cell was replaced, or whose repair has become an exercise. All functions are pure. */
+/** The marks of games whose cell was replaced, or whose repair has become an exercise. */
+import type { ReplacedGames } from "@lightcone/lessons/successors";
 import { achievementId, achievementOf } from "./game-progress.ts";
-import type { Change, Done } from "./work.ts";
+import type { WorkStore } from "./keeper.ts";
+import { keyOf, type Change, type Done } from "./work.ts";
 
-/** What a lesson has made of its earlier games. */
-export type Replacements = {
-  /** The id of today's cell, by the id of the cell that it has replaced. */
-  readonly replacedCells?: Readonly<Record<string, string>> | undefined;
-  readonly exercises?: readonly { readonly id: string; readonly scene?: string | undefined }[] | undefined;
-};
+/** Every page of a site knows the replaced games of all lessons, because every page may count or import their marks. */
+export const replacedGamesOfCourse = (): ReplacedGames =>
+  JSON.parse(globalThis.document?.documentElement.dataset["replacedGames"] ?? "{}") as ReplacedGames;
+
+const entryOf = <Value>(table: Readonly<Record<string, Value>>, key: string) =>
+  Object.hasOwn(table, key) ? table[key] : undefined;
 
 /**
  * A row of the progress under today's id. It loses its receipt on the way: the moves of a win may have other names in the new
  * game, and only the test of an exercise can prove that an answer is right.
  */
-function presentMark(row: Done, { replacedCells = {}, exercises = [] }: Replacements): Done {
+function presentMark(row: Done, replaced: ReplacedGames): Done {
   const mark = achievementOf(row.id);
   if (mark === null) return row;
   const { achievement, variant } = mark;
-  const cell = Object.hasOwn(replacedCells, mark.cell) ? replacedCells[mark.cell]! : mark.cell;
-  const exercise = achievement === "repaired" ? exercises.find(({ scene }) => scene === cell) : undefined;
-  const id = exercise?.id ?? achievementId(achievement, cell, variant);
+  const { cells = {}, exercises = {} } = entryOf(replaced, row.lesson) ?? {};
+  const cell = entryOf(cells, mark.cell) ?? mark.cell;
+  const exercise = achievement === "repaired" ? entryOf(exercises, cell) : undefined;
+  const id = exercise ?? achievementId(achievement, cell, variant);
   return id === row.id ? row : { ...row, id, receipt: null };
 }
 
-/** The rows of one lesson under today's ids. A row that has its id already takes precedence. */
-export function presentMarks(progress: readonly Done[], replacements: Replacements): Done[] {
-  const rows = new Map(progress.map((row) => [row.id, row]));
+/** The rows under today's ids. A row that has its id already takes precedence. */
+export function presentMarks(progress: readonly Done[], replaced: ReplacedGames): Done[] {
+  const nameOf = (row: Done) => JSON.stringify(keyOf(row));
+  const rows = new Map(progress.map((row) => [nameOf(row), row]));
   for (const row of progress) {
-    const present = presentMark(row, replacements);
+    const present = presentMark(row, replaced);
     if (present === row) continue;
-    rows.delete(row.id);
-    if (!rows.has(present.id)) rows.set(present.id, present);
+    rows.delete(nameOf(row));
+    if (!rows.has(nameOf(present))) rows.set(nameOf(present), present);
   }
   return [...rows.values()];
 }
 
-/** The changes that store the progress of one lesson under today's ids. */
-export function moveMarks(progress: readonly Done[], replacements: Replacements): Change[] {
-  const present = presentMarks(progress, replacements);
-  return [
-    ...present.filter((row) => !progress.includes(row)).map((put): Change => ({ kind: "progress", put })),
-    ...progress
-      .filter((row) => !present.includes(row))
-      .map((remove): Change => ({ kind: "progress", remove })),
-  ];
+/** A store whose readers see only today's ids. It renames the stored rows too, because a deleted mark would otherwise come back. */
+export const withPresentMarks = (store: WorkStore, replaced: () => ReplacedGames): WorkStore => ({
+  ...store,
+  async read(lesson) {
+    const work = await store.read(lesson);
+    const progress = presentMarks(work.progress, replaced());
+    const moves = [
+      ...without(progress, work.progress).map((put): Change => ({ kind: "progress", put })),
+      ...without(work.progress, progress).map((remove): Change => ({ kind: "progress", remove })),
+    ];
+    // If the store refuses, the next reading tries again.
+    if (moves.length > 0) store.write(moves).catch(() => {});
+    return { ...work, progress };
+  },
+});
+
+function without(rows: readonly Done[], others: readonly Done[]): Done[] {
+  const excluded = new Set(others);
+  return rows.filter((row) => !excluded.has(row));
 }
