@@ -143,7 +143,12 @@ export const layers = {
       "site-builder",
     ],
   },
-  "site-e2e": { folder: "apps/site-e2e", platform: "node", imports: ["site", "site-builder"] },
+  "site-e2e": {
+    folder: "apps/site-e2e",
+    platform: "node",
+    imports: ["site", "site-builder"],
+    development: ["lessons"],
+  },
   config: { folder: "packages/config", platform: "node", imports: [] },
 };
 

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { barriersInBothPalettes } from "./barriers.ts";
 import { Course, expect, saveData, test } from "./course.ts";
 import { button, downloaded } from "./notebook/notebook.ts";
+import { release } from "./release.ts";
 
 const cwd = join(import.meta.dirname, "../course");
 const read = (path: string) => readFileSync(join(cwd, "content", path), "utf8");
@@ -25,6 +26,7 @@ test("an answer earns points in its assignment, and is in the receipt @quick", a
   await expect(page.locator(".lc-assignment-total")).toHaveText("4 of 20 points");
   const { buffer } = await downloaded(page, () => button(page, "Download").click());
   expect(buffer.toString()).toContain(answer);
+  expect(JSON.parse(buffer.toString()).packages).toEqual({ lightcone: release });
 
   const task = page.locator(".lc-printed-tasks section p").first();
   await expect(task).toBeHidden();

@@ -1,4 +1,5 @@
 /** Cells, exercises and notebooks in a page of another site. */
+import { decodeLink } from "@lightcone/lessons/notebook-link";
 import type { Page } from "@playwright/test";
 import { barriersInBothPalettes } from "./barriers.ts";
 import { Cell, expect, saveData } from "./course.ts";
@@ -6,6 +7,7 @@ import { timeLimitReached } from "./hostile/hostile.ts";
 import { controlTimeLimit } from "./hostile/play.ts";
 import { everyTime, table } from "./hostile/table.ts";
 import { blockStorageInFrames, FramedCell, pressInFrame, test } from "./other-site.ts";
+import { release } from "./release.ts";
 import { savedEdits } from "./saved-work.ts";
 import type { Site } from "./sites.ts";
 
@@ -190,6 +192,11 @@ test("a shared notebook runs in another site without storage, and only on reques
   await choose(course.cell("after-gst"), "Open in notebook");
   await page.getByRole("button", { name: "Share", exact: true }).first().click();
   const link = await page.getByRole("textbox", { name: "Link" }).inputValue();
+  await test.step("the link names the release", () => {
+    expect(decodeLink(new URL(link).hash.slice(1))).toMatchObject({
+      value: { release: expect.stringContaining(`${release}+`) },
+    });
+  });
   await otherSite.open(frameOf(link.replace("/notebook/", "/embed/notebook/")));
   const cell = cellIn(page, "after-gst");
   await expect(cell.button("Run")).toBeEnabled();

@@ -3,6 +3,7 @@ import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import type { Page } from "@playwright/test";
 import { expect, test, type Course } from "./course.ts";
+import { release } from "./release.ts";
 
 const folder = fileURLToPath(new URL("../course", import.meta.url));
 const command = fileURLToPath(new URL("../../../packages/cli/bin/lightcone.mjs", import.meta.url));
@@ -85,6 +86,7 @@ test("a reader fails, sees feedback and a hint, passes, and the command accepts 
   const file = testInfo.outputPath("receipt.json");
   await (await downloading).saveAs(file);
   expect(JSON.parse(await readFile(file, "utf8"))).toMatchObject({
+    packages: { lightcone: release },
     student: "Zoë Ångström",
     course: expect.any(String),
     date: expect.stringMatching(/^\d{4}-\d\d-\d\d$/),
@@ -93,6 +95,7 @@ test("a reader fails, sees feedback and a hint, passes, and the command accepts 
   expect(same.printed).toContain(
     'the answer to "tight-timeout" of "system-models" passes, with the same verdict',
   );
+  expect(same.printed).not.toContain("The receipt was made with");
   expect(same.status).toBe(0);
 
   await course.open("./");
@@ -133,7 +136,8 @@ test("a wrong election shows the order of events that breaks it, and does not af
   await expect(later.locator).toContainText("Uses the reference solution of “Safe without a clock”");
   await exercise.button("Check").click();
   await expect(exercise.verdict).toContainText("checks fail");
-  await expect(exercise.locator.locator(".lc-feedback")).toContainText("counted by two candidates");
+  // The starter fails like `wrong-votes-twice.ts`, but does not get its feedback.
+  await expect(exercise.locator.locator(".lc-feedback")).toHaveCount(0);
   await expect(exercise.locator.locator(".lc-evidence")).toContainText(
     "This run breaks the rule “at most one node leads”",
   );

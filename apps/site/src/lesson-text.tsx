@@ -15,8 +15,8 @@ import { generated } from "./generated.ts";
 import { LessonObjectives } from "./lesson-head.tsx";
 import { endsWithReferences, LessonReferences } from "./lesson-references.tsx";
 import { ownElements } from "./own-components/own-elements.tsx";
-import { packageVersions } from "./package-versions.ts";
 import { choicesAsset } from "./recorded-choices.ts";
+import { packages } from "./release.ts";
 import { repairHelpOf } from "./repair-help.ts";
 import { textElements } from "./text-elements.tsx";
 import { inLanguage } from "./language.ts";
@@ -52,12 +52,11 @@ export async function LessonText({
   const answers = lesson.exercises.map(({ id, start }) => ({ id, source: start.text }));
   // Readers copy the examples of a guide, so their imports stay visible.
   const listed = lesson.isGuide ? answers : [...lesson.cells, ...answers];
-  const [sandbox, entryPoints, results, exercises, packages] = await Promise.all([
+  const [sandbox, entryPoints, results, exercises] = await Promise.all([
     generated("sandbox/index.html"),
     generated("doors.json"),
     recorded(lesson),
     Promise.all(lesson.exercises.map((exercise) => exerciseData(lesson, exercise))),
-    packageVersions(),
   ]);
   const imports = new Map(listed.map(({ id, source }) => [id, foldedImports(source)]));
   const BoundCell = ({ id, children }: { id: string; children?: ReactNode }) => (

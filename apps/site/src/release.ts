@@ -1,11 +1,14 @@
+import manifest from "../package.json" with { type: "json" };
 import { markOf } from "./generated.ts";
-import { packageVersions } from "./package-versions.ts";
+
+/** The field `packages` of receipts. All our packages have the same version, which recordings name too. */
+export const packages = { lightcone: manifest.version };
 
 /**
- * The release that share links record: the version of the simulator, and a hash of the modules that cells can import.
+ * The release that share links record: the version, and a hash of the modules that cells can import.
  * The hash distinguishes corrections that were published without a new version.
  */
 export async function release(): Promise<string> {
-  const [versions, mark] = await Promise.all([packageVersions(), markOf("doors.json")]);
-  return `${versions["@lightcone/simulation"]}+${mark.slice(0, 6)}`;
+  const mark = await markOf("doors.json");
+  return `${manifest.version}+${mark.slice(0, 6)}`;
 }

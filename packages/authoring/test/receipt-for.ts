@@ -1,6 +1,6 @@
 import { hashOf, type Receipt2 } from "@lightcone/notebook/exercises";
 import { judgeRequest } from "../src/exercises/judge-request.ts";
-import { packageVersions } from "../src/exercises/package-versions.ts";
+import { thisRelease } from "../src/compare/release.ts";
 import { loadLesson } from "../src/course/load.ts";
 
 /** The receipt that the page gives for an answer to an exercise of a lesson, by default the first, if the answer has this verdict. */
@@ -24,7 +24,7 @@ export async function receiptFor(
     cells: chain.map(({ id, source }) => ({ id, hash: hashOf(source) })),
     seed,
     budget,
-    packages: packageVersions,
+    packages: { lightcone: thisRelease },
     verdict,
   };
 }

@@ -13,8 +13,8 @@ import { type ReadCourse, recordedVerdicts } from "../content.ts";
 import { labTitle } from "../labs/lab-title.ts";
 import { inLanguage } from "../language.ts";
 import { formerLessons } from "../moved.tsx";
-import { packageVersions } from "../package-versions.ts";
 import { labPath, lessonPath } from "../pages.ts";
+import { packages } from "../release.ts";
 import { tasksIn } from "./assigned.ts";
 
 /** Everything that the page of an assignment needs to check answers. The pages of its lessons and labs publish the same code. */
@@ -72,7 +72,7 @@ export async function assignmentData(assignment: Assignment, course: ReadCourse)
       ),
     ),
     course: course.title,
-    packages: await packageVersions(),
+    packages,
   };
 }
 

@@ -16,8 +16,8 @@ import { generated } from "../generated.ts";
 import { repairHelpOf } from "../repair-help.ts";
 import { LessonReferences } from "../lesson-references.tsx";
 import { ownElements } from "../own-components/own-elements.tsx";
-import { packageVersions } from "../package-versions.ts";
 import { lessonPath } from "../pages.ts";
+import { packages } from "../release.ts";
 import { textElements } from "../text-elements.tsx";
 import type { Embed } from "./pages.ts";
 import { taskOf } from "./task.ts";
@@ -49,7 +49,7 @@ export async function Embedded({ embed, course }: { readonly embed: Embed; reado
         : { ...data, href: `${address(lessonPath(lesson.slug))}#exercise-${each.id}` };
     }),
   );
-  const ofExercise = exercises.length > 0 && { exercises, packages: await packageVersions() };
+  const ofExercise = exercises.length > 0 && { exercises, packages };
   return (
     <LessonLanguage lesson={lesson}>
       <Notebook

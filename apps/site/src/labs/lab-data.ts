@@ -5,8 +5,8 @@ import { labHtml } from "@lightcone/lessons/compile";
 import { address } from "../address.ts";
 import type { ReadCourse } from "../content.ts";
 import { creditMarkdown } from "../credit.ts";
-import { packageVersions } from "../package-versions.ts";
 import { assignmentPath, lessonPath } from "../pages.ts";
+import { packages } from "../release.ts";
 
 const escapeText = (text: string) => text.replace(/[^\p{L}\p{N} ]/gu, (sign) => `&#${sign.codePointAt(0)};`);
 
@@ -58,6 +58,6 @@ export async function labData(
     stages: await Promise.all(stages),
     assignments: assigned.map(({ id, title }) => ({ title, href: address(assignmentPath(id)) })),
     course: course.title,
-    packages: await packageVersions(),
+    packages,
   };
 }

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { Receipt2 } from "@lightcone/notebook/exercises";
 import { courseIn } from "../../test/course-in.ts";
 import { receiptFor } from "../../test/receipt-for.ts";
-import { packageVersions } from "./package-versions.ts";
+import { thisRelease } from "../compare/release.ts";
 import recorded from "../../test/fixtures/arithmetic/content/lessons/sound/recorded/exercises/double.json" with { type: "json" };
 
 const root = join(import.meta.dirname, "../../test/fixtures/arithmetic");
@@ -85,12 +85,11 @@ describe("a receipt", () => {
   test("lists the changes since it was made", { tags: "deep" }, async () => {
     const { status, printed } = await changed({
       cells: receipt.cells.map((cell) => (cell.id === "given" ? { ...cell, hash: "1-0" } : cell)),
-      packages: { "@lightcone/simulation": "9.9.9" },
+      packages: { lightcone: "9.9.9" },
     });
     expect(status).toBe(0);
     expect(printed).toContain('The cell "given" has changed.');
-    const here = packageVersions["@lightcone/simulation"];
-    expect(printed).toContain(`made with @lightcone/simulation 9.9.9. The version here is ${here}.`);
+    expect(printed).toContain(`made with Lightcone 9.9.9. The version here is ${thisRelease}.`);
   });
 
   test("has no verdict if its answer does not run", { tags: "deep" }, async () => {

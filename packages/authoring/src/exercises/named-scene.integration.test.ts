@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { courseIn } from "../../test/course-in.ts";
 import { receiptFor } from "../../test/receipt-for.ts";
-import { packageVersions } from "./package-versions.ts";
+import { thisRelease } from "../compare/release.ts";
 
 const checks = `  checks: {
     "every like is counted once": ({ database }, answers) =>
@@ -143,7 +143,7 @@ test("the receipt of an assignment earns the points", async () => {
       version: 3,
       assignment: "week-1",
       answers: [{ lesson: "likes", exercise: "like", answer, uses: {} }],
-      packages: packageVersions,
+      packages: { lightcone: thisRelease },
     });
   await write({ "week/ada.json": handIn(solution), "week/bob.json": handIn(start) });
   expect((await run("grade", "week")).printed.slice(1, 3)).toEqual([

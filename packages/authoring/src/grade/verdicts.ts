@@ -2,7 +2,6 @@
 import { hashOf, labAnswer, labSlug, passedStages, solvedVariants } from "@lightcone/notebook/exercises";
 import type { TestResult } from "../contained/run-bundled.ts";
 import { complaintsOf } from "../exercises/judgment.ts";
-import { packageVersions } from "../exercises/package-versions.ts";
 import { changesSince, type Changes } from "./receipts/receipt-changes.ts";
 import { finalVerdict, verdictOn, type ReceiptVerdict } from "./receipts/receipt-verdict.ts";
 import { doubtLines, drillSummary } from "./drills/words.ts";
@@ -53,10 +52,7 @@ export function verdictsOf({ subject, given, results, counted, tries = [] }: Jud
   const first = counted[0]!;
   const final = counted[1];
   const plan = receipt && planOf({ subject, given }, 0);
-  const changes =
-    receipt && plan && "request" in plan
-      ? changesSince(receipt, subject, plan.request, packageVersions)
-      : null;
+  const changes = receipt && plan && "request" in plan ? changesSince(receipt, subject, plan.request) : null;
   const isAsInPage = passes(first) === passes(results[0]);
   const before = receipt && changes && isAsInPage ? verdictOn(receipt, first, changes) : plainVerdict(first);
   const after = final === undefined ? null : finalVerdict({ ...before, details: [] }, final);

@@ -28,7 +28,7 @@ export type Lesson = {
   readonly replacedCells?: Readonly<Record<string, string>>;
   /** The address of the `RepairHelp` for each second round that has some, by the cell of its game. */
   readonly repairHelp?: Readonly<Record<string, string>>;
-  /** The packages that verdicts depend on, with their versions, for receipts. */
+  /** The version of Lightcone, as receipts name it. */
   readonly packages?: Readonly<Record<string, string>>;
   /** The messages, for code outside React. */
   readonly translation?: Translation | undefined;

@@ -20,7 +20,7 @@ type Proof = ReceiptAnswer & {
   readonly cells: readonly { readonly id: string; readonly hash: string }[];
   readonly seed: number;
   readonly budget: number;
-  /** The packages that affect the verdict, with their versions. */
+  /** The release that made it, such as `{ lightcone: "1.5.0" }`. Pages up to 1.4.0 left it empty. */
   readonly packages: Readonly<Record<string, string>>;
 } & ReceiptLabel;
 

@@ -1,5 +1,6 @@
 import { hashOf } from "@lightcone/notebook/exercises";
 import { expect, test } from "vitest";
+import { thisRelease } from "../../compare/release.ts";
 import { changesSince } from "./receipt-changes.ts";
 
 test("a cell that now imports a module by its public name has not changed", () => {
@@ -10,7 +11,6 @@ test("a cell that now imports a module by its public name has not changed", () =
       { lesson: "a", exercise: "b", cells, packages: {} },
       { lesson: { slug: "a" }, exercise: { id: "b" } },
       { chain: [{ id: "setup", source }] },
-      {},
     ).cells;
   expect(changedCells(before.replace("@", ""))).toEqual([]);
   expect(changedCells(before.replace("simulate", "sweep"))).toEqual(["setup"]);
@@ -22,13 +22,10 @@ test("a receipt of another release names that release once", () => {
       { lesson: "a", exercise: "b", cells: [], packages },
       { lesson: { slug: "a" }, exercise: { id: "b" } },
       { chain: [] },
-      { simulation: "1.0.0", checkers: "1.0.0" },
     ).sentences;
-  expect(sentences({ simulation: "1.0.0", checkers: "1.0.0" })).toEqual([]);
-  expect(sentences({ simulation: "0.1.0", checkers: "0.1.0" })).toEqual([
-    "The receipt was made with Lightcone 0.1.0. The version here is 1.0.0.",
-  ]);
-  expect(sentences({ simulation: "0.1.0", checkers: "1.0.0" })).toEqual([
-    "The receipt was made with simulation 0.1.0. The version here is 1.0.0.",
-  ]);
+  const sentence = `The receipt was made with Lightcone 0.1.0. The version here is ${thisRelease}.`;
+  expect(sentences({ lightcone: thisRelease })).toEqual([]);
+  expect(sentences({})).toEqual([]);
+  expect(sentences({ lightcone: "0.1.0" })).toEqual([sentence]);
+  expect(sentences({ "@lightcone/simulation": "0.1.0", "@lightcone/checkers": "0.1.0" })).toEqual([sentence]);
 });

@@ -1,6 +1,7 @@
 import { hashOf, testId, type Receipt } from "@lightcone/notebook/exercises";
 import { withOldNames } from "@lightcone/notebook/module-names";
 import type { RunRequest } from "@lightcone/runtime";
+import { thisRelease } from "../../compare/release.ts";
 import type { FoundExercise } from "../../exercises/find-exercise.ts";
 
 /** The changes since a receipt was made. They are not errors: the current course judges the answer. */
@@ -13,12 +14,11 @@ export type Changes = {
   readonly sentences: readonly string[];
 };
 
-/** `request` judges the answer now, and `versions` are those of the packages here. */
+/** `request` judges the answer now. */
 export function changesSince(
   receipt: Receipt,
   { lesson, exercise }: FoundExercise,
   { chain, seed, budget }: RunRequest,
-  versions: Readonly<Record<string, string>>,
 ): Changes {
   const then = new Map(receipt.cells.map(({ id, hash }) => [id, hash]));
   const now = new Map(chain.map(({ id, source }) => [id, hashOf(source)]));
@@ -41,7 +41,7 @@ export function changesSince(
     }),
     (seed !== receipt.seed || budget !== receipt.budget) &&
       "The seed or the budget of the exercise has changed.",
-    ...otherVersions(receipt, versions),
+    ...otherRelease(receipt),
   ];
   return {
     isAnswerEdited,
@@ -51,12 +51,9 @@ export function changesSince(
   };
 }
 
-/** The packages of a release share its version, so one sentence is enough if all of them differ in the same way. */
-function otherVersions({ packages }: Receipt, here: Readonly<Record<string, string>>): string[] {
-  const sentence = (subject: string, name: string) =>
-    `The receipt was made with ${subject} ${packages[name]}. The version here is ${here[name] ?? "unknown"}.`;
-  const changed = Object.keys(packages).filter((name) => here[name] !== packages[name]);
-  const ofRelease = new Set(changed.map((name) => sentence("Lightcone", name)));
-  const isOtherRelease = ofRelease.size === 1 && Object.keys(here).every((name) => changed.includes(name));
-  return isOtherRelease ? [...ofRelease] : changed.map((name) => sentence(name, name));
+/** A sentence if the receipt names another release than this one. Pages up to 1.4.0 named none. */
+export function otherRelease({ packages }: Pick<Receipt, "packages">): string[] {
+  const release = packages["lightcone"] ?? packages["@lightcone/simulation"] ?? thisRelease;
+  if (release === thisRelease) return [];
+  return [`The receipt was made with Lightcone ${release}. The version here is ${thisRelease}.`];
 }

@@ -11,7 +11,7 @@ export type AssignmentData = {
   readonly drills?: readonly AssignedDrill[];
   /** The lessons of its exercises, by their slugs. */
   readonly lessons: Readonly<Record<string, AssignedLesson>>;
-  /** The title of the course, and the versions of the packages, for the receipt. */
+  /** The title of the course, and the version of Lightcone, for the receipt. */
   readonly course: string;
   readonly packages: Readonly<Record<string, string>>;
 };

@@ -20,7 +20,7 @@ export type LabData = {
   readonly stages: readonly StageData[];
   /** The assignments that give points for its stages. */
   readonly assignments: readonly { readonly title: string; readonly href: string }[];
-  /** The title of the course, and the versions of the packages, for receipts. */
+  /** The title of the course, and the version of Lightcone, for receipts. */
   readonly course: string;
   readonly packages: Readonly<Record<string, string>>;
 };

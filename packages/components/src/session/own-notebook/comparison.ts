@@ -75,7 +75,7 @@ export function compare(state: LessonState, id: string, compared: Compared): rea
     const reason =
       shared.release === release
         ? "Both come from the same release, so the link may have been altered."
-        : `The link comes from release ${shared.release}, and this page is release ${release}. A correction between them has changed the run.`;
+        : `The link comes from ${releaseName(shared.release)}, and this page is release ${release}. A correction between them has changed the run.`;
     return { kind: "different", text: `${subject} differs from the shared one. ${reason}` };
   };
   const unrun = "The sender had not run this cell, so there is nothing to compare.";
@@ -87,6 +87,10 @@ export function compare(state: LessonState, id: string, compared: Compared): rea
     ? [verdict("This execution", mine, shared.fingerprints[id]!), ...forks]
     : [{ kind: "unknown", text: unrun }, ...forks];
 }
+
+/** The links of releases up to 1.4.0 have the word "undefined" in place of their version. */
+const releaseName = (release: string) =>
+  release.startsWith("undefined+") ? "an earlier release" : `release ${release}`;
 
 export const hasSameFaults = (a: PictureFaults, b: PictureFaults): boolean =>
   JSON.stringify([a.cell, a.picture, a.edits.map(({ at, edit }) => [at, edit]), a.without]) ===

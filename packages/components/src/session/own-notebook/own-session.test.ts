@@ -102,6 +102,10 @@ test("the reader of a link learns whether the run is the shared one, and why not
   expect(verdict("other")).toContain("The sender had not run this cell");
   const earlier = { fingerprints: { sum: "00000000" } };
   expect(verdict("sum", earlier, "2")).toContain("A correction between them has changed the run");
+  expect(verdict("sum", earlier, "2")).toContain("comes from release 1, and this page is release 2.");
+  expect(verdict("sum", { ...earlier, release: "undefined+9dd489" })).toContain(
+    "from an earlier release, and",
+  );
   expect(verdict("sum", earlier)).toContain("the link may have been altered");
   await after(() => session.setInput("amount", 3));
   expect(verdict("sum")).toContain("You have changed the code or an input");
