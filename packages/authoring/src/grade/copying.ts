@@ -1,14 +1,25 @@
 /** Signs that a student has copied. None is a proof: a short answer has few natural forms. */
+import { createHash } from "node:crypto";
 import { groupBy } from "@lightcone/base";
+import { essenceOf } from "@lightcone/notebook";
 import { plainName } from "@lightcone/notebook/exercises";
 import type { Identities } from "./identities.ts";
-import { nameOf, ownAnswer } from "./judge-answers.ts";
+import { nameOf, ownAnswer, takesCode, type Answer } from "./judge-answers.ts";
 import type { Attempt, GradedClass } from "./judge-class.ts";
 import { answersIn } from "./submissions/handed-in.ts";
 import { fullName } from "./submissions/owners.ts";
 
-/** Comments and layout are the first things that a copy changes. */
-const essenceOf = (code: string) => code.replace(/\/\*[^]*?(\*\/|$)|\/\/.*|[\s;]/g, "");
+/** Each stage of a lab asks about the same answer and the same solution, which are long. */
+const codeKeys = new Map<string, string>();
+
+/** Identifies code without its comments and layout, which are the first things that a copy changes. */
+export function codeKey(code: string): string {
+  if (!codeKeys.has(code)) codeKeys.set(code, createHash("sha256").update(essenceOf(code)).digest("hex"));
+  return codeKeys.get(code)!;
+}
+
+export const isSolution = ({ subject, given }: Answer): boolean =>
+  takesCode(subject) && codeKey(given.answer) === codeKey(ownAnswer(subject, "solution").given.answer);
 
 /** One sentence for each sign. `course` is the title of the course here. */
 export function signsOfCopying({ students }: GradedClass, identities: Identities, course: string): string[] {
@@ -39,14 +50,12 @@ function mayBeOneAuthor(name: string, attempts: readonly Attempt[], identities: 
 function equalAnswers(attempts: readonly Attempt[], identities: Identities): string[] {
   return [...groupBy(attempts, ({ subject }) => subject)].flatMap(([subject, answers]) => {
     if ("drill" in subject) return [];
-    const own = (which: "start" | "solution") => essenceOf(ownAnswer(subject, which).given.answer);
-    const solution = own("solution");
-    const groups = groupBy(answers, ({ given }) => essenceOf(given.answer));
-    groups.delete(own("start"));
-    groups.delete("");
-    return [...groups].flatMap(([essence, group]) => {
+    const groups = groupBy(answers, ({ given }) => codeKey(given.answer));
+    groups.delete(codeKey(ownAnswer(subject, "start").given.answer));
+    groups.delete(codeKey(""));
+    return [...groups.values()].flatMap((group) => {
       const names = studentsIn(group);
-      if (essence === solution)
+      if (isSolution(group[0]!))
         return [`${nameOf(subject)}: the reference solution, from ${names.join("; ")}`];
       return areSeveralTeams(group, identities)
         ? [`${nameOf(subject)}: the same answer from ${names.join("; ")}`]

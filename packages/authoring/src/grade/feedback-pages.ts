@@ -2,7 +2,7 @@ import { posix } from "node:path";
 import { standaloneChecksPage } from "@lightcone/diagrams/reports";
 import { workedStyleSheet, type WorkedAnswers } from "./drills/worked-answers.ts";
 import { asReport, hiddenLines, plain, publicParts } from "./feedback.ts";
-import { isOwn, pointsOf, type GradedTask, type Judged, type Subject } from "./judge-answers.ts";
+import { isUntouched, pointsOf, type GradedTask, type Judged, type Subject } from "./judge-answers.ts";
 import type { GradedClass, Student } from "./judge-class.ts";
 import type { Mark } from "./marks.ts";
 import { sentence } from "./sentence.ts";
@@ -110,6 +110,6 @@ function sectionOf({ best }: Student, subject: Subject, task: GradedTask | undef
 
 function partsOf(judged: Judged | undefined, task: GradedTask | undefined, t: Wording) {
   if (judged === undefined) return [plain(t("noAnswer"))];
-  if (isOwn(judged, "start")) return [plain(t("notStarted"))];
+  if (isUntouched(judged)) return [plain(t("notStarted"))];
   return [...publicParts(judged, task, t), ...hiddenLines(judged, task, t).map(plain)];
 }

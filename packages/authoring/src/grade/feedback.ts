@@ -1,6 +1,7 @@
 /** What a student may read about an answer: the public checks in full, and of the hidden ones only whether they pass. */
 import { isBareViolation } from "@lightcone/base";
 import { judgmentText, type Finding } from "@lightcone/checkers/judge";
+import { score, tally } from "@lightcone/notebook/exercises";
 import type { TestResult } from "../contained/run-bundled.ts";
 import type { JudgedTry } from "./drills/judge-drill.ts";
 import { doubtLines, drillSummary, tryLine } from "./drills/words.ts";
@@ -80,13 +81,16 @@ function explained(finding: Finding): Finding {
 }
 
 /** Explains partial points for an exercise, by the counts that the page of the assignment shows too. */
-function starterLines({ subject, results: [own], starter: [given] }: Judged, t: Wording): string[] {
+function starterLines({ subject, results: [own], starter }: Judged, t: Wording): string[] {
+  const [given] = starter.results;
   if ("lab" in subject || !own || !given || "error" in own || own.passes || passed(given) === 0) return [];
   return [t("beyondStarter", { passed: passed(own), count: own.findings.length, starter: passed(given) })];
 }
 
-const passed = (result: TestResult) =>
-  "error" in result ? 0 : result.findings.filter((each) => each.passes).length;
+const findingsOf = (result: TestResult | undefined) =>
+  result && "findings" in result ? result.findings : [];
+
+const passed = (result: TestResult) => findingsOf(result).filter((each) => each.passes).length;
 
 export const hasHiddenTests = (subject: Subject): boolean =>
   ("exercise" in subject && countTests(subject) > 1) || (subject.seedOffsets ?? []).some(Boolean);
@@ -98,11 +102,31 @@ export function hiddenLines(judged: Judged, task: GradedTask | undefined, t = in
     (result, index) => passed(counted[index]!) < passed(result),
   );
   const lines = isLucky ? [t("privateSeeds")] : [];
-  const final = "lab" in subject ? undefined : counted[1];
-  if (final === undefined) return lines;
-  if ("error" in final) return [...lines, t("hiddenUnfinished")];
+  if (!("exercise" in subject)) return lines;
+  const final = counted[1];
+  if (final) lines.push(finalTestLine(final, t));
+  if (task) lines.push(...lostPointsLines(judged, task, t));
+  return lines;
+}
+
+function finalTestLine(final: TestResult, t: Wording): string {
+  if ("error" in final) return t("hiddenUnfinished");
+  return `${final.passes ? "✓" : "✗"} ${t("hidden", { passed: passed(final), total: final.findings.length })}`;
+}
+
+/** Explains why an exercise earns fewer points than the page of the assignment shows. */
+function lostPointsLines(judged: Judged, task: GradedTask, t: Wording): string[] {
+  const { results, counted, starter } = judged;
+  const points = pointsOf(task, judged);
+  const inPage = score(task, results.slice(0, 1), starter.results.slice(0, 1));
+  if (points >= inPage) return [];
+  const { own, given, all } = tally(task, counted, starter.counted);
+  const ofStarter = findingsOf(starter.counted[1]);
+  const hasBroken = findingsOf(counted[1]).some(
+    (finding, index) => !finding.passes && !finding.skipped && ofStarter[index]?.passes,
+  );
   return [
-    ...lines,
-    `${final.passes ? "✓" : "✗"} ${t("hidden", { passed: passed(final), total: final.findings.length })}`,
+    t("fewerThanInPage", { inPage, points, possible: task.points, passed: own, total: all, starter: given }),
+    ...(hasBroken ? [t("brokenHidden")] : []),
   ];
 }

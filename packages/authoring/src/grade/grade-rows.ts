@@ -1,9 +1,9 @@
 /** The instructor's tables: one with a row for each answer and each other file, and one with a row for each student. */
 import { groupBy } from "@lightcone/base";
-import { borrowedNote } from "./copying.ts";
+import { borrowedNote, codeKey, isSolution } from "./copying.ts";
 import { isUnjudged } from "./drills/judge-drill.ts";
 import type { Identities } from "./identities.ts";
-import { isOwn, pointsOf } from "./judge-answers.ts";
+import { isUntouched, pointsOf } from "./judge-answers.ts";
 import {
   compare,
   filesOf,
@@ -87,7 +87,7 @@ const rowsOf = (attempt: Attempt, counts: boolean, identities: Identities, cours
     exercise,
     result: passes ? "passes" : "fails",
     reason: [
-      ...(isOwn(attempt, "start") ? ["The answer is the unchanged starter."] : []),
+      ...(isUntouched(attempt) ? ["The answer is the unchanged starter."] : []),
       ...(details.length === 0 && !passes ? [`the answer ${text}`] : details).map(sentence),
       ...foreignCourse(attempt, course),
       ...borrowedNote([attempt], identities),
@@ -119,8 +119,8 @@ function copyFinder({ teamOf, fitOf }: Identities): (row: Row, attempt: Attempt)
       attempt.tries?.every(({ student }) => [attempt, other].every((each) => fitOf(student, each) === "own"));
     if (original !== undefined && !isExpected(original))
       return noted(`The same receipt is in ${original.file}.`);
-    if (isOwn(attempt, "solution")) return noted("The answer is the reference solution.");
-    const same = firstWith("answer", "tries" in given ? given.tries : given.answer.trim());
+    if (isSolution(attempt)) return noted("The answer is the reference solution.");
+    const same = firstWith("answer", "tries" in given ? given.tries : codeKey(given.answer));
     return same === undefined || isExpected(same) ? row : noted(`The answer is the same as in ${same.file}.`);
   };
 }

@@ -50,11 +50,13 @@ export type Judged = Answer & {
   readonly results: readonly TestResult[];
   /** The same, but a check also fails if it fails with private seeds. */
   readonly counted: readonly TestResult[];
-  /** The same for the starter. Points count from there. */
-  readonly starter: readonly TestResult[];
+  /** The same two for the starter. Points count from there. */
+  readonly starter: Pick<Judged, "results" | "counted">;
   /** A drill has these instead of the results of tests. */
   readonly tries?: readonly JudgedTry[];
 };
+
+const notRun = { results: [], counted: [] };
 
 export type Run = (requests: readonly TestRequest[]) => Promise<TestResult[]>;
 
@@ -78,7 +80,7 @@ async function judgeDrills<T extends Answer>(answers: readonly T[], run: Run): P
     ...answer,
     results: [],
     counted: [],
-    starter: [],
+    starter: notRun,
     tries: judged[place]!,
   }));
 }
@@ -102,7 +104,7 @@ async function judgeCode<T extends CodeAnswer>(
   const starters = new Map(unchanged.map((each) => [keyOf(each), begin(each)]));
   // If time runs out, an answer must not be compared with a starter that has not run.
   await runTests([...starters.values(), ...judged], run, withEvidence);
-  return judged.map((each) => ({ ...each, starter: starters.get(keyOf(each))?.counted ?? [] }));
+  return judged.map((each) => ({ ...each, starter: starters.get(keyOf(each)) ?? notRun }));
 }
 
 /** Fills in the results, one test after another. */
@@ -227,7 +229,7 @@ export const countTests = (subject: CodeSubject): number =>
 export function pointsOf(task: GradedTask, judged: Judged | undefined): number {
   if (judged === undefined) return 0;
   const { subject, counted, starter, tries = [] } = judged;
-  return "drill" in subject ? drillScore(subject.terms, tries) : score(task, counted, starter);
+  return "drill" in subject ? drillScore(subject.terms, tries) : score(task, counted, starter.counted);
 }
 
 /** Sorts the answers to one subject, the best first. */
@@ -251,9 +253,11 @@ export function ownAnswer(subject: CodeSubject, which: "start" | "solution"): Co
   return { subject, given: { lesson: labSlug(name), exercise: labAnswer, answer } };
 }
 
-/** Whether an answer is the course's own starter or solution. */
-export const isOwn = ({ subject, given }: Answer, which: "start" | "solution"): boolean =>
-  takesCode(subject) && given.answer.trim() === ownAnswer(subject, which).given.answer.trim();
+/** Whether an answer is the starter. A student who has written only comments has still begun. */
+export const isUntouched = ({ subject, given }: Answer): boolean =>
+  takesCode(subject) && plainText(given.answer) === plainText(ownAnswer(subject, "start").given.answer);
+
+const plainText = (code: string) => code.replace(/\r\n?/g, "\n").trim();
 
 /** Identifies a subject in its course. A drill has other variants in each assignment. */
 export function nameOf(subject: Subject): string {

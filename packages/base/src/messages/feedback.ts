@@ -43,6 +43,10 @@ export const feedbackMessages = {
     privateSeeds: "✗ A check that passes in the page fails with the instructor's private seeds.",
     hiddenUnfinished: "✗ The answer does not finish the hidden checks.",
     hidden: "Hidden checks passed: {passed} of {total}.",
+    fewerThanInPage:
+      "The page has only the public checks, and by those your points would be {inPage} of {possible}. In grading, your code passes {passed} of {total} checks, and the starter code passes {starter}. Only the difference earns points, so you get {points} of {possible}.",
+    brokenHidden:
+      "Your code fails a hidden check that the starter code passes. That cancels a check that you have fixed.",
     none: "none",
     solved: {
       one: "Solved {solved} of {count} variant. Tries used: {used} of {tries}.",

@@ -26,7 +26,15 @@ export {
   type SeedChoice,
 } from "./lab.ts";
 export { answerInFile, mostAnswerBytes } from "./answer-file.ts";
-export { passedStages, passesAll, score, sumOfPoints, type ScoredTask, type TestOutcome } from "./score.ts";
+export {
+  passedStages,
+  passesAll,
+  score,
+  sumOfPoints,
+  tally,
+  type ScoredTask,
+  type TestOutcome,
+} from "./score.ts";
 export { judgeWithExcuses, untestedChecks } from "./untested.ts";
 export {
   assignedSeed,

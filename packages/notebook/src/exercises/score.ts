@@ -19,19 +19,27 @@ export type ScoredTask = {
  * test if there is one. A lab has its stages from the first; the list may end at the first one that fails.
  */
 export function score(
-  { points, stages }: ScoredTask,
+  task: ScoredTask,
   answer: readonly TestOutcome[],
   starter: readonly TestOutcome[],
 ): number {
-  const [own, given] = [answer, starter].map((outcomes) =>
-    stages
-      ? stages.filter(({ number }) => number <= passedStages(outcomes)).length
-      : outcomes.flatMap(checksOf).filter(({ passes }) => passes).length,
-  ) as [number, number];
-  const all = stages?.length ?? countChecks(answer, starter);
+  const { own, given, all } = tally(task, answer, starter);
   if (own <= given) return 0;
   // Rounding down keeps the full points for answers that pass.
-  return Math.floor((hundredths(points) * (own - given)) / (all - given)) / 100;
+  return Math.floor((hundredths(task.points) * (own - given)) / (all - given)) / 100;
+}
+
+/** The numbers behind a score: how many of `all` checks or stages the answer passes (`own`), and how many the starter does (`given`). */
+export function tally(
+  { stages }: ScoredTask,
+  answer: readonly TestOutcome[],
+  starter: readonly TestOutcome[],
+) {
+  const passed = (outcomes: readonly TestOutcome[]) =>
+    stages
+      ? stages.filter(({ number }) => number <= passedStages(outcomes)).length
+      : outcomes.flatMap(checksOf).filter(({ passes }) => passes).length;
+  return { own: passed(answer), given: passed(starter), all: stages?.length ?? countChecks(answer, starter) };
 }
 
 /** Adds points without the errors of binary fractions. */

@@ -11,7 +11,8 @@ test.each([
   "the points and the hidden checks (passed: %s) appear only when the grades are published",
   (passesHidden, hidden) => {
     const counted = [result(true), result(passesHidden)];
-    const judged = { subject, results: counted, counted, starter: [result(false), result(false)] };
+    const failed = [result(false), result(false)];
+    const judged = { subject, results: counted, counted, starter: { results: failed, counted: failed } };
     const { tests } = resultsOf(new Map([[subject, judged]]), []);
     expect(tests).toMatchObject([
       { status: "passed", visibility: "visible" },
