@@ -28,6 +28,7 @@ const ledgerSchema = z.object({
   version: z.literal(1),
   hashes: texts,
   downloads: texts.default({}),
+  times: texts.default({}),
   uploads: texts.default({}),
 });
 
@@ -35,15 +36,29 @@ type Ledger = Readonly<Record<"hashes" | "downloads" | "uploads", Map<string, st
 
 const hashOf = (content: string | Uint8Array) => createHash("sha256").update(content).digest("hex");
 
+const largestZoneOffsetMs = 14 * 60 * 60 * 1000;
+
+/**
+ * Releases before 1.4.0 stored when each row was last graded, as in "2026-12-04 09:30", in an unknown time zone.
+ * Its worksheet was downloaded after that, so not before the moment at which the first zone had that time.
+ */
+function earliestDownloads(times: Readonly<Record<string, string>>): [string, string][] {
+  return Object.entries(times).flatMap(([student, time]) => {
+    const momentMs = Date.parse(`${time.replace(" ", "T")}Z`) - largestZoneOffsetMs;
+    // A time in the future is from another calendar, and would make every worksheet look outdated.
+    return momentMs <= Date.now() ? [[student, new Date(momentMs).toISOString()]] : [];
+  });
+}
+
 /** Without a readable ledger, every file counts as changed. */
 async function readLedger(folder: string): Promise<Ledger> {
   try {
-    const { hashes, downloads, uploads } = ledgerSchema.parse(
+    const { hashes, downloads, times, uploads } = ledgerSchema.parse(
       JSON.parse(await readFile(join(folder, ledgerName), "utf8")),
     );
     return {
       hashes: new Map(Object.entries(hashes)),
-      downloads: new Map(Object.entries(downloads)),
+      downloads: new Map([...earliestDownloads(times), ...Object.entries(downloads)]),
       uploads: new Map(Object.entries(uploads)),
     };
   } catch {

@@ -331,9 +331,28 @@ test("an upload of release 1.2.0 is removed too", async () => {
   expect(uploads()).toEqual([]);
 });
 
-test("the local times that release 1.3.0 has stored make no download look older", async () => {
-  const times = { "one 1": "2024-12-04 00:30" };
-  write(".lightcone-graded.json", JSON.stringify({ version: 1, hashes: {}, times, uploads: {} }));
-  download([{}]);
-  expect((await grade([5])).text).not.toContain("Warning");
+describe("the local times that release 1.3.0 has stored", () => {
+  beforeEach(() => download([{}]));
+
+  function store(time) {
+    const times = { "one 1": time };
+    write(".lightcone-graded.json", JSON.stringify({ version: 1, hashes: {}, times, uploads: {} }));
+  }
+
+  test("reveal an older download, also after the file was written again", async () => {
+    store("2024-12-04 00:01");
+    for (let run = 0; run < 2; run++)
+      expect((await grade([5])).text).toContain("Warning: a.csv is older than");
+    setTime("a.csv", "2024-12-05T00:00:00Z");
+    expect((await grade([5])).text).not.toContain("Warning");
+  });
+
+  test.each([
+    ["the time of the download in the zone that is furthest east", "2024-12-04 00:00"],
+    ["a year of the Thai calendar", "2567-12-01 09:30"],
+    ["a damaged time", "soon"],
+  ])("give no warning for %s", async (_, time) => {
+    store(time);
+    expect((await grade([5])).text).not.toContain("Warning");
+  });
 });
