@@ -15,7 +15,7 @@ const sample: Readonly<Record<string, string>> = {
   introduction: "lose-the-photo", // menus
   "system-models": "three-networks", // runs side by side
   "two-generals": "attack-alone", // a chosen step of a sequence diagram
-  cap: "eager", // buttons
+  cap: "cut-the-cable", // buttons
   raft: "running-cluster", // timers that never stop
   spanner: "phone-call", // a slider
 };

@@ -95,7 +95,7 @@ async function open(course: Course, path: string): Promise<void> {
 async function takeLesson(course: Course): Promise<void> {
   const { page } = course;
   await open(course, "lessons/cap/");
-  const { scene, locator: game } = course.cell("eager");
+  const { scene, locator: game } = course.cell("cut-the-cable");
 
   await test.step("win the game", async () => {
     const says = (text: string) => scene.caption.filter({ hasText: text });
@@ -112,7 +112,7 @@ async function takeLesson(course: Course): Promise<void> {
     const code = course.cell("read-and-write").locator;
     const editor = code.locator(".lc-light-input");
     await press(game, scene.button("Edit the code"), editor);
-    await editor.fill(read(`${cap}/repairs/eager/wrong-two-copies.ts`));
+    await editor.fill(read(`${cap}/repairs/cut-the-cable/wrong-two-copies.ts`));
     await press(code, button(code.locator(".lc-bar"), "Check"), game.getByText("Your code lost in"));
   });
 

@@ -50,7 +50,7 @@ test("a reader plays, edits and answers on a plain host", async ({ course, page,
   });
 
   await course.open("lessons/cap/");
-  const game = course.cell("eager");
+  const game = course.cell("cut-the-cable");
   async function move({ scene }: typeof game, name: string) {
     await scene.button(name).click();
     await expect(scene.button("Start again")).toBeVisible();

@@ -121,7 +121,7 @@ test.each(["harmless", "throwing"])(
   async (kind) => {
     const lesson = await realLesson("cap");
     const register = lesson.cells.find(({ id }) => id === "read-and-write");
-    expect(await expectContained(lesson, register, kind)).toEqual(["eager", "two-worlds"]);
+    expect(await expectContained(lesson, register, kind)).toEqual(["cut-the-cable", "two-worlds"]);
   },
 );
 

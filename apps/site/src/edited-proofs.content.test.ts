@@ -99,7 +99,7 @@ test.each([
   ['delay("Ann", "store", { nth: 2, forMs: 300 })', /Ann's write left in time/],
   ['pause("Ann", { atMs: 50, forMs: 300 })', /The lock expired before Ann was done/],
 ])("a lost sale after %s says why the write was late", async (fault, reason) => {
-  const { appearance } = await figureAfter("locks-and-leases", "lost-sale", {
+  const { appearance } = await figureAfter("locks-and-leases", "pause-and-sell", {
     "{ type SceneEvent }": "{ delay, pause, type SceneEvent }",
     "sellWith(plainStore, 0)": `boxOffice(sellTicket, plainStore, [${fault}])`,
   });
@@ -117,7 +117,7 @@ test.each([
       .slice(source.indexOf("async"), source.lastIndexOf(";"))
       .replace("const lease", "const since = Date.now(); const lease")
       .replace("const write", "if (Date.now() - since > 200) return; const write");
-    const { appearance } = await figureAfter("locks-and-leases", "lost-sale", {
+    const { appearance } = await figureAfter("locks-and-leases", "pause-and-sell", {
       "{ type SceneEvent }": "{ delay, type SceneEvent }",
       "sellWith(plainStore, 0)": `boxOffice(${careful}, plainStore, [${fault}])`,
       "_sales(end) > end.states.store?.count": '_calls(end, "PUT").some(_isBehindTheNextHolder)',

@@ -2,7 +2,8 @@ import { createHash } from "node:crypto";
 import { releases } from "@lightcone/config/releases";
 import { anchorsOf, formerLessonsOf } from "@lightcone/lessons";
 import { cutCellsOf, replacedCellsOf } from "@lightcone/lessons/successors";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
+import { lostConnectionsIn } from "../tasks/released/lost-connections.ts";
 import { namesIn, partsOf, wordsIn } from "../tasks/released/parts.ts";
 import { embedAddresses, findEmbed, movedEmbeds } from "./embed/pages.ts";
 import { realCourse } from "./fixtures/real-course.ts";
@@ -184,3 +185,39 @@ test.each(Object.entries(releasedNames.lessons))(
     expect(missing, "Keep released names, and define new shared names in a new cell").toEqual([]);
   },
 );
+
+test.each(Object.entries(releasedNames.lessons))(
+  "a saved edit in %s disconnects no code that the lesson asks for",
+  (slug, lines) => {
+    const lost = successorsOf(slug).flatMap((lesson) => {
+      const former = formerLessonsOf(lesson, course.successors).find((each) => each.slug === slug);
+      const lostWith = lostConnectionsIn(lesson);
+      return lines.flatMap((line) => {
+        const [[id], defines, uses] = line.split(/:|<-/).map(wordsIn);
+        if (former?.unrelated?.includes(id)) return [];
+        return lostWith({ id, defines, uses }).map((connection) => `an edit of ${id} cuts ${connection}`);
+      });
+    });
+    const advice = "Give the edited cell a new id, and add `cell-OLD: cell-NEW` to `formerAnchors`";
+    expect([...new Set(lost)], advice).toEqual([]);
+  },
+);
+
+describe("a lost connection", () => {
+  const cap = texts.find(({ slug }) => slug === "cap");
+  const lostWith = (id, defines, uses) => lostConnectionsIn(cap)({ id, defines, uses });
+
+  test("is found if the game does not call the reader's code, also for the figures that use the game", () => {
+    expect(lostWith("cut-the-cable", ["eager"], ["playAgainst"])).toEqual([
+      "read-and-write → cut-the-cable",
+      "read-and-write → two-worlds",
+    ]);
+    expect(lostWith("cut-the-cable", ["eager"], ["onRead", "onWrite", "playAgainst"])).toEqual([]);
+  });
+
+  test("is found if a folded cell ignores its input", () => {
+    expect(lostWith("stores-in-a-partition", [], ["cutOff"])).toEqual([
+      "input.realStore → stores-in-a-partition",
+    ]);
+  });
+});

@@ -170,7 +170,7 @@ test("an included lesson runs only if the course has its own library", async () 
   const built = await build();
   expect(built.printed).toContain("`cap` builds on Lightcone's lesson `system-models`");
   expect(built.printed).not.toContain("Computing");
-  expect(built).toMatchObject({ shown: { eager: { error: null } } });
+  expect(built).toMatchObject({ shown: { "cut-the-cable": { error: null } } });
   await write("library.ts", 'throw new Error("broken");');
   expect(await build()).toEqual({ printed: expect.stringContaining("cannot be loaded"), shown: {} });
 });

@@ -1,7 +1,6 @@
 /** What the figures of `cap` and `quorums` show for the settings that their texts ask readers to try. */
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { readReleasedFile } from "@lightcone/config/releases";
 import { afterAll, expect, test } from "vitest";
 import { loadLesson } from "../../src/course/load.ts";
 import { course } from "../../src/course/folders.ts";
@@ -66,6 +65,7 @@ test("a cash machine that throws keeps the lesson's cards", async () => {
   expect(drawn).not.toContain("The balance becomes");
 });
 
+const repairs = join(course, "lessons/00-first-course/04-cap/repairs/cut-the-cable");
 const read = "return server.address;";
 const copy = "server.sendCopy(address);";
 
@@ -76,7 +76,7 @@ function worldsAfter(old, replacement) {
 }
 
 test("the code in CAP's hint runs when it is pasted, and guesses wrong", async () => {
-  const hints = await readFile(join(course, "lessons/00-first-course/04-cap/repairs/eager/hints.md"), "utf8");
+  const hints = await readFile(join(repairs, "hints.md"), "utf8");
   const { error, outputs } = await worldsAfter(read, /```ts\n([^`]+)```/.exec(hints)[1]);
   expect(error).toBeNull();
   const [, stays] = outputs[0].shown.data;
@@ -103,15 +103,20 @@ test.for([
   ["wrong-two-copies", ["Cut the link", "Ann moves house", "Bob asks B"]],
   ["wrong-asks-a", ["Cut the link", "Bob asks B"]],
   ["wrong-waits-for-b", ["Cut the link", "Ann moves house"]],
-])("as a saved edit, the whole protocol %s decides the game", { tags: "deep" }, async ([name, moves]) => {
-  const source = readReleasedFile(
-    "5155bee8d",
-    `content/lessons/03-impossibility/05-cap/repairs/eager/${name}.ts`,
-  );
-  const { goal, kind, details } = await attackOn(lessons.cap, { id: "eager", source });
-  expect(goal.repair.cell).toBeUndefined();
+])("as an edit of what a server does, %s decides the game", { tags: "deep" }, async ([name, moves]) => {
+  const source = await readFile(join(repairs, `${name}.ts`), "utf8");
+  const { kind, details } = await attackOn(lessons.cap, { id: "read-and-write", source }, "cut-the-cable");
   expect(kind).toBe("refuted");
   expect(JSON.parse(/\[.*\]/.exec(details[0])[0])).toEqual(moves);
+});
+
+test("a server that answers nonsense loses the game as soon as Bob asks", async () => {
+  const { id, source } = lessons.cap.cells.find((cell) => cell.id === "read-and-write");
+  const edit = { id, source: source.replace(read, 'return "nonsense";') };
+  const { kind, details } = await attackOn(lessons.cap, edit, "cut-the-cable");
+  expect(kind).toBe("refuted");
+  expect(details.join()).toContain("Bob asks B");
+  expect(details.join()).not.toContain("Cut the link");
 });
 
 const sizes = [1, 2, 3].flatMap((w) => [1, 2, 3].map((r) => [w, r]));
@@ -133,7 +138,11 @@ test.each(["wait", "refuse", "guess", "label"])(
 test("without its leader, etcd's larger side writes again after an election", async () => {
   async function writesAfter(cutForMs) {
     const source = `const cutOff = "the leader"; const cutForMs = ${cutForMs};`;
-    const { error, outputs } = await resultOf(lessons.cap, { id: "the-partition", source }, "real-stores");
+    const { error, outputs } = await resultOf(
+      lessons.cap,
+      { id: "the-partition", source },
+      "stores-in-a-partition",
+    );
     expect(error).toBeNull();
     return outputs[0].shown.data.rows[0][1];
   }

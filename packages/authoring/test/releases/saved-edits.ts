@@ -101,9 +101,9 @@ export function openRunner() {
     return judgmentIn(result)?.passes ?? result.error?.message;
   }
 
-  /** What the opponent finds in the game that the edited cell shows. */
-  async function attackOn(lesson: LessonIR, edit: SavedEdit) {
-    const cell = lesson.cells.find(({ id }) => id === edit.id)!;
+  /** What the opponent finds in the game of the cell `id` after an edit. */
+  async function attackOn(lesson: LessonIR, edit: SavedEdit, id: string) {
+    const cell = lesson.cells.find((each) => each.id === id)!;
     const request = requestFor(lesson, notebook(editedPieces(lesson, edit)), cell);
     const game = gamesIn((await run(request)).outputs)[0]!;
     const goal = game.goals.find(Boolean)!;

@@ -20,7 +20,7 @@ async function lessonWith(slug: string, values: Record<string, unknown> = {}) {
 }
 
 test.each([
-  ["flp", "chair-and-deputy"],
+  ["flp", "deputy-game"],
   ["method", "office-handlers"],
   ["two-generals", "attack-alone"],
 ])("no figure of %s depends on an attempt to repair %s", async (slug, id) => {
@@ -37,7 +37,7 @@ test.each([
 ])("the deputy of flp explains the change from `%s` to `%s`", async (from, to, says) => {
   const lesson = await lessonWith("flp");
   const { id, source } = lesson.cells.find((cell) => cell.id === "deputy")!;
-  const result = await resultOf(lesson, { id, source: source.replace(from, to) }, "chair-and-deputy");
+  const result = await resultOf(lesson, { id, source: source.replace(from, to) }, "deputy-game");
   expect(result.error?.message).toContain(says);
 });
 

@@ -20,7 +20,7 @@ describe.each([1280, 360])("in a window of %i pixels", (width) => {
     const names = [
       "capstone/ben-test",
       "raft/figure-8-story",
-      "crash-stop/crash",
+      "crash-stop/notice-the-crash",
       "caches/with-lease",
       "quorums/game",
       "quorums/else-latency",
@@ -60,7 +60,12 @@ describe.each([1280, 360])("in a window of %i pixels", (width) => {
 
 // In these windows, a scene is as wide as it is beside the editor on a laptop.
 test.each([630, 544])("scenes with clients have no defect in a window of %i pixels", async (width) => {
-  const names = ["cap/eager", "cap/two-worlds", "locks-and-leases/lost-sale", "replication/chain-run"];
+  const names = [
+    "cap/cut-the-cable",
+    "cap/two-worlds",
+    "locks-and-leases/pause-and-sell",
+    "replication/chain-run",
+  ];
   const sample = names.map((name) => figuresOf(name.split("/")[0]).find((figure) => figure.name === name));
   await page.setViewportSize({ width, height: 800 });
   const { defects, counts } = await page.evaluate(
