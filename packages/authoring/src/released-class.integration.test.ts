@@ -1,5 +1,5 @@
 /** The drills, receipts, exams and lab of classes that used earlier releases. */
-import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { readExecution } from "@lightcone/simulation";
@@ -182,4 +182,19 @@ describe("the files that are new in release 5155bee8d", () => {
     const { value: course } = await openCourseAt(folder).course();
     expect(JSON.stringify(course)).toContain('"Leçons"');
   });
+});
+
+test("`grade` recognizes a worksheet that is older than the one which release 11694b9c1 has graded", async () => {
+  restore("38eabbb42");
+  cpSync(join(import.meta.dirname, "../test/fixtures/upgrades/11694b9c1-class"), folder, { recursive: true });
+  const receipts = join(folder, "receipts");
+  renameSync(
+    join(receipts, "receipt-assignment-one.json"),
+    join(receipts, "Student One_1_assignsubmission_file_receipt.json"),
+  );
+  const earlier = new Date("2026-12-03T09:00:00Z");
+  utimesSync(join(folder, "worksheet.csv"), earlier, earlier);
+  expect(await lightcone("grade receipts --gradebook worksheet.csv")).toContain(
+    "worksheet.csv is older than",
+  );
 });
