@@ -44,7 +44,8 @@ export async function expectVerdicts(course: Course, { id, answers }: Exercise):
     await exercise.getByRole("button", { name: "Check", exact: true }).click();
   };
   if (wrong) {
-    await check(wrong);
+    // Some wrong answers equal the starter, which gets no feedback.
+    await check({ ...wrong, source: `${wrong.source}\nconst _isEdited = true;\n` });
     await expect(verdict, wrong.name).toHaveText(
       /^Not yet: \d+ of \d+ checks? fails?(, and \d+ did not run)?\.$/,
     );
