@@ -1,3 +1,4 @@
+import { codeOnly, withoutComments } from "@lightcone/notebook";
 import type { CellResult } from "@lightcone/runtime";
 import { readExecution } from "@lightcone/simulation";
 
@@ -17,14 +18,16 @@ export function lostCaptions(source: string, outputs: CellResult["outputs"]) {
     return own.map((caption, place) => ({ ...caption, number: place + 1 }));
   });
   if (captions.length === 0) return [];
+  const code = codeOnly(source);
+  const withStrings = withoutComments(source);
   // If the cell spells out each caption once, their order identifies even those with a computed text.
-  const first = source.search(/\bguided\s*[(<]/);
-  const all = [...source.matchAll(/\btext\s*[:(]/g)].map(({ index }) => index);
+  const first = code.search(/\bguided\s*[(<]/);
+  const all = [...code.matchAll(/\btext\s*[:(]/g)].map(({ index }) => index);
   const keys = [all, all.filter((index) => index > first)].find(({ length }) => length === captions.length);
   return captions.flatMap(({ text, event, error, number }, place) => {
     if (event !== null) return [];
-    const quoted = text === "" ? -1 : source.indexOf(text);
-    const isUnique = quoted >= 0 && quoted === source.lastIndexOf(text);
+    const quoted = text === "" ? -1 : withStrings.indexOf(text);
+    const isUnique = quoted >= 0 && quoted === withStrings.lastIndexOf(text);
     const lines = source.slice(0, isUnique ? quoted : (keys?.[place] ?? Math.max(0, first))).split("\n");
     return {
       place: { line: lines.length, column: lines.at(-1)!.length + 1 },

@@ -1,5 +1,6 @@
 import { mkdir, readFile } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
+import { codeOnly } from "@lightcone/notebook";
 import { suppliedFiles } from "@lightcone/notebook/exercises";
 import { writeNew } from "../new/new-course.ts";
 import { checkCommand, labCommand, type LabContext, taskCommand } from "./context.ts";
@@ -43,5 +44,10 @@ async function isInCommonJs(folder: string): Promise<boolean> {
 }
 
 /** Without a special setting, `tsc` refuses to import a path that ends in `.ts`. With `.js`, it finds the same file. */
-const withJsImports = (text: string) =>
-  text.replace(/(\b(?:from|import)\s*["']\.\.?\/[^"'\n]*)\.ts(?=["'])/g, "$1.js");
+function withJsImports(text: string): string {
+  const code = codeOnly(text);
+  const imports = /(\b(?:from|import)\s*["']\.\.?\/[^"'\n]*)\.ts(?=["'])/g;
+  return text.replace(imports, (whole, start: string, at: number) =>
+    code[at] === " " ? whole : `${start}.js`,
+  );
+}

@@ -73,3 +73,12 @@ test("a comment in an import hides neither a name nor a comma", () => {
     "crash",
   ]);
 });
+
+test.each(["/*\nIMPORT\n*/", "`\nIMPORT\n`"])(
+  "a line in a comment or a template is not an import: %j",
+  (around) => {
+    const source = around.replace("IMPORT", `import { pong } from "${ping.module}";`);
+    expect([...importedNames(source)]).toEqual([]);
+    expect(added(source)).toBe(`import { ping } from "${ping.module}";\n${source}`);
+  },
+);

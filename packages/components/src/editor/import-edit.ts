@@ -1,4 +1,5 @@
 import { moduleName } from "@lightcone/notebook/module-names";
+import { withoutComments, withoutLongText } from "../session/syntax/blanked.ts";
 
 /** A change of a text: `text` replaces `length` characters from `start` on. */
 export type Edit = { readonly start: number; readonly length: number; readonly text: string };
@@ -15,21 +16,17 @@ type Statement = {
 /** The imports with braces in a cell. It uses a pattern, so that it also works while the reader types. */
 function statementsOf(source: string): Statement[] {
   const form = /^[ \t]*import\s+(type\s+)?\{([^{}]*)\}\s*from\s*["']([^"']+)["']/gm;
-  return [...source.matchAll(form)].map(({ 0: whole, 1: type, 2: names = "", 3: module = "", index }) => ({
-    isType: type !== undefined,
-    names,
-    at: index + whole.indexOf("{") + 1,
-    module,
-  }));
+  const matches = [...withoutLongText(source).matchAll(form)];
+  return matches.map(({ 0: whole, 1: type, 2: list = "", 3: module = "", index }) => {
+    const at = index + whole.indexOf("{") + 1;
+    return { isType: type !== undefined, names: source.slice(at, at + list.length), at, module };
+  });
 }
-
-const comments = /\/\/.*|\/\*[^]*?\*\//g;
 
 /** The local names that a cell already imports. */
 export function importedNames(source: string): ReadonlySet<string> {
   const locals = statementsOf(source).flatMap(({ names }) =>
-    names
-      .replaceAll(comments, "")
+    withoutComments(names)
       .split(",")
       .map((name) => /[\w$]+\s*$/.exec(name)?.[0].trim() ?? ""),
   );
@@ -60,7 +57,9 @@ export function importEdit(source: string, { name, isType, module }: Importing):
     };
   }
   const line = `import ${isType ? "type " : ""}{ ${name} } from "${module}";\n`;
-  const last = [...source.matchAll(/^[ \t]*import\b[^"']*["'][^"'\n]*["'];?[^\n]*(?:\n|$)/gm)].at(-1);
+  const last = [
+    ...withoutLongText(source).matchAll(/^[ \t]*import\b[^"']*["'][^"'\n]*["'];?[^\n]*(?:\n|$)/gm),
+  ].at(-1);
   if (last === undefined) return { start: 0, length: 0, text: line };
   const end = last.index + last[0].length;
   return last[0].endsWith("\n")

@@ -9,7 +9,7 @@ const chain = [
 const tickets = defineProtocol({
   name: "tickets (new)",
   init: ({ self }) => [0],
-  onTimer: {},
+  onTimer: {}, // defineProtocol needs it
   onMessage: {
     Ask: (state) => state,
   },

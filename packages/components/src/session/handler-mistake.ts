@@ -1,4 +1,5 @@
 /** Finds the handler that a run complains about: the error itself was thrown where the run was started. */
+import { spaces, withoutComments } from "./syntax/blanked.ts";
 import { placeOfHandler } from "./syntax/handler-place.ts";
 import type { CellResult, CellSource } from "./result.ts";
 
@@ -8,7 +9,7 @@ export function atHandler(result: CellResult, chain: readonly CellSource[]): Cel
   if (error?.detail?.code !== "bad-handler") return result;
   const { handler, protocol } = error.detail;
   for (const { id, source } of chain.toReversed()) {
-    const own = protocol === undefined ? source : protocolIn(source, protocol);
+    const own = protocol === undefined ? source : protocolIn(withoutComments(source), protocol);
     if (own === null) continue;
     const [part = "", name] = handler.split(".");
     const paths =
@@ -30,8 +31,7 @@ function protocolIn(source: string, protocol: string): string | null {
   const start = Math.max(0, source.lastIndexOf("defineProtocol", name));
   const next = source.indexOf("defineProtocol", name);
   const end = next < 0 ? source.length : next;
-  const blank = (text: string) => text.replaceAll(/[^\n]/g, " ");
-  return blank(source.slice(0, start)) + source.slice(start, end) + blank(source.slice(end));
+  return spaces(source.slice(0, start)) + source.slice(start, end) + spaces(source.slice(end));
 }
 
 const escaped = (text: string) => text.replaceAll(/[^\w\s]/g, "\\$&");

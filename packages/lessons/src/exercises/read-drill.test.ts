@@ -32,3 +32,21 @@ test.each([
     expect.stringContaining(words),
   ]);
 });
+
+function problemsInFile(source: string) {
+  const text = '---\ntitle: T\nsummary: S\n---\n\n<Drill id="count" />\n';
+  const reading = parseLesson(text, {
+    file: "a/lesson.mdx",
+    slug: "a",
+    files: { "drills/count.ts": source },
+  });
+  return reading.ok ? [] : reading.problems.map(({ line, message }) => `${line} ${message}`);
+}
+
+test("a line of a comment is not the export of a drill", () => {
+  const former = "/*\nexport default former;\n*/\n";
+  const real = "export default drill;\n";
+  expect(problemsInFile(real + former)).toEqual([]);
+  expect(problemsInFile(former)).toEqual(["1 this file exports no drill"]);
+  expect(problemsInFile(former + real)).toEqual([expect.stringMatching(/^2 this line of a comment/)]);
+});

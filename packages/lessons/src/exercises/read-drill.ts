@@ -1,9 +1,13 @@
+import { codeOnly } from "@lightcone/notebook";
 import { hashOf } from "@lightcone/notebook/exercises";
 import { didYouMean } from "../diagnostics/nearest.ts";
 import type { ExerciseFiles } from "../model/exercises.ts";
 import { drillSchema, readBySchema } from "./schemas.ts";
 import type { MdxElement } from "../text/elements.ts";
 import type { LessonDrill, LessonProblem } from "../model/ir.ts";
+
+/** The page has no parser when it runs a drill, so `drillCell` replaces the first match of the same pattern. */
+const defaultExport = /^[ \t]*export default\b/m;
 
 /** Reads a `<Drill>` and its file. */
 export function readDrill(
@@ -32,12 +36,20 @@ export function readDrill(
       `${didYouMean(path, Object.keys(lesson.files))}Put the file beside the lesson. \`lightcone new drill\` writes a start.`,
     );
   const file = lesson.file.replace(/[^/]+$/, path);
-  if (!/^[ \t]*export default\b/m.test(source))
+  const exportAt = codeOnly(source).search(defaultExport);
+  const firstAt = source.search(defaultExport);
+  if (exportAt === -1 || firstAt === -1)
     return refuse("this file exports no drill", "Begin a line with `export default defineDrill(`.", {
       file,
       line: 1,
       column: 1,
     });
+  if (firstAt !== exportAt)
+    return refuse(
+      "this line of a comment or a string would be taken for the drill's export",
+      "Remove the line, or begin it with something other than `export default`.",
+      { file, line: source.slice(0, firstAt).split("\n").length, column: 1 },
+    );
   return {
     drill: { id, title, file, source, hash: hashOf(source.trim()), section, position: { line, column } },
     problems,

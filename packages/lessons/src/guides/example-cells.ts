@@ -1,5 +1,5 @@
 /** The `ts` examples of a guide are the cells of its page. */
-import { notebook, parseCell } from "@lightcone/notebook";
+import { codeOnly, notebook, parseCell } from "@lightcone/notebook";
 import { slugOf } from "../text/headings.ts";
 import { textOf } from "../text/tree.ts";
 import type { Tree } from "../model/tree.ts";
@@ -61,7 +61,7 @@ function cellReader(canImport: CanImport) {
         .trim()
         .replace(/^(?=.)/gm, "  ")}\n}`;
       const cell = { id, source: `${source.slice(0, end)}\n\n${block}`.trim() };
-      if (!code.includes("console.log(")) return null; // a block has no value to show
+      if (!codeOnly(code).includes("console.log(")) return null; // a block has no value to show
       cells.push(cell);
       return cell;
     }

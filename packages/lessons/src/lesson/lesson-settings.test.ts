@@ -18,6 +18,8 @@ test.each([
   ["context", quiz('context="C" review={false}'), quiz('context="C"')],
   ["retries", toggle + cell("1;"), toggle + cell("retries;")],
   ["retries", `${toggle}It retries.`, `${toggle}It is {inputs.retries}.`],
+  ["retries", toggle + cell('"no retries"; // retries'), toggle + cell("`${retries}`;")],
+  ["seed=7", cell('"random"; // from "chance"', "seed=7"), cell("Math.random();", "seed=7")],
   ["seed=7", cell("1;", "seed=7"), cell("Math.random();", "seed=7")],
 ])("%s gets one warning, unless it has an effect", (setting, ineffective, effective) => {
   const head = "---\ntitle: T\nsummary: S\n---\n\n";

@@ -1,4 +1,5 @@
 /** Finds the attributes of elements and cells that have no effect. */
+import { codeOnly, withoutComments } from "@lightcone/notebook";
 import { visit } from "unist-util-visit";
 import type { ExerciseFiles } from "../model/exercises.ts";
 import { defaults } from "../text/cell-attributes.ts";
@@ -33,9 +34,10 @@ const questionRules: readonly AttributeRule[] = [
 ];
 
 export function attributeWarnings(lesson: LessonIR, files: ExerciseFiles = {}): LessonProblem[] {
-  const code = [...lesson.cells.map(({ source }) => source), ...Object.values(files)].join("\n");
+  const scripts = Object.entries(files).flatMap(([path, text]) => (path.endsWith(".ts") ? [text] : []));
+  const sources = [...lesson.cells.map(({ source }) => source), ...scripts];
   return [inQuestions, unreadInputs, unusedSeeds]
-    .flatMap((rule) => rule(lesson, code))
+    .flatMap((rule) => rule(lesson, sources))
     .map((found) => noEffectWarning(lesson.file, found));
 }
 
@@ -53,9 +55,13 @@ function inQuestions({ tree, questions, file }: LessonIR): IneffectiveSetting[] 
   return found;
 }
 
-const unreadInputs = ({ inputs, components }: LessonIR, code: string): IneffectiveSetting[] =>
+/** The first test saves reading the tokens of most sources. */
+const mentions = (sources: readonly string[], word: RegExp) =>
+  sources.some((source) => word.test(source) && word.test(codeOnly(source)));
+
+const unreadInputs = ({ inputs, components }: LessonIR, sources: readonly string[]): IneffectiveSetting[] =>
   inputs
-    .filter(({ name }) => !new RegExp(`\\b${name}\\b`).test(code))
+    .filter(({ name }) => !mentions(sources, new RegExp(`\\b${name}\\b`)))
     .filter(({ name }) => !components?.reads?.some((read) => read.from === "inputs" && read.name === name))
     .map(({ name, position }) => ({
       at: position,
@@ -64,15 +70,17 @@ const unreadInputs = ({ inputs, components }: LessonIR, code: string): Ineffecti
       hint: "Use its name in a cell, or remove the input.",
     }));
 
-function unusedSeeds({ cells }: LessonIR, code: string): IneffectiveSetting[] {
-  const importsOwnCode = /\bfrom\s*["'](?!@?lightcone)/.test(code); // it may draw numbers too
-  if (importsOwnCode || /\brandom\b/.test(code)) return [];
-  return cells
-    .filter(({ seed }) => seed !== defaults.seed)
-    .map(({ seed, position }) => ({
-      at: { line: position.line - 1, column: 1 },
-      setting: `seed=${seed}`,
-      reason: "it seeds only `Math.random`, which this lesson does not call",
-      hint: `Remove it. For another run, write \`seed: ${seed}\` among the options of \`simulate\`.`,
-    }));
+function unusedSeeds({ cells }: LessonIR, sources: readonly string[]): IneffectiveSetting[] {
+  const seeded = cells.filter(({ seed }) => seed !== defaults.seed);
+  if (seeded.length === 0 || mentions(sources, /\brandom\b/)) return [];
+  const importsOwnCode = sources.some((source) =>
+    /\bfrom\s*["'](?!@?lightcone)/.test(withoutComments(source)),
+  );
+  if (importsOwnCode) return []; // it may draw numbers too
+  return seeded.map(({ seed, position }) => ({
+    at: { line: position.line - 1, column: 1 },
+    setting: `seed=${seed}`,
+    reason: "it seeds only `Math.random`, which this lesson does not call",
+    hint: `Remove it. For another run, write \`seed: ${seed}\` among the options of \`simulate\`.`,
+  }));
 }

@@ -1,4 +1,4 @@
-import { inputCell, inputId, notebook, parseCell } from "@lightcone/notebook";
+import { codeOnly, inputCell, inputId, notebook, parseCell } from "@lightcone/notebook";
 import type { LessonCell, LessonExercise, LessonInput } from "../model/ir.ts";
 
 /**
@@ -24,7 +24,7 @@ export function placeInputs(
 /** Whether a cell shows something. A cell with declarations only defines names for other cells. */
 function hasOutput({ source }: LessonCell): boolean {
   const parsed = parseCell(source);
-  return parsed.ok && (parsed.cell.lastExpression !== null || statement.test(source));
+  return parsed.ok && (parsed.cell.lastExpression !== null || statement.test(codeOnly(source)));
 }
 
 /** A statement at the left margin, as in a cell that ends with a loop. */

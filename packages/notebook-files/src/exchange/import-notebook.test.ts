@@ -22,7 +22,7 @@ describe("a Jupyter notebook of another tool", () => {
         cell(["const a = 1;\n", "a"], { outputs: [{}] }),
         cell("%%bash\nls"),
         { cell_type: "raw", source: "raw" },
-        cell("!npm install x\na + 1"),
+        cell("!npm install x\na + `\n%d`"),
         cell(""),
         null,
       ]),
@@ -34,7 +34,7 @@ describe("a Jupyter notebook of another tool", () => {
         code("cell-1", "const a = 1;\na"),
         text("```bash\n%%bash\nls\n```"),
         text("```text\nraw\n```"),
-        code("cell-2", "// !npm install x\na + 1"),
+        code("cell-2", "// !npm install x\na + `\n%d`"),
       ],
     });
     expect(leftOut).toEqual(

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { placeOfHandler } from "./handler-place.ts";
+import { outlineOf, placeOfHandler } from "./handler-place.ts";
 
 const source = `
 // onMessage: { Ack( is only said here }
@@ -49,4 +49,9 @@ test("finds the handler of a choice, and a whole record", () => {
   const coin = "({ onChoice: { toss() {} } })";
   expect(placeOfHandler(coin, ["onChoice", "toss"])).toEqual({ line: 1, column: 16 });
   expect(placeOfHandler(coin, ["onChoice"])).toEqual({ line: 1, column: 4 });
+});
+
+test("the outline has no definition from a comment or a template", () => {
+  const source = "/*\nconst old = 1;\n*/\nconst text = `\nlet it be`;";
+  expect(outlineOf(source).map(({ name }) => name)).toEqual(["text"]);
 });

@@ -1,6 +1,6 @@
 import type { Handler } from "@lightcone/diagrams/executions";
+import { withoutLongText, withoutText } from "./blanked.ts";
 import { placeAt, type Place } from "./place.ts";
-import { tokens } from "./tokens.ts";
 
 type Named = Place & { readonly name: string };
 
@@ -18,11 +18,13 @@ export function placeOfHandler(source: string, handler: Handler): Place | null {
 
 /** The names that a source defines in lines without indentation. */
 const definitionsIn = (source: string): Named[] =>
-  source.split("\n").flatMap((text, at) => {
-    const [, keyword, name] =
-      /^((?:export )?(?:const|let|function|class|type|interface) +)([\w$]+)/.exec(text) ?? [];
-    return name === undefined ? [] : [{ name, line: at + 1, column: keyword!.length + 1 }];
-  });
+  withoutLongText(source)
+    .split("\n")
+    .flatMap((text, at) => {
+      const [, keyword, name] =
+        /^((?:export )?(?:const|let|function|class|type|interface) +)([\w$]+)/.exec(text) ?? [];
+      return name === undefined ? [] : [{ name, line: at + 1, column: keyword!.length + 1 }];
+    });
 
 /** The definitions and the handlers of a source, in their order. */
 export function outlineOf(source: string): Named[] {
@@ -41,16 +43,6 @@ function handlersIn(code: string): Key[] {
       at: start + at,
     }));
   });
-}
-
-/** The source without comments and without strings that look like code. Every other character keeps its place. */
-function withoutText(source: string): string {
-  return tokens(source)
-    .map(({ kind, text }) => {
-      if (kind === "comment") return text.replaceAll(/[^\n]/g, " ");
-      return kind === "string" ? text.replaceAll(/[^\w\n"'-]/g, " ") : text;
-    })
-    .join("");
 }
 
 type Key = { readonly name: string; readonly at: number };
