@@ -54,6 +54,156 @@ test.each([
   expect(outputs).toEqual(ownCounts);
 });
 
+const instance =
+  "class Counter { #n = 0; count() { return ++this.#n; } get n() { return this.#n; } set n(n) { this.#n = n; } }\nconst it = new Counter();";
+
+test.each([
+  ["a method that counts in a variable", "let n = 0; const it = { count() { return ++n; } };", "it.count()"],
+  [
+    "a method that counts in its object",
+    "const it = { n: 0, async count() { return ++this.n; } };",
+    "it.count()",
+  ],
+  ["a frozen object", "let n = 0; const it = Object.freeze({ count: () => ++n });", "it.count()"],
+  ["a closure", "const make = (n) => ({ count: () => ++n }); const it = make(0);", "it.count()"],
+  ["a private field", instance, "it.count()"],
+  ["a getter and a setter", instance, "++it.n"],
+  [
+    "an instance and its class",
+    instance,
+    "it instanceof Counter && it.constructor === Counter && it.count()",
+  ],
+  ["a static field", "class It { static #n = 0; static count() { return ++this.#n; } }", "It.count()"],
+  ["a map", "const it = new Map();", "it.set(it.size, 0).size"],
+  ["a set", "const it = new Set();", "[...it.add(it.size)].length"],
+  ["an array", "const it = [];", "it.push(0) && JSON.parse(JSON.stringify(it)).length"],
+  ["a field", "const it = {};", "(it.n = (it.n ?? 0) + 1)"],
+  ["a nested object", "const it = { a: { b: [] } };", "it.a.b.push(0)"],
+  ["a function's field", "const it = () => {}; it.n = 0;", "++it.n"],
+  [
+    "an object that it compares",
+    "const a = {}; const it = { n: 0, a, get: () => a };",
+    "it.a === a && it.get() === a && ++it.n",
+  ],
+  [
+    "an instance that needs a node",
+    "class C { n = 0; timer = setInterval(() => {}, 99); count() { return ++this.n; } } const it = new C();",
+    "it.count()",
+  ],
+  [
+    "an object that needs a node",
+    "const it = { n: 0, id: crypto.randomUUID(), async count() { return ++this.n; } };",
+    "it.count()",
+  ],
+  ["a response", "const it = Response.json(1); let n = 0; const next = () => n++;", "(next() ? 2 : it)"],
+])("a route that uses %s of the answer gets its node's own, which a restart erases", (_, answer, code) => {
+  const { error, outputs } = run(answer, { table: `{ "POST /visits": () => ${code} }` });
+  expect(error).toBeNull();
+  expect(outputs).toEqual(ownCounts);
+});
+
+test.each([
+  ["a method", "let n = 0; const it = { a: { count: () => ++n } };", "const visit = it.a.count;"],
+  ["a bound method", instance, "const visit = it.count.bind(it);"],
+  ["a second name", instance, "const all = { it }; const visit = () => all.it.count();"],
+  ["an argument", instance, "const visit = ((own) => () => ++own.n)(it);"],
+  [
+    "an argument of the answer",
+    `${instance} const route = (own) => () => own.count();`,
+    "const visit = route(it);",
+  ],
+  [
+    "an element",
+    "const it = [new Set()];",
+    "const [seen] = it; const visit = () => seen.add(seen.size).size;",
+  ],
+  [
+    "a subclass",
+    instance,
+    "class Sub extends Counter {} const visit = () => new Sub().count() * it.count();",
+  ],
+])("a scene may take %s before its run", (_, answer, code) => {
+  const { error, outputs } = run(answer, { scene: code + sceneWith(usualTable) });
+  expect(error).toBeNull();
+  expect(outputs).toEqual(ownCounts);
+});
+
+test("an answer's instance of an earlier cell's class belongs to the node, but that cell's objects keep their identity", () => {
+  const chain = [
+    {
+      id: "given",
+      source: "class Counter { #n = 0; count() { return ++this.#n; } } const modes = { fast: {} };",
+    },
+    { id: "answer", source: "const it = new Counter(); const mode = modes.fast;", isNodeMemory: true },
+    { id: "scene", source: sceneWith('{ "POST /visits": () => mode === modes.fast && it.count() }') },
+  ];
+  const result = executeChain({ chain, seed: 1, budget: 1_000 }, { library, realm: globalThis });
+  expect(result).toMatchObject({ error: null, outputs: ownCounts });
+});
+
+test("outside of nodes, the answer's objects have their first values, and are read-only", () => {
+  const answer = `${instance} const seen = new Map([[1, [2]]]); const a = {}; const list = [a];`;
+  const outside = (code) =>
+    run(answer, { scene: `import { simulateServices } from "lightcone/services"; ${code}` });
+  expect(outside("[it.n, seen, list.includes(a), Array.isArray(list), { ...list }]").outputs).toEqual([
+    { kind: "value", text: '[0, Map(1) { 1 => [2] }, true, true, { "0": {} }]' },
+  ]);
+  expect(outside("seen.clear()").error.message).toContain("read-only");
+  expect(outside("list.push(1)").error.message).toContain("TypeError");
+});
+
+test("the answer's data in a request leaves the run as plain data", () => {
+  const answer =
+    'const operation = { method: "POST", path: "/a", body: { items: [1, 2] } }; const state = { n: [1] };';
+  const scene = `import { simulateServices } from "lightcone/services";
+simulateServices({ shop: { state, "POST /a": ({ body, state }) => [body, state] } }, { requests: [{ client: "Ann", operation }] })`;
+  const { outputs } = run(answer, { scene });
+  expect(structuredClone(outputs)).toEqual(run(answer, { scene, isNodeMemory: false }).outputs);
+  expect(outputs[0].kind).toBe("shown");
+});
+
+test.each([
+  [
+    'new Headers({ a: "1" })',
+    'new Response("", { headers: it }).headers.get("a") + new Headers(it).get("a")',
+  ],
+  ['new URL("http://shop/a?b=1")', 'new URL("c", it).href + new Request(it).url + JSON.stringify(it)'],
+  ['new URLSearchParams("a=1")', "new Response(it).text()"],
+  ['new Request("http://shop/a")', "new Request(it).url"],
+  ["new Date(5)", "[new Date(it), it - 1, structuredClone(it), `${it.toISOString()}`]"],
+  ["/a+/", '["baa".replace(it, ""), it.test("a"), new RegExp(it).source, "bab".split(it)]'],
+  ['new Error("no")', "{ throw it; }"],
+  ["new Map([[1, { a: [2] }]])", "[it, new Map(it), structuredClone(it), it instanceof Map]"],
+  ["[3, 1]", "[it.toSorted(), [0].concat(it), Math.max(...it), Object.entries(it), [it].flat()]"],
+  ["new Uint8Array([1, 2])", "[it.length, [...it], new Uint8Array(it)[1]]"],
+  ["function* () { yield 1; }", "[...it()]"],
+])("a route reads the answer's %s like the value of any other cell", (value, code) => {
+  const answer = `const it = ${value};`;
+  const scene = `import { simulateServices } from "lightcone/services";
+simulateServices({ shop: { "GET /a": () => ${code} } }, { requests: [{ client: "Ann", operation: "GET /a" }] }).history.at(-1).result`;
+  const result = run(answer, { scene });
+  expect(result.error).toBeNull();
+  expect(result).toEqual(run(answer, { scene, isNodeMemory: false }));
+});
+
+test("the library recognizes an answer's workload and its run", () => {
+  const answer = `import { scripted } from "lightcone/simulation"; import { simulateServices } from "lightcone/services";
+const workload = scripted([{ client: "Ann", at: "A", atMs: 0, operation: 1 }]);
+const run = simulateServices({ shop: {} });
+const isOwn = (client, other) => client === workload.client && other === run;`;
+  expect(run(answer, { scene: "isOwn(workload.client, run)" }).outputs).toEqual([
+    { kind: "value", text: "true" },
+  ]);
+});
+
+test("an object that needs a node says so if the scene reads it outside of one", () => {
+  const { error } = run("const shop = { state: { id: crypto.randomUUID() } };", { table: "shop" });
+  expect(error).toMatchObject({
+    cell: "answer",
+    message: expect.stringContaining("only while a service runs"),
+  });
+});
+
 test("an answer may be a whole table of routes", () => {
   const answer = 'let count = 0; const shop = { "POST /visits": () => ++count };';
   expect(run(answer, { table: "shop" }).outputs).toEqual(ownCounts);

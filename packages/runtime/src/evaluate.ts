@@ -12,7 +12,7 @@ import { link } from "./link.ts";
 import type { Marks } from "./locate/marks.ts";
 import { type LoopWatch, watchLoop, watchName } from "./loops/watch.ts";
 import type { Budget } from "./meter.ts";
-import { hooksName, type Names, openNodeMemory } from "./node-memory.ts";
+import { hooksName, openNodeMemory } from "./node-memory.ts";
 import type { Outputs } from "./outputs.ts";
 import type { Prepared } from "./prepare.ts";
 import { descriptorOf, valuesOf } from "./pristine.ts";
@@ -22,6 +22,7 @@ import type { CellError } from "./result.ts";
 import { openScripts } from "./scripts.ts";
 import { type Bindings, helperIn, siteOf } from "./services.ts";
 import { frameOf, framesIn, framesOf, type Frame } from "./stack.ts";
+import { isStandIn, type Names } from "./stand-ins.ts";
 import type { WarmRealm } from "./warm-realm.ts";
 import type { Transpiled } from "./transpile.ts";
 
@@ -110,10 +111,17 @@ function evaluateIn(prepared: Prelude, cells: readonly Prepared[], context: Cont
 
 function runCells(prepared: Prelude, given: readonly Prepared[], context: Context): CellError | null {
   const { realm, seed, outputs, budget, loops, warmRealm, works, isSuspended, marks, bindings } = context;
-  const freeze = (values: readonly unknown[]) => freezeDeeply(values, prepared.intrinsics);
+  const { intrinsics } = prepared;
+  const freeze = (values: readonly unknown[]) =>
+    freezeDeeply(values, intrinsics, (value) => !isStandIn(value));
   const nodeMemories = given.map((cell, place) =>
     cell.isNodeMemory && place < given.length - 1
-      ? openNodeMemory(cell, { later: given.slice(place + 1), helper: helperIn(bindings), freeze })
+      ? openNodeMemory(cell, {
+          later: given.slice(place + 1),
+          helper: helperIn(bindings),
+          intrinsics,
+          freeze,
+        })
       : null,
   );
   const cells = given.map((cell, place) => nodeMemories[place]?.cell ?? cell);
@@ -184,7 +192,7 @@ function runCells(prepared: Prelude, given: readonly Prepared[], context: Contex
     const values = [...scope.values()];
     prepared.seed(transpiled.id, seed);
     const run = () => body.value(...values);
-    const outcome = attempt(() => (nodeMemory === null ? run() : nodeMemory.evaluate(run)));
+    const outcome = attempt(() => (nodeMemory === null ? run() : nodeMemory.evaluate(run, values)));
     // Restoring takes longer than most cells. It comes after freezing, in which a proxy may run the cell's code again.
     if (!isLast && isDone(outcome)) freeze(valuesOf(outcome.value[1]));
     prepared.restore();

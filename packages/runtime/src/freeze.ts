@@ -68,9 +68,11 @@ function freezeOne(object: object, visit: (value: unknown) => void): void {
 }
 
 function refuse(collection: object, kind: string, methods: readonly string[]): void {
-  const value = () => {
-    throw new TypeError(`Cannot change this ${kind}: it is read-only, because another cell made it.`);
-  };
-  for (let at = 0; at < methods.length; at += 1)
+  for (let at = 0; at < methods.length; at += 1) {
+    // Each method needs its own function, because a stand-in belongs to one object.
+    const value = () => {
+      throw new TypeError(`Cannot change this ${kind}: it is read-only, because another cell made it.`);
+    };
     defineProperty(collection, methods[at]!, { __proto__: null, value } as PropertyDescriptor);
+  }
 }

@@ -1,5 +1,5 @@
 /**
- * A cell whose variables are a node's memory. Later cells get stand-ins for its functions. When a service first calls one,
+ * A cell whose variables are a node's memory. Later cells get stand-ins for its objects and functions. When a service first uses one,
  * its node evaluates the cell for itself, and uses that copy until it crashes.
  *
  * All other code, such as the handler of a protocol, uses the cell's first evaluation. That one is read-only, because all
@@ -7,12 +7,12 @@
  */
 import { type TopLevel, topLevelOf } from "@lightcone/services/compile";
 import type { Body } from "./compile.ts";
+import { freezeDeeply } from "./freeze.ts";
 import type { Prepared } from "./prepare.ts";
-import { apply, valuesOf } from "./pristine.ts";
+import { valuesOf } from "./pristine.ts";
 import type { ServicesHelper } from "./services.ts";
+import { isStandIn, withStandIns } from "./stand-ins.ts";
 import { rewritten, type Transpiled } from "./transpile.ts";
-
-export type Names = Readonly<Record<string, unknown>>;
 
 /** The name under which the code of such a cell gets its `Hooks`. */
 export const hooksName = "lightcone$memory";
@@ -28,20 +28,24 @@ export type NodeMemory = {
   /** The cell, with code that needs the hooks. */
   readonly cell: Prepared;
   readonly hooks: Hooks;
-  /** Evaluates the cell with `run`, and returns its value and the names for later cells. */
-  evaluate(run: () => ReturnType<Body>): ReturnType<Body>;
+  /** Evaluates the cell with `run`, and returns its value and the names for later cells. `inputs` are its imports and the values of earlier cells. */
+  evaluate(run: () => ReturnType<Body>, inputs: readonly unknown[]): ReturnType<Body>;
 };
 
 type Surroundings = {
   readonly later: readonly Prepared[];
   /** Undefined if the chain has no services. */
   readonly helper: ServicesHelper | undefined;
+  readonly intrinsics: readonly object[];
   freeze(this: void, values: readonly unknown[]): void;
 };
 
-export function openNodeMemory(cell: Prepared, { later, helper, freeze }: Surroundings): NodeMemory {
-  const { transpiled, functions } = withHooks(cell.transpiled);
-  const functionsInUse = functionsUsedBy(later, cell, functions);
+export function openNodeMemory(
+  cell: Prepared,
+  { later, helper, intrinsics, freeze }: Surroundings,
+): NodeMemory {
+  const { transpiled, functions, objects } = withHooks(cell.transpiled);
+  const used = namesUsedBy(later, cell);
   let readVariables: (() => readonly unknown[]) | null = null;
   let isEvaluated = false;
   const hooks: Hooks = Object.freeze({
@@ -61,11 +65,10 @@ export function openNodeMemory(cell: Prepared, { later, helper, freeze }: Surrou
       return result;
     } catch (error) {
       // A cell that begins with `setInterval` or `crypto.randomUUID()` can run only inside a node.
-      if (!helper?.needsNode(error) || functionsInUse === null) throw error;
-      const refuse = () => {
-        throw error;
-      };
-      return [undefined, Object.fromEntries(functionsInUse.map((name) => [name, refuse]))];
+      const hasStandIns = used.every((name) => functions.includes(name) || objects.includes(name));
+      if (!helper?.needsNode(error) || !hasStandIns) throw error;
+      const entries = used.map((name) => [name, unmade(functions.includes(name) ? () => {} : {}, error)]);
+      return [undefined, Object.fromEntries(entries)];
     } finally {
       isEvaluated = true;
     }
@@ -74,24 +77,34 @@ export function openNodeMemory(cell: Prepared, { later, helper, freeze }: Surrou
   return {
     cell: { ...cell, transpiled },
     hooks,
-    evaluate(run) {
+    evaluate(run, inputs) {
       const first = evaluateFirst(run);
       if (helper === undefined) return first;
-      const copies = new WeakMap<object, Names>();
-      const ownNames = (): Names => {
-        const node = helper.owner();
-        if (node === null) return first[1];
-        if (!copies.has(node)) copies.set(node, run()[1]);
-        return copies.get(node)!;
-      };
-      return [first[0], withStandIns(first[1], ownNames)];
+      const foreign = objectsIn(inputs, intrinsics);
+      const entries = Object.entries(first[1]).filter(([name]) => used.includes(name));
+      const standIns = withStandIns(Object.fromEntries(entries), {
+        helper,
+        evaluate: () => run()[1],
+        isCommon: (value) => foreign.has(value) || helper.hasIdentity(value),
+      });
+      return [first[0], { ...first[1], ...standIns }];
     },
   };
 }
 
+/** The built-in objects, and all that these frozen values refer to. */
+function objectsIn(values: readonly unknown[], intrinsics: readonly object[]): ReadonlySet<object> {
+  const objects = new Set(intrinsics);
+  freezeDeeply(values, intrinsics, (value) => {
+    objects.add(value);
+    return !isStandIn(value);
+  });
+  return objects;
+}
+
 const same = Object.freeze((value: unknown) => value);
 
-type Hooked = { readonly transpiled: Transpiled; readonly functions: readonly string[] };
+type Hooked = Pick<TopLevel, "functions" | "objects"> & { readonly transpiled: Transpiled };
 
 const remembered = new WeakMap<Transpiled, Hooked>();
 
@@ -103,7 +116,7 @@ function withHooks(transpiled: Transpiled): Hooked {
 
 function addHooks(transpiled: Transpiled): Hooked {
   const { code } = transpiled;
-  const { variables, functions, assignments } = topLevelIn(code);
+  const { variables, functions, objects, assignments } = topLevelIn(code);
   const additions = [
     { offset: 0, text: `${hooksName}.declare(()=>[${variables.join()}]);` },
     ...assignments.flatMap(({ name, start, end }) => [
@@ -116,51 +129,31 @@ function addHooks(transpiled: Transpiled): Hooked {
   );
   const changes = additions.map(({ offset, text }) => [offset, offset, text.length] as const);
   const withAdditions = pieces.join("") + code.slice(additions.at(-1)!.offset);
-  return { transpiled: rewritten(transpiled, withAdditions, changes), functions };
+  return { transpiled: rewritten(transpiled, withAdditions, changes), functions, objects };
 }
 
 function topLevelIn(code: string): TopLevel {
   try {
     return topLevelOf(code);
   } catch {
-    return { variables: [], functions: [], assignments: [] }; // the engine reports what is wrong with this code
+    return { variables: [], functions: [], objects: [], assignments: [] }; // the engine reports what is wrong with this code
   }
 }
 
-/** The names of the cell that later cells use; null unless all of them are declared as functions. */
-function functionsUsedBy(
-  later: readonly Prepared[],
-  cell: Prepared,
-  functions: readonly string[],
-): string[] | null {
+/** The names of the cell's values that later cells use. */
+function namesUsedBy(later: readonly Prepared[], cell: Prepared): string[] {
   const references = new Set(
     later.flatMap(({ transpiled }) => transpiled.cell.references.map(({ name }) => name)),
   );
-  const used = cell.transpiled.cell.declares
+  return cell.transpiled.cell.declares
     .filter(({ name, kind }) => kind !== "type" && cell.shares(name) && references.has(name))
     .map(({ name }) => name);
-  return used.every((name) => functions.includes(name)) ? used : null;
 }
 
-/** Replaces the functions among these names, also those in a table of routes. `own` gives the running node's names. */
-function withStandIns(names: Names, own: () => Names): Names {
-  const entries = Object.entries(names).map(([name, value]) => {
-    if (typeof value === "function") return [name, standInFor(value, () => own()[name])];
-    return [name, isTable(value) ? withStandIns(value, () => own()[name] as Names) : value];
-  });
-  return Object.fromEntries(entries) as Names;
+/** Takes the place of a function or an object that could not be made, and throws the reason at each use. */
+function unmade(kind: object, error: unknown): object {
+  const refuse = () => {
+    throw error;
+  };
+  return new Proxy(kind, { apply: refuse, construct: refuse, get: refuse, has: refuse, ownKeys: refuse });
 }
-
-/** Other objects stay as they are, because the library recognizes its protocols and workloads by their identity. */
-const isTable = (value: unknown): value is Names =>
-  typeof value === "object" &&
-  value !== null &&
-  Object.entries(value).some(
-    ([key, part]) => typeof part === "function" && /^(?:[A-Z]+ \/|start$)/.test(key),
-  );
-
-const standInFor = (first: object, own: () => unknown): object =>
-  new Proxy(first, {
-    apply: (_, self, values: unknown[]) => apply(own() as () => unknown, self, values),
-    construct: (_, values: unknown[]) => Reflect.construct(own() as new () => object, values) as object,
-  });

@@ -4,6 +4,7 @@ import { inspect } from "./inspect/inspect.ts";
 import { cut } from "./inspect/text.ts";
 import type { Describer, Library, Meter, RunEvents } from "./library.ts";
 import { append } from "./pristine.ts";
+import { withoutStandIns } from "./stand-ins.ts";
 import { tableOf } from "./table.ts";
 import type { FailedEvent, Output, Prints, RunRequest, Shown } from "./result.ts";
 
@@ -40,7 +41,7 @@ export function openOutputs(
   emit: (output: Output) => void,
   asking: Asking | null = null,
   meter?: Meter,
-  { sharesData, listsHandlerErrors }: Pick<RunRequest, "sharesData" | "listsHandlerErrors"> = {},
+  { chain = [], sharesData, listsHandlerErrors }: Partial<RunRequest> = {},
 ): Outputs {
   const outputs: Output[] = [];
   const { runEvents } = library;
@@ -55,8 +56,10 @@ export function openOutputs(
   let pictures = 0;
   let omitted = 0;
 
-  const put = (output: Output) => {
-    if (asking !== null && output.kind !== "shown") return;
+  const hasStandIns = chain.some(({ isNodeMemory }) => isNodeMemory);
+  const put = (given: Output) => {
+    if (asking !== null && given.kind !== "shown") return;
+    const output = hasStandIns ? (orNull(() => withoutStandIns(given) as Output) ?? given) : given;
     append(outputs, output);
     emit(output);
   };

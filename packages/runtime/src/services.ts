@@ -39,6 +39,10 @@ export type ServicesHelper = {
   /** The running node, as an object that is new after each restart; null outside of services. */
   owner(): object | null;
   needsNode(error: unknown): boolean;
+  /** Lets services change a stand-in. `source` gives the running node's object. */
+  addStandIn(standIn: object, source: () => object): void;
+  /** Whether the library recognizes this object by its identity, as it does a protocol. */
+  hasIdentity(value: object): boolean;
 };
 
 export const helperIn = (bindings: Bindings | null) =>

@@ -87,6 +87,7 @@ export {
   withOrigin,
 } from "./runs/origin.ts";
 export { failurePictureOf } from "./trace/picture-of.ts";
+export { hasIdentity } from "./values/identity.ts";
 export { valueAt } from "./values/value-at.ts";
 export { withHeartbeat } from "./trace/heartbeat.ts";
 export { rememberFailedStep } from "./engine/stopped-runs.ts";

@@ -9,6 +9,7 @@ import {
   slice,
   uncurried,
 } from "../pristine.ts";
+import { behind } from "../stand-ins.ts";
 import { describeBuiltIn } from "./built-in.ts";
 import { className } from "./class-name.ts";
 import { group, more, text, type Doc, type Item } from "./layout.ts";
@@ -33,7 +34,7 @@ export function describe(value: unknown, place: Place): Doc {
 
 function attemptToDescribe(value: unknown, place: Place): Doc {
   try {
-    return describeWhole(value, place);
+    return describeWhole(behind(value), place);
   } catch {
     return text("(throws when it is looked at)");
   }

@@ -1,11 +1,14 @@
 /** The names at the top of a cell, and the places at which it assigns to them. */
 import { parse } from "acorn";
-import { boundBy, child, childrenOf, declaredIn, isFunction, isWrite, type Node } from "./tree.ts";
+import { helperName } from "./marks.ts";
+import { boundBy, child, childrenOf, declaredIn, isFunction, isWrite, nameOf, type Node } from "./tree.ts";
 
 export type TopLevel = {
   readonly variables: readonly string[];
   /** The names of the function declarations. */
   readonly functions: readonly string[];
+  /** The names of the variables that begin as an object literal or an instance. */
+  readonly objects: readonly string[];
   /** The offsets of each assignment. One that contains another comes before it. */
   readonly assignments: readonly { readonly name: string; readonly start: number; readonly end: number }[];
 };
@@ -27,7 +30,17 @@ export function topLevelOf(code: string): TopLevel {
     for (const one of childrenOf(node)) visit(one, inside);
   }
 
-  const variables = namesOf(statements("VariableDeclaration").flatMap(childrenOf));
+  const declarations = statements("VariableDeclaration").flatMap(childrenOf);
+  const variables = namesOf(declarations);
+  const objects = namesOf(declarations.filter(declaresObject));
   visit(program, variables);
-  return { variables, functions: namesOf(statements("FunctionDeclaration")), assignments };
+  return { variables, functions: namesOf(statements("FunctionDeclaration")), objects, assignments };
+}
+
+function declaresObject(declaration: Node): boolean {
+  const value = declaration["init"] as Node | null;
+  if (value === null || nameOf(child(declaration, "id")) === null) return false;
+  if (value.type !== "CallExpression") return ["ObjectExpression", "NewExpression"].includes(value.type);
+  // The compiler wraps a literal that has async methods.
+  return childrenOf(child(value, "callee")).map(nameOf).join(".") === `${helperName}.tagMethods`;
 }

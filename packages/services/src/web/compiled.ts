@@ -1,8 +1,10 @@
 /** The functions that compiled code calls. `compile/compile.ts` says where. */
+import { hasIdentity } from "@lightcone/simulation/parts";
 import { listenToCaught } from "../caught.ts";
 import { countError } from "../errors.ts";
 import { isBug, type Process } from "../process.ts";
 import { needsNode, running, runningIfAny, type Site } from "../running.ts";
+import { addStandIn, isStandIn } from "../stand-ins.ts";
 import { type Body, drive, stepsOf, tagFunction, tagMethods } from "./async-functions.ts";
 import { asyncIterator, SimulatedAsyncGenerator } from "./async-generators.ts";
 import { Stream } from "./body.ts";
@@ -22,10 +24,20 @@ function failShared(process: Process, name: string, site: Site): never {
   );
 }
 
-/** `owner` is the node that declared the variable; undefined if the variable is a local one, and only the object may be shared. */
-function change<Value>(object: Value, owner: Process | null | undefined, name: string, site: Site): Value {
+/**
+ * `owner` is the node that declared the variable; undefined if the variable is a local one, and only the object may be shared.
+ * `root` is the value of a variable that is not local.
+ */
+function change<Value>(
+  object: Value,
+  owner: Process | null | undefined,
+  name: string,
+  site: Site,
+  root?: unknown,
+): Value {
   const process = runningIfAny();
   if (process === null || Object(object) !== object) return object;
+  if (isStandIn(object) || isStandIn(root)) return object;
   const changer = owner === undefined ? changers.get(object as object) : owner;
   if (changer === undefined) changers.set(object as object, process);
   else if (changer !== process) failShared(process, name, site);
@@ -92,6 +104,8 @@ export const compiled: object = {
   /** For the runtime, which gets this package only as a module of its library. */
   listenToCaught,
   needsNode,
+  addStandIn,
+  hasIdentity,
 
   /** For the console of `loadService`. A logged bug ends the run if the status 500 follows in the same event. */
   stopAtBug(value: unknown): void {

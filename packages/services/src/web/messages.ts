@@ -1,6 +1,7 @@
 /** Requests and responses, with the checks of Node's. */
 import type { Untyped } from "@lightcone/simulation/parts";
 import { runningIfAny, unsupported } from "../running.ts";
+import { behind } from "../stand-ins.ts";
 import { abortError, AbortSignal } from "./abort.ts";
 import { type BodyInit, bodyOf, onlyText, Stream, usedBody } from "./body.ts";
 import { fieldsIn } from "./forms.ts";
@@ -201,8 +202,8 @@ export class Request extends Message {
   }
 
   constructor(input: string | URL | Request, options?: RequestInit) {
-    const init = options ?? {};
-    const other = input instanceof Request ? input : undefined;
+    const init = behind(options) ?? {};
+    const other = input instanceof Request ? behind(input) : undefined;
     super(init.body ?? copyOf(other?.body ?? null), init.headers ?? (other && headersIn(other)));
     this.#url = other ? other.#url : urlOf(input);
     this.#method = methodOf(String(init.method ?? other?.method ?? "GET"));

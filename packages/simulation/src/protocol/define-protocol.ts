@@ -1,3 +1,4 @@
+import { markIdentity } from "../values/identity.ts";
 import { Mistake, refuseUnknownKeys, requireOptions } from "../values/mistake.ts";
 import { checkedOptions } from "../values/options.ts";
 import type { AnyProtocol, Protocol, Tagged } from "./protocol.ts";
@@ -46,6 +47,7 @@ export function defineProtocol<State, Message extends Tagged = never, Timer exte
 ): Protocol<State, Message, Timer> {
   const complete = withHandlers(protocol);
   checkProtocol(complete as AnyProtocol);
+  markIdentity(complete as AnyProtocol);
   return complete as Protocol<State, Message, Timer>;
 }
 

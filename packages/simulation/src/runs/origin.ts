@@ -1,5 +1,6 @@
 /** Results are plain data. This module remembers the runs behind them, so that a debugger can open and change these runs. */
 import type { Meter } from "../engine/simulate.ts";
+import { markIdentity } from "../values/identity.ts";
 import type { Run } from "./run.ts";
 
 /** The runs behind a result, such as the finding of a check or the summary of a sweep. */
@@ -28,7 +29,9 @@ export const originOf = (result: unknown): Origin | undefined => origins.get(res
 
 /** Adds to what is known about the origin of a result, and returns the result. */
 export function withOrigin<Result extends object>(result: Result, origin: Origin | undefined): Result {
-  if (origin !== undefined) origins.set(result, { ...origins.get(result), ...origin });
+  if (origin === undefined) return result;
+  origins.set(result, { ...origins.get(result), ...origin });
+  markIdentity(result);
   return result;
 }
 

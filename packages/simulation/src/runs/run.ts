@@ -12,6 +12,7 @@ import { fingerprint } from "../trace/fingerprint.ts";
 import type { HistoryEvent } from "../trace/history.ts";
 import { none, type Trace } from "../trace/trace.ts";
 import { type Sight, viewOf } from "../trace/view.ts";
+import { markIdentity } from "../values/identity.ts";
 import { Mistake } from "../values/mistake.ts";
 import { flag } from "../values/shape.ts";
 import type { Fields } from "../views/caption-event.ts";
@@ -107,6 +108,7 @@ export class Run<State = unknown, Message = Tagged> {
     this.#undecided = undecided;
     this.#struckFaults = struckFaults;
     this.#services = services;
+    markIdentity(this);
   }
 
   /** Why the run ended: "quiescence" if nothing was left to happen, or else "time", "events" or "exception". */
