@@ -23,6 +23,7 @@ function scene(source) {
   return {
     captions: appearance.narration.map(({ text }) => text),
     labels: appearance.labels?.filter((label) => label !== null),
+    warnings: (appearance.warnings ?? []).map(({ message, hint }) => `${message} ${hint}`),
     fields: appearance.views.parts,
     stateOf: (name) => states[events.findLast(({ node }) => nodes[node] === name).after],
   };
@@ -105,6 +106,102 @@ test("a wrong path or method is refused with its reason", () => {
     "The bank refuses with the status 404: “there is no /charge; try POST /charges”.",
   );
   expect(captions).toContain("The bank refuses with the status 405: “/charges takes POST, not GET”.");
+});
+
+test("a route for GET answers HEAD without a body, unless HEAD has its own", () => {
+  const { captions, labels } = calling(
+    `const head = (path) => fetch("http://bank/" + path, { method: "HEAD" });
+    const [a, b, c] = [await head("a"), await head("b"), await head("c")];
+    return [a.status, a.headers.get("content-length"), a.headers.get("content-type"), await a.text(), b.status, c.status];`,
+    '{ "GET /a": () => "é", "GET /b": () => 1, "HEAD /b"() {}, "POST /c"() {} }',
+  );
+  expect(captions.at(-1)).toBe('Ann reads “[200, "4", "application/json", "", 204, 405]”.');
+  expect(labels.slice(0, 2)).toEqual(["HEAD /a", "OK"]);
+  const direct = scene('simulateServices({ shop: { "GET /a": () => 1 } }, { requests: [ann("HEAD /a")] })');
+  expect(direct.captions.at(-1)).toBe("Ann gets an empty answer.");
+});
+
+test.each([
+  ["GET /files/*", '"*" is not a pattern'],
+  ["GET /files/*.png", '"*.png" is not a pattern'],
+  ["GET /p/{id}", '"{id}" is not a pattern'],
+  ["GET /p/[id]", '"[id]" is not a pattern'],
+  ["GET /p/img-:id", '"img-:id" is not a pattern'],
+  ["GET /p/:id.json", 'All of "id.json" is the name of a parameter'],
+  ["GET /p/:from-:to", 'All of "from-:to" is the name of a parameter'],
+  ["GET /p/:rest+", 'All of "rest+" is the name of a parameter'],
+  ["ALL /p", "one route for each method"],
+])("the key %s gets a warning, and the run goes on", (key, advice) => {
+  const { captions, warnings } = calling("return 1;", `{ "${key}": () => 1 }`);
+  expect(warnings).toEqual([expect.stringContaining(advice)]);
+  expect(captions.at(-1)).toBe("Ann reads “1”.");
+});
+
+test("ordinary keys get no warning", () => {
+  const keys = [
+    "GET /",
+    "GET /a.json",
+    "POST /jobs:cancel",
+    "GET /:user-id/:имя",
+    "GET /Items(1)",
+    "GET /%2A",
+  ];
+  expect(calling("", `{ ${keys.map((key) => `"${key}"() {}`).join()} }`).warnings).toEqual([]);
+});
+
+test("a thrown Response gets a warning, and its answer stays as courses have recorded it", () => {
+  const { captions, warnings } = calling('throw Response.json("sold out", { status: 409 });', "{}");
+  expect(warnings).toEqual([
+    'The service "shop" throws a Response for POST /a, and so answers with the status 500. Return the Response instead of throwing it.',
+  ]);
+  expect(captions.at(-1)).toBe("Ann gets the error “[object Response]”.");
+});
+
+test.each(['"POST /a"', '{ method: "POST", path: "/a" }'])(
+  "clients in any script send %s with keys of their own",
+  (operation) => {
+    const keyOf = (client) =>
+      scene(`simulateServices(
+        { shop: { "POST /a": ({ request, state }) => (state.key = request.headers.get("Idempotency-Key")) } },
+        { requests: [{ client: "${client}", operation: ${operation} }] })`).stateOf("shop").key;
+    expect(["Zoë 5%", "Łukasz", "%C5%81ukasz"].map(keyOf)).toEqual([
+      "Zoë 5%-1",
+      "%C5%81ukasz-1",
+      "%25C5%2581ukasz-1",
+    ]);
+    for (const name of ["Анна", "דנה", "美咲", "🦊"])
+      expect(decodeURIComponent(keyOf(name))).toBe(`${name}-1`);
+  },
+);
+
+test("services in any script get calls, and redirect clients", () => {
+  const { captions, warnings } = scene(`simulateServices({
+  Магазин: { "GET /a": () => Response.redirect("http://銀行/b") },
+  銀行: { "GET /b": () => fetch("http://bücher/c").then((response) => response.json()) },
+  bücher: { "GET /c": () => 7 },
+}, { requests: [ann("GET /a")] })`);
+  expect(captions.at(-1)).toBe("Ann reads “7”.");
+  expect(warnings).toEqual([]);
+});
+
+test("a name that cannot be a host does no harm if its service only makes calls", () => {
+  const phone = '{ start: () => fetch("http://shop/a").then(() => {}) }';
+  const { labels, warnings } = scene(
+    `simulateServices({ "my phone": ${phone}, shop: { "GET /a": () => 7 } })`,
+  );
+  expect(labels).toEqual(["GET /a", "7"]);
+  expect(warnings).toEqual([]);
+  expect(scene('simulateServices({ "web shop": { "GET /a"() {} } })').warnings).toEqual([
+    expect.stringContaining('"web shop" cannot be a host'),
+  ]);
+});
+
+test("a workload's request for such a name ends the run with the reason", () => {
+  const { error } =
+    run(`import { defineServices } from "lightcone/services"; import { scripted, simulate, steady } from "lightcone/simulation";
+const workload = scripted([{ ...ann({}), at: "web shop" }]);
+simulate(defineServices({ shop: () => () => new Response() }), { nodes: ["web shop"], workload, model: steady({ latencyMs: 1 }) })`);
+  expect(error.message).toContain('"web shop" cannot be a host');
 });
 
 test("labels keep long numbers, and give the size of large answers, which a slow link delays", () => {
@@ -219,6 +316,7 @@ test("a run uses the budget of its cell", () => {
 test.each([
   ["{}", "needs services by their names"],
   ["{ shop: 7 }", 'The service "shop" must be a table of routes'],
+  ['{ "web shop": {} }, { requests: [ann("GET /a")] }', '"web shop" cannot be a host'],
   ['{ shop: { "get /a"() {} } }', 'has "get /a", which is not a route'],
   ['{ shop: { "GET /a": 7 } }', 'The route "GET /a" of "shop" must be a function'],
   ["{ shop: { state: { seen: new Set() } } }", "which would change seen"],

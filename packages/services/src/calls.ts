@@ -1,13 +1,13 @@
 /** The calls that one node makes, as messages. A call that gets no answer waits until its signal aborts it or its connection ends. */
 import { didYouMean } from "@lightcone/base";
 import type { ConnectionEnd } from "@lightcone/simulation/parts";
+import { nodeAt } from "./hosts.ts";
 import type { Process } from "./process.ts";
 import { runningIfAny, unsupported } from "./running.ts";
 import { type Request, type Response, urlIn } from "./web/messages.ts";
 import { SimulatedPromise } from "./web/promise.ts";
 import { redirected } from "./web/redirects.ts";
 import { defineHidden } from "./web/tags.ts";
-import { hostOf } from "./web/url-host.ts";
 import { type Content, contentOf, receivedResponse } from "./wire.ts";
 
 /** `request` is the method and the path, such as "GET /users/7". */
@@ -149,9 +149,7 @@ export class Calls {
 
   private nodeAt(hostname: string): string {
     const { cluster } = this.process.context;
-    const node =
-      cluster.find((name) => name.toLowerCase() === hostname) ??
-      cluster.find((name) => hostOf(name, true) === hostname);
+    const node = nodeAt(hostname, cluster);
     if (node !== undefined) return node;
     // Another number is another machine, and not a misspelling.
     const stemOf = (name: string) => name.toLowerCase().replace(/\d+$/, "#");

@@ -2,10 +2,17 @@
 import { placeInStack } from "./compile/place-in-stack.ts";
 import { type Process, wordsOf } from "./process.ts";
 import type { Service } from "./types.ts";
+import { Response } from "./web/messages.ts";
+
+/** The words for a value that a handler has thrown. Some frameworks send a thrown `Response`, so people expect that. */
+export const explained = (error: unknown): string =>
+  error instanceof Response
+    ? `a Response with the status ${error.status}, which must be returned instead`
+    : wordsOf(error);
 
 /** Errors that differ only in numbers and ids are one kind. */
 export function countError(process: Process, verb: "threw" | "logged", error: unknown): void {
-  const words = wordsOf(error);
+  const words = verb === "threw" ? explained(error) : wordsOf(error);
   const place = placeOf(process, error);
   const told = (text: string) => `${process.name} ${verb} “${text}”${place}`;
   process.run.count("errors", told(words.replace(/[\w-]*\d[\w-]*/g, "…")), told(words));

@@ -7,6 +7,7 @@ import { Stream } from "./web/body.ts";
 import type { Response } from "./web/messages.ts";
 import { becomesGet } from "./web/redirects.ts";
 import { isRedirect } from "./web/statuses.ts";
+import { percentEncoded } from "./web/utf8.ts";
 
 const { reply, refuse } = effects<never>();
 
@@ -44,13 +45,20 @@ export const sceneClients: Clients = {
         `the operation "${operation}" has a body, which ${method} does not allow. Use a query, or POST.`,
         null,
       );
-    return { method, path, body, headers: { "idempotency-key": id } };
+    return { method, path, body, headers: { "idempotency-key": keyOf(id) } };
   },
   outcomeOf(id, response) {
     const result = resultOf(response, parsedBody);
     return [response.status < 400 ? reply(id, result) : refuse(id, result ?? response.status)];
   },
 };
+
+/**
+ * An id begins with its client's name. Services may pass the key on in recorded messages, so it differs from the id only where
+ * a header lacks a character, or where the id itself looks encoded.
+ */
+const keyOf = (id: string): string =>
+  percentEncoded(String(id), /[\0\r\n\u0100-\u{10ffff}]|%(?=[\dA-F]{2})/gu);
 
 function requestOf(process: Process, { id, operation }: ClientRequest): Incoming {
   const {
@@ -64,7 +72,7 @@ function requestOf(process: Process, { id, operation }: ClientRequest): Incoming
     process.fail('the headers of an operation must be an object, such as { "x-tenant": "7" }.', null);
   const headers = {
     "content-type": "application/json",
-    "idempotency-key": id,
+    "idempotency-key": keyOf(id),
     ...Object.fromEntries(Object.entries(own).map(([name, value]) => [name.toLowerCase(), String(value)])),
   };
   if (path === null) return { path: `/${f}`, method: "POST", headers, body: JSON.stringify(operation) };

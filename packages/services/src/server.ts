@@ -2,10 +2,12 @@
 import type { Request as ClientRequest } from "@lightcone/simulation";
 import { kindOfOperation } from "@lightcone/simulation/parts";
 import type { Answer, Call } from "./calls.ts";
-import { countError } from "./errors.ts";
+import { countError, explained } from "./errors.ts";
 import { report } from "./facts.ts";
+import { adviceOnName, isAddressable, nodeAt } from "./hosts.ts";
 import { type Clients, type Incoming, locationOf, redirected } from "./operations.ts";
 import { isBug, type Process, wordsOf } from "./process.ts";
+import { behind } from "./stand-ins.ts";
 import type { Handler, ServiceContext } from "./types.ts";
 import { AbortController, AbortSignal, releasedWordsOf } from "./web/abort.ts";
 import { deferSignal, Request, Response } from "./web/messages.ts";
@@ -78,6 +80,7 @@ export class Server {
     redirects = 0,
   ): void {
     const { process } = this;
+    if (!isAddressable(process.name)) process.fail(adviceOnName(process.name), null);
     const end = (response: Response) =>
       void process.effects.push(...this.clients.outcomeOf(operation.id, response));
     this.handle(request, (response) => {
@@ -86,7 +89,7 @@ export class Server {
       if (redirects === MOST_REDIRECTS) process.fail(`the redirects of ${request.path} do not end.`, null);
       const { href, hostname, pathname, search } = new URL(location, `http://${process.name}${request.path}`);
       const next = redirected(request, response.status, pathname + search);
-      const node = process.context.cluster.find((name) => name.toLowerCase() === hostname);
+      const node = nodeAt(hostname, process.context.cluster);
       if (node === undefined) return end(response);
       if (node === process.name) return this.perform(operation, next, redirects + 1);
       // After a failed connection, the client gets no answer and tries again.
@@ -102,7 +105,8 @@ export class Server {
     signal?: () => AbortSignal,
   ): void {
     const { process } = this;
-    const respond = (response: unknown) => {
+    const respond = (result: unknown) => {
+      const response = behind(result);
       if (!(response instanceof Response))
         return process.fail(
           `the handler returned ${response === undefined ? "nothing" : "something other than a Response"} for ${method} ${path}. Return Response.json(value) or new Response(text).`,
@@ -132,13 +136,18 @@ export class Server {
         if (signal !== undefined) deferSignal(request, signal);
         return this.handlerIn(started)(request as Parameters<Handler>[0], this.context);
       })
-      .then(respond, (error) => {
+      .then(respond, (error: unknown) => {
         if (isBug(error)) process.stop(error);
         process.loggedBug = null;
         countError(process, "threw", error);
+        if (error instanceof Response)
+          process.run.warn({
+            message: `The service "${process.name}" throws a Response for ${kindOfOperation({ method, path })}, and so answers with the status 500.`,
+            hint: "Return the Response instead of throwing it.",
+          });
         const message = wordsOf(error);
         const place = process.throwSites.get(error) ?? { site: process.site, isAwaited: false };
-        process.run.keepError({ node: process.name, message, ...place, error });
+        process.run.keepError({ node: process.name, message: explained(error), ...place, error });
         const released = process.platform === null ? releasedWordsOf(error) : undefined;
         respond(new Response(released ?? message, { status: 500 }));
       });

@@ -1,6 +1,8 @@
 /** The body that a route gets, and the response for the value that it returns. */
 import type { Process } from "../process.ts";
+import { Stream } from "../web/body.ts";
 import { Response } from "../web/messages.ts";
+import { byteLengthOf } from "../web/utf8.ts";
 
 export function parsedBody(text: string): unknown {
   if (text === "") return undefined;
@@ -21,6 +23,15 @@ export function responseOf(process: Process, route: string, result: unknown): Re
     );
   const body = JSON.stringify(result ?? null, (_, value: unknown) => sendable(process, route, value));
   return new Response(body, { headers: { "content-type": "application/json" } });
+}
+
+/** The answer to HEAD, which has the status and the headers of the answer to GET. The server refuses a used body. */
+export function withoutBody(response: Response): Response {
+  const { body, bodyUsed, status, headers } = response;
+  if (body === null || bodyUsed) return response;
+  const head = new Response(null, { status, headers });
+  head.headers.set("content-length", String(byteLengthOf(Stream.take(body))));
+  return head;
 }
 
 /** JSON would turn these values into null or {}, and so hide what the code has computed. */

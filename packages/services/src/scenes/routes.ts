@@ -3,14 +3,17 @@ import { isRecord, listed } from "@lightcone/base";
 import { Mistake } from "@lightcone/simulation";
 import type { Untyped } from "@lightcone/simulation/parts";
 import { flawIn } from "../facts.ts";
+import { adviceOnName, isHostName } from "../hosts.ts";
 import type { Process } from "../process.ts";
 import { running } from "../running.ts";
+import { behind } from "../stand-ins.ts";
 import type { Handler, Service } from "../types.ts";
 import { type Request, Response } from "../web/messages.ts";
 import { SimulatedPromise } from "../web/promise.ts";
 import { URL } from "../web/url.ts";
 import { percentDecoded } from "../web/utf8.ts";
-import { parsedBody, responseOf } from "./bodies.ts";
+import { parsedBody, responseOf, withoutBody } from "./bodies.ts";
+import { doubtAbout } from "./patterns.ts";
 import { keepState, type Tools } from "./table-state.ts";
 
 type Route = (
@@ -29,7 +32,7 @@ type Table = { readonly [route: `${string} /${string}`]: Route };
 /**
  * A server for `simulateServices`, as a table of routes such as "GET /parcels/:id". The first route that fits a request
  * answers it. It may be async, and returns a `Response` or a value that is sent as JSON. An unknown path gets the status
- * 404, and an unknown method 405.
+ * 404, and an unknown method 405. A route for GET also answers HEAD.
  *
  * @example
  * const bank: Routes = {
@@ -63,6 +66,7 @@ type FurtherRoutes = Table | number | undefined | void;
 type Entry = {
   readonly name: string;
   readonly method: string;
+  readonly path: string;
   readonly parts: string[];
   readonly route: Route;
 };
@@ -78,6 +82,7 @@ export function serviceOf(node: string, { state = {}, start, ...table }: Routes)
     const tools = keepState(process, firstState);
     return SimulatedPromise.resolve(start?.(tools)).then((further) => {
       const all = isRecord(further) ? [...entries, ...entriesOf(node, further)] : entries;
+      warnAbout(process, all);
       return (request: Request) => answer(process, all, request, tools);
     }) as ReturnType<Service>;
   };
@@ -92,8 +97,23 @@ function entriesOf(node: string, table: object): Entry[] {
       );
     if (typeof route !== "function")
       throw new Mistake(`The route "${name}" of "${node}" must be a function, such as () => "done".`);
-    return { name, method, parts: partsOf(path), route: route as Route };
+    return { name, method, path, parts: partsOf(path), route: route as Route };
   });
+}
+
+/** These mistakes do not end the run, because a scene may never use the route. */
+function warnAbout({ name: node, run }: Process, entries: readonly Entry[]): void {
+  if (entries.length > 0 && !isHostName(node))
+    run.warn({ message: `No fetch can reach the routes of "${node}".`, hint: adviceOnName(node), key: node });
+  for (const { name, method, path } of entries) {
+    const hint = doubtAbout(method, path);
+    if (hint === null) continue;
+    run.warn({
+      message: `The route "${name}" has a pattern that tables do not understand.`,
+      hint,
+      key: name,
+    });
+  }
 }
 
 function checkState(node: string, state: unknown): void {
@@ -120,7 +140,8 @@ function answer(process: Process, entries: readonly Entry[], request: Request, t
   const parts = partsOf(pathname);
   const fitting = entries.filter((entry) => fits(entry, parts));
   if (fitting.length === 0) return unknownPath(percentDecoded(pathname), entries);
-  const entry = fitting.find(({ method }) => method === request.method);
+  const entryFor = (wanted: string) => fitting.find(({ method }) => method === wanted);
+  const entry = entryFor(request.method) ?? (request.method === "HEAD" ? entryFor("GET") : undefined);
   if (entry === undefined) return unknownMethod(percentDecoded(pathname), request.method, fitting);
   const params = Object.fromEntries(
     entry.parts.flatMap((part, place) => (isParameter(part) ? [[part.slice(1), parts[place]]] : [])),
@@ -136,7 +157,10 @@ function answer(process: Process, entries: readonly Entry[], request: Request, t
     .clone()
     .text()
     .then((text) => route({ ...given, body: parsedBody(text) }))
-    .then((result) => responseOf(process, entry.name, result));
+    .then((result) => {
+      const response = responseOf(process, entry.name, behind(result));
+      return entry.method === request.method ? response : withoutBody(response);
+    });
 }
 
 const MOST_SUGGESTED = 3;

@@ -18,6 +18,7 @@ import { checkedOptions, refuseUnknownKeys, requireNumber } from "@lightcone/sim
 import type { Answer, Call } from "../calls.ts";
 import { placeInStack } from "../compile/place-in-stack.ts";
 import { hasRealNetwork, protocolOf } from "../define-services.ts";
+import { adviceOnName, isAddressable } from "../hosts.ts";
 import { sceneClients } from "../operations.ts";
 import type { Service, ServiceState } from "../types.ts";
 import { captionOf } from "./captions.ts";
@@ -101,6 +102,9 @@ export function simulateServices(
   for (const name of ["latencyMs", "untilMs"] as const) requireIfGiven(checked, name, 0);
   for (const name of ["bytesPerMs", "patienceMs"] as const) requireIfGiven(checked, name, 0.001);
   const requests = [...(checked.requests ?? [])].map((request, place) => lineOf(request, place, nodes[0]!));
+  // A node that only makes calls needs no address.
+  const nameless = requests.find(({ at }) => nodes.includes(at) && !isAddressable(at));
+  if (nameless !== undefined) throw new Mistake(adviceOnName(nameless.at));
   const lastMs = requests.reduce((latest, { atMs }) => Math.max(latest, atMs), 0);
 
   const look = { view: cardWith(view) as never, picture: { narrate: captionOf } };

@@ -91,6 +91,7 @@ export function executionOf(
   return withAppearance(execution, run.protocol, programsOf(run), {
     history: run.history,
     deeds: deedsUpTo(trace, excerpt, count),
+    warnings: trace.warnings,
     options,
   });
 }

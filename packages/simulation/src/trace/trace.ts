@@ -1,6 +1,7 @@
 import type { CutRecord } from "../engine/cuts.ts";
 import type { CutShort, WorldFault } from "../faults/fault.ts";
 import { EnvelopeRows, EventRows, type Happening, happenings, none, TimerRows } from "./rows.ts";
+import type { RunWarning } from "../views/appearance.ts";
 
 export { fates, type Happening, happeningNumbers, happenings, none } from "./rows.ts";
 
@@ -45,6 +46,8 @@ export class Trace {
   readonly deeds = new Map<number, Set<string>>();
   /** The first errors that the handlers of services have thrown, and that have become the status 500. */
   readonly handlerErrors: HandlerError[] = [];
+  /** The first warnings about the code of services. @internal */
+  readonly warnings: RunWarning[] = [];
   /** By event, the last call of a service that was not sent, because its signal was already aborted. @internal */
   readonly abortedCalls = new Map<number, { readonly to: string; readonly site: string | null }>();
   /** Whether the code of a node has drawn a random number, so that another `choiceSeed` may give another run. @internal */

@@ -48,7 +48,12 @@ export type Appearance = {
   readonly mistakes?: readonly string[];
   /** For each of the mistakes, the option that has failed, such as "view". Older recordings lack this. */
   readonly failedOptions?: readonly string[];
+  /** @internal */
+  readonly warnings?: readonly RunWarning[];
 };
+
+/** Code that runs, but hardly does what its author meant. `key` is the name in the code that it is about. @internal */
+export type RunWarning = { readonly message: string; readonly hint: string; readonly key?: string };
 
 const namedPart: Shape<NamedPart> = (value, where) =>
   Array.isArray(value) && typeof value[0] === "string"
@@ -81,6 +86,7 @@ export const readAppearance = record<Appearance>({
   plays: orAbsent(flag),
   mistakes: orAbsent(listOf(text)),
   failedOptions: orAbsent(listOf(text)),
+  warnings: orAbsent(listOf(record<RunWarning>({ message: text, hint: text, key: orAbsent(text) }))),
 });
 
 /** Whether data is an appearance that refers only to its own parts and to this number of events. */

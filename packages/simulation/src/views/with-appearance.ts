@@ -25,6 +25,8 @@ type Background = {
   readonly history?: readonly HistoryEvent[];
   readonly options?: ReadOptions;
   readonly deeds?: Appearance["deeds"];
+  /** @internal */
+  readonly warnings?: Appearance["warnings"];
   /** This option has no effect. Programs for 1.0.0 pass it. */
   readonly model?: SystemModel;
 };
@@ -53,7 +55,7 @@ function appearanceOf(
   execution: Execution,
   protocol: AnyProtocol,
   programs: Programs,
-  { history = [], options, deeds = [] }: Background,
+  { history = [], options, deeds = [], warnings = [] }: Background,
 ): Appearance {
   const mistakes: string[] = [];
   const failedOptions: string[] = [];
@@ -100,6 +102,7 @@ function appearanceOf(
     ...(goal && options && { allowed: allowedBy(options) }),
     ...(plays && { plays }),
     ...(mistakes.length > 0 && { mistakes, failedOptions }),
+    ...(warnings.length > 0 && { warnings }),
   };
 }
 

@@ -9,7 +9,7 @@ import { RunOutput } from "./run-output.tsx";
 import type { PlayProps } from "./use-play.ts";
 import { useMessages } from "../../ui/page/language.tsx";
 
-/** What a scene says below its frame: the output of a changed run, mistakes in its options, and saved faults that belong to an earlier run. */
+/** What a scene says below its frame: the output of a changed run, mistakes in its options or its services, and saved faults that belong to an earlier run. */
 export function Notes({ play, player }: PlayProps) {
   const t = useMessages(playerMessages);
   const { changes, request, refusal, part, kept } = play;
@@ -19,7 +19,10 @@ export function Notes({ play, player }: PlayProps) {
   const exercise = shownBy && exerciseOfTest(shownBy.cell);
   const answer = exercise ? shownBy.cells().find(({ id }) => id === exercise) : undefined;
   const mistakes = new Set(
-    sceneOf(play).panels.flatMap(({ staging }) => mistakesIn(staging, answer?.source)),
+    sceneOf(play).panels.flatMap(({ staging }) => [
+      ...mistakesIn(staging, answer?.source),
+      ...warningsIn(staging),
+    ]),
   );
   const button = (key: "applyFaults" | "discardFaults", kind: "transfer" | "reset") => (
     <button type="button" className="lc-button" onClick={() => player.press({ kind })}>
@@ -45,6 +48,9 @@ export function Notes({ play, player }: PlayProps) {
     </>
   );
 }
+
+const warningsIn = ({ execution: { appearance } }: Staging): string[] =>
+  (appearance?.warnings ?? []).map(({ message, hint }) => `${message} ${hint}`);
 
 /** In an exercise, the reader can correct only the options that the answer has. */
 function mistakesIn(

@@ -5,6 +5,7 @@ import type { NodeView } from "../../protocol/property-types.ts";
 import type { NodeId } from "../../protocol/protocol.ts";
 import { type Incident, type ServiceCoverage, mergeServiceCoverage } from "../../sweep/facts-and-errors.ts";
 import type { HandlerError } from "../../trace/trace.ts";
+import type { RunWarning } from "../../views/appearance.ts";
 import { runningWorld } from "../printing.ts";
 import type { World } from "../world.ts";
 import { Connections } from "./connections.ts";
@@ -21,6 +22,7 @@ export type NodeReports = {
 const notFacts = ["waitsFor", "resumedAt", "toJSON"];
 
 const MOST_HANDLER_ERRORS = 5;
+const MOST_WARNINGS = 10;
 
 /** The `LiveRun` of the run that is processing events; null outside of runs. */
 export function liveRun(): LiveRun | null {
@@ -142,6 +144,13 @@ export class LiveRun {
     const known = this.#world.trace?.handlerErrors;
     if (known === undefined || known.length === MOST_HANDLER_ERRORS) return;
     if (known.every(({ site }) => site !== thrown.site)) known.push(thrown);
+  }
+
+  /** Keeps a warning for the scene and for `check`. The run goes on unchanged. @internal */
+  warn(warning: RunWarning): void {
+    const known = this.#world.trace?.warnings;
+    if (known === undefined || known.length === MOST_WARNINGS) return;
+    if (known.every(({ message }) => message !== warning.message)) known.push(warning);
   }
 
   /** A node's state for properties. It notes the facts that they read, and refuses values that JSON has lost. */
