@@ -13,6 +13,7 @@ import {
   type Unjudged,
 } from "./judge-class.ts";
 import type { Mark } from "./marks.ts";
+import { otherRelease } from "./receipts/receipt-changes.ts";
 import { sentence } from "./sentence.ts";
 import { isReceipt } from "./submissions/handed-in.ts";
 import { fullName } from "./submissions/owners.ts";
@@ -90,6 +91,7 @@ const rowsOf = (attempt: Attempt, counts: boolean, identities: Identities, cours
       ...(isUntouched(attempt) ? ["The answer is the unchanged starter."] : []),
       ...(details.length === 0 && !passes ? [`the answer ${text}`] : details).map(sentence),
       ...foreignCourse(attempt, course),
+      ...(!passes && isReceipt(attempt.receipt) ? otherRelease(attempt.receipt) : []),
       ...borrowedNote([attempt], identities),
       ...(changes.isAnswerEdited ? ["The answer was edited after the receipt was made."] : []),
       ...seedWarnings(attempt.subject),

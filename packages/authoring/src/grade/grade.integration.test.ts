@@ -79,7 +79,7 @@ describe("grade", () => {
   test("gives every file that was meant as a receipt a row with the reason", async () => {
     const { status, lines } = await graded({
       "a/receipt.json": { answer: "const double = (n: number) => n + 1;" },
-      "b/receipt.json": { answer: "const double = (" },
+      "b/receipt.json": { answer: "const double = (", packages: { lightcone: "0.9.0" } },
       "c/receipt.json": { exercise: "triple", course: "Another course" },
       "d/receipt.json": JSON.stringify(receipt).slice(0, 90),
       "e/work.json": '{"format":"lightcone-saved-work","version":1}',
@@ -102,6 +102,7 @@ describe("grade", () => {
     const [a, b, c, d, e, f, g] = lines.slice(1);
     expect(a).toContain("It doubles every number: Twice 3 is not 4. The answer was edited");
     expect(b).toContain("The answer cannot be judged: ");
+    expect(b).toContain("The receipt was made with Lightcone 0.9.0.");
     expect(c).toContain(
       'The receipt is from the course ""Another course"". The course has no exercise ""triple""',
     );
