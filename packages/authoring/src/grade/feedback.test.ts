@@ -33,7 +33,7 @@ function linesFor(answer: string[], starter: string[], withPrivateSeeds = answer
 test("feedback explains why a hidden check costs all the points that the page has shown", () => {
   expect(linesFor(["✓✓", "✗"], ["✓✗", "✓"])).toEqual([
     "✗ Hidden checks passed: 0 of 1.",
-    "The page has only the public checks, and by those your points would be 10 of 10. In grading, your code passes 2 of 3 checks, " +
+    "The assignment's page has only the public checks, and by those your points would be 10 of 10. In grading, your code passes 2 of 3 checks, " +
       "and the starter code passes 2. Only the difference earns points, so you get 0 of 10.",
     "Your code fails a hidden check that the starter code passes. That cancels a check that you have fixed.",
   ]);

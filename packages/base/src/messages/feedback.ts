@@ -44,7 +44,7 @@ export const feedbackMessages = {
     hiddenUnfinished: "✗ The answer does not finish the hidden checks.",
     hidden: "Hidden checks passed: {passed} of {total}.",
     fewerThanInPage:
-      "The page has only the public checks, and by those your points would be {inPage} of {possible}. In grading, your code passes {passed} of {total} checks, and the starter code passes {starter}. Only the difference earns points, so you get {points} of {possible}.",
+      "The assignment's page has only the public checks, and by those your points would be {inPage} of {possible}. In grading, your code passes {passed} of {total} checks, and the starter code passes {starter}. Only the difference earns points, so you get {points} of {possible}.",
     brokenHidden:
       "Your code fails a hidden check that the starter code passes. That cancels a check that you have fixed.",
     none: "none",
