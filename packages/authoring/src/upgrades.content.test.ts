@@ -18,6 +18,13 @@ afterAll(() => rmSync(scratch, { recursive: true }));
 function restore(release: string) {
   rmSync(cwd, { recursive: true, force: true });
   for (const folder of ["all-releases", release]) cpSync(join(fixtures, folder), cwd, { recursive: true });
+  // The package keeps the version of the latest release until the next one, and `check` compares its own version exactly.
+  const files = readdirSync(cwd, { recursive: true, encoding: "utf8" });
+  for (const file of files.filter((each) => each.endsWith(".json")))
+    writeFileSync(
+      join(cwd, file),
+      read(file).replaceAll(`"release": "${latestRelease.version}"`, '"release": "0.9.0"'),
+    );
 }
 
 async function run(...args: string[]) {
