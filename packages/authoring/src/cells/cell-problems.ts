@@ -1,7 +1,7 @@
 import { readChart } from "@lightcone/diagrams";
 import { type LessonCell, type LessonIR, lessonRunBy } from "@lightcone/lessons";
 import type { CellError, CellResult } from "@lightcone/runtime";
-import { inputId, type Notebook } from "@lightcone/notebook";
+import { inputId, type Notebook, parseCell } from "@lightcone/notebook";
 import type { Execution } from "@lightcone/simulation";
 import { placed } from "./finding.ts";
 import { inCell, inPiece, type Place } from "./in-cell.ts";
@@ -11,13 +11,9 @@ import { foldByCause, type Problem } from "../course/problem.ts";
 import type { TypeProblem } from "../types/type-check.ts";
 import type { LibraryError } from "../execute/run-in-thread.ts";
 import { adviceOnStarterName } from "./starter-names.ts";
-import { causeOf, adviceFor } from "../types/type-advice.ts";
+import { causeOf, adviceFor, unknownName } from "../types/type-advice.ts";
 
 const start: Place = { line: 1, column: 1 };
-
-/** The name that a message of the compiler misses. All uses of such a name have one cause. */
-export const unknownName = (message: string): string | undefined =>
-  /^Cannot find name '(.+?)'/.exec(message)?.[1];
 
 /** Errors that arise at the same place have one cause, even if their messages name different nodes or times. */
 export const errorOrigin = ({ cell, line, column, message }: CellError): string =>
@@ -25,11 +21,22 @@ export const errorOrigin = ({ cell, line, column, message }: CellError): string 
 
 /** Cells share the names that they define, so authors expect them to share imports too. */
 function importAdvice({ cells }: LessonIR, { message }: TypeProblem): string | null {
-  const [, name] = /^Cannot find name '(\w+)'/.exec(message) ?? [];
-  const importing = new RegExp(`^import [^;"']*\\b${name}\\b[^;"']*from ("[^"]+")`, "m");
-  const [, module] = (name && cells.map(({ source }) => importing.exec(source)).find(Boolean)) || [];
-  return module ? `Each cell has its own imports. Import \`${name}\` from ${module} here too.` : null;
+  const name = unknownName(message);
+  const imports = cells.flatMap(({ source }) => {
+    const parsed = parseCell(source);
+    return parsed.ok ? parsed.cell.imports : [];
+  });
+  const found = imports.find(({ names }) =>
+    names.some(({ imported, local }) => imported === name || local === name),
+  );
+  return found ? `Each cell has its own imports. Import \`${name}\` from "${found.module}" here too.` : null;
 }
+
+/** `drawn` has both `check` and `checks`, so the compiler does not notice the missing letter. */
+const adviceOnChecks = ({ message }: TypeProblem): string | null =>
+  /does not exist in type '\(history: .*AnswerVerdict'/.test(message)
+    ? "Write `checks` in place of `check`, which takes one function of the history."
+    : null;
 
 /** The type errors that the fences do not declare, and the declared errors that do not occur. */
 export function cellTypeProblems(lesson: LessonIR, found: readonly TypeProblem[]): Problem[] {
@@ -44,6 +51,7 @@ export function cellTypeProblems(lesson: LessonIR, found: readonly TypeProblem[]
         problem.hint ??
         advice ??
         importAdvice(lesson, problem) ??
+        adviceOnChecks(problem) ??
         adviceOnStarterName(lesson.exercises, unknownName(message)) ??
         declare;
       const reason = advice === null ? message : causeOf(message);

@@ -1,10 +1,11 @@
 import type { LessonCell, LessonIR } from "@lightcone/lessons";
+import { codeOnly, withoutComments } from "@lightcone/notebook";
 import type { Setting } from "@lightcone/notebook/input-values";
 import { inCell } from "./in-cell.ts";
 import type { Problem } from "../course/problem.ts";
 
 /** A problem of a scene. `at` leads to its place in the source: an option, and optionally a quoted name after it. */
-export type Finding = Pick<Problem, "message" | "hint" | "details" | "cause"> & {
+export type Finding = Pick<Problem, "message" | "hint" | "details" | "cause" | "stage"> & {
   readonly at: readonly [option: string, name?: string];
 };
 
@@ -13,10 +14,12 @@ export function placed(lesson: LessonIR, cells: readonly LessonCell[], { at, ...
   const [option, name] = at;
   const key = new RegExp(`(?<=[{,.]\\s*|^\\s*)${option}\\s*[:(,}]`, "m");
   const quoted = name === undefined ? "" : JSON.stringify(name);
-  const withKey = cells.filter(({ source }) => key.test(source));
-  const cell = withKey.find(({ source }) => source.includes(quoted)) ?? withKey[0] ?? cells[0]!;
-  const start = Math.max(0, cell.source.search(key));
-  const lines = cell.source.slice(0, Math.max(start, cell.source.indexOf(quoted, start))).split("\n");
+  const withKey = cells.filter(({ source }) => key.test(codeOnly(source)));
+  const cell =
+    withKey.find(({ source }) => withoutComments(source).includes(quoted)) ?? withKey[0] ?? cells[0]!;
+  const start = Math.max(0, codeOnly(cell.source).search(key));
+  const offset = Math.max(start, withoutComments(cell.source).indexOf(quoted, start));
+  const lines = cell.source.slice(0, offset).split("\n");
   return inCell(lesson, cell, { line: lines.length, column: lines.at(-1)!.length + 1 }, words);
 }
 

@@ -5,6 +5,7 @@ import { isOwnCourse } from "../course/own-course.ts";
 import { isCheckedByRelease } from "../course/course-files.ts";
 import { driftOf } from "../recordings/drift.ts";
 import { drillDrift, writeDrills } from "../recordings/drill-recording.ts";
+import { atStage, withoutConsequences } from "./causes.ts";
 import { drawingProblems } from "./drawing-problems.ts";
 import { textProblems } from "./text-problems.ts";
 import { notesOnEndings } from "./unrecorded-endings.ts";
@@ -38,6 +39,8 @@ export type Outcome =
       readonly endings?: readonly string[];
     }
   | { readonly ok: false; readonly problems: readonly Problem[]; readonly endings?: readonly string[] };
+
+type FailedRun = Extract<LessonRun, { ok: false }>;
 
 const courseOf = ({ course, root }: CheckContext) => course ?? openCourseAt(root);
 
@@ -81,15 +84,16 @@ export async function reviewLesson(context: OpenContext, entry: CourseLesson): P
   const drift = isRecordable ? await compareRecordings(context, lesson, run) : { problems: [], notes: [] };
   const games = await checkGames(context, lesson, results);
   const repairs = playableRepairs(context, lesson, run);
-  const problems = foldByCause([
+  const found = [
     ...named,
     ...inRules,
     ...(run.ok ? (run.warnings ?? []) : run.problems),
     ...(loaded.ok && results.length === lesson.cells.length ? drawingProblems(reader, lesson, results) : []),
     ...games.problems,
     ...(await checkRepairs(context, { ...lesson, repairs }, results)),
-    ...drift.problems,
-  ]);
+    ...atStage("recording", lesson, drift.problems),
+  ];
+  const problems = foldByCause(withoutConsequences(lesson, results, found));
   const isWhole = isRecordable && run.ok && repairs.length === (lesson.repairs ?? []).length;
   // Other courses must still pass after an upgrade, which outdates all their checksums.
   if (isWhole && isOwnCourse(reader) && !lesson.isGuide && !problems.some(isError))
@@ -103,11 +107,16 @@ export async function reviewLesson(context: OpenContext, entry: CourseLesson): P
   };
 }
 
-/** The problems of each file in the order of its lines, beginning with the lesson's own file. */
+/** The problems of each file in the order of its lines, beginning with the lesson's own file. Outdated recordings come last. */
 function inReadingOrder(problems: readonly Problem[], first: string): Problem[] {
   const files = [...new Set([first, ...problems.map(({ file }) => file)])];
+  const isOutdated = ({ stage }: Problem) => Number(stage === "recording");
   return problems.toSorted(
-    (a, b) => files.indexOf(a.file) - files.indexOf(b.file) || a.line - b.line || a.column - b.column,
+    (a, b) =>
+      isOutdated(a) - isOutdated(b) ||
+      files.indexOf(a.file) - files.indexOf(b.file) ||
+      a.line - b.line ||
+      a.column - b.column,
   );
 }
 
@@ -133,6 +142,14 @@ async function compareRecordings({ course }: OpenContext, lesson: LessonIR, run:
     await judgedDrift(course, lesson, run.judged),
   ];
   return { problems: all.flatMap((drift) => drift.problems), notes: all.flatMap((drift) => drift.notes) };
+}
+
+/** If a scene misjudges its solution or its starter, playing its game may show why. */
+async function causesOf(context: OpenContext, lesson: LessonIR, { results, problems }: FailedRun) {
+  const misjudging = problems.filter(({ stage }) => stage === "solution" || stage === "starter");
+  const scenes = results.filter(({ cell }) => misjudging.some(({ scene }) => scene === cell));
+  const games = await checkGames(context, lesson, scenes);
+  return withoutConsequences(lesson, results, [...games.problems, ...problems]);
 }
 
 /** Runs a lesson and, if nothing is wrong, records the outputs of its cells and the verdicts on its exercises. */
@@ -167,7 +184,7 @@ export async function recordWithLibrary(
   };
   const early = preview && { onOutputs: write, signal: preview.signal };
   const run = await runLesson({ ...context, course }, loaded.value, undefined, early);
-  if (!run.ok) return { ok: false, problems: run.problems };
+  if (!run.ok) return { ok: false, problems: await causesOf({ ...context, course }, loaded.value, run) };
   await write(run);
   await writeJudged(course, run.lesson, run.judged);
   // A build never runs a guide, so it needs no checksum.

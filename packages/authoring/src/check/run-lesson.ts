@@ -25,8 +25,11 @@ import {
 import { choiceFailures, runChoices, type ChoiceResult } from "../recordings/recorded-choices.ts";
 import { foldByCause, type Problem } from "../course/problem.ts";
 import { type BlockedCode, sourcesOf, trackBlockedCode } from "./blocked-code.ts";
+import { atStage } from "./causes.ts";
 import { type OpenContext, executeOptions } from "../cells/context.ts";
 import { cellRequests } from "../cells/cell-requests.ts";
+import { withoutFollowingErrors } from "../types/type-advice.ts";
+import { runWarnings } from "../cells/run-warnings.ts";
 import { caughtNameWarnings, withoutCaughtNames } from "../cells/caught-names.ts";
 
 /** For a preview, which shows the outputs of cells before the exercises are judged. */
@@ -87,7 +90,7 @@ export async function runLesson(
     return { ok: true, lesson, results: [], judged: [] }; // no need to load the compiler
   const cells = notebook(sources);
   const blocked = trackBlockedCode(cells, context.brokenModules);
-  const problems = staticProblems(context, lesson, cells, blocked);
+  const problems = atStage("code", lesson, staticProblems(context, lesson, cells, blocked));
   const isSoundFile = ({ file }: { readonly file: string }) =>
     !problems.some((problem) => problem.file === file);
   const failure = (results: readonly CellResult[] = []): LessonRun => ({
@@ -106,7 +109,7 @@ export async function runLesson(
       problems: inCells,
       warnings,
     } = await runCells(lesson, cells, blocked, options, recorded);
-    problems.push(...inCells);
+    problems.push(...atStage("code", lesson, inCells));
     if (preview && problems.length > 0) return failure();
     const sound = blocked.soundPart(lesson);
     const drilled = { ...lesson, drills: sound.drills?.filter(isSoundFile) ?? [] };
@@ -157,9 +160,10 @@ function staticProblems(
   const inSyntax = [...dependencyProblems(lesson, cells), ...exerciseSyntaxProblems(lesson)];
   blocked.add(cells.problems.map(({ cell }) => cell));
   const sound = blocked.soundPart(lesson);
-  const found = context.typeCheck(cells, dirname(context.course.pathOf(lesson.file)), asidesOf(lesson));
+  const all = context.typeCheck(cells, dirname(context.course.pathOf(lesson.file)), asidesOf(lesson));
   const intended = new Map(lesson.cells.map(({ id, expectError }) => [id, expectError]));
-  blocked.add(found.filter(({ cell, code }) => code !== intended.get(cell)).map(({ cell }) => cell));
+  const found = withoutFollowingErrors(all, intended);
+  blocked.add(all.filter(({ cell, code }) => code !== intended.get(cell)).map(({ cell }) => cell));
   return [
     ...inSyntax,
     ...inputProblems(lesson, found),
@@ -191,7 +195,7 @@ async function runCells(
   return {
     results: results.filter(({ cell }) => !blocked.has(cell)),
     choices,
-    warnings: caughtNameWarnings(lesson, listed),
+    warnings: [...caughtNameWarnings(lesson, listed), ...runWarnings(lesson, results)],
     problems: [...[...inCells.values()].flat(), ...choiceFailures(lesson, choices)],
   };
 }

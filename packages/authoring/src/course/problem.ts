@@ -1,14 +1,37 @@
 import { groupBy } from "@lightcone/base";
 import { isError, type LessonProblem } from "@lightcone/lessons";
 
+/**
+ * The stages of a scene's check, each of which relies on the earlier ones: the names that its exercise defines, its code, the
+ * targets of its moves and requests, its checks, the verdicts on the solution and on the starter, other plays, and its recordings.
+ */
+export const stages = [
+  "names",
+  "code",
+  "targets",
+  "checks",
+  "solution",
+  "starter",
+  "plays",
+  "recording",
+] as const;
+
+export type Stage = (typeof stages)[number];
+
 /** A problem of the course, for its author. `details` are more lines about it, such as a difference. */
 export type Problem = LessonProblem & {
   readonly details?: readonly string[];
   /** @internal Problems at different places have the same text here if one correction ends all of them. */
   readonly cause?: string | undefined;
+  /** @internal The stage in the check of `scene` that has found the problem. By default, it is the first. */
+  readonly stage?: Stage;
+  /** @internal The ids of the checks that the solution fails. */
+  readonly failedChecks?: readonly string[];
   /** @internal Nothing is wrong, except that `record` has not run yet. */
   readonly isUnrecorded?: boolean;
 };
+
+export const asError = ({ severity: _, ...problem }: Problem): Problem => problem;
 
 const formatPlace = ({ file, line, column }: Problem) => `${file}:${line}:${column}`;
 

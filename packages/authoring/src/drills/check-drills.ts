@@ -8,7 +8,7 @@ import type { CellError, CellResult } from "@lightcone/runtime";
 import type { OpenContext } from "../cells/context.ts";
 import type { Problem } from "../course/problem.ts";
 import { execute, type ExecuteOptions } from "../execute/execute.ts";
-import { unknownName } from "../cells/cell-problems.ts";
+import { unknownName } from "../types/type-advice.ts";
 
 /** The lesson's cells are not in the project, because a drill also runs without them. */
 export function drillTypeProblems(

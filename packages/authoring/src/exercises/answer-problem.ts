@@ -3,9 +3,9 @@ import type { ExerciseSource, LessonExercise, LessonIR } from "@lightcone/lesson
 import { feedbackOn } from "@lightcone/notebook/exercises";
 import type { CellResult } from "@lightcone/runtime";
 import type { Problem } from "../course/problem.ts";
-import { complaintsWithPlays, misdirectedRequestIn } from "./failing-plays.ts";
 import { complaintsOf, judgmentIn } from "./judgment.ts";
-import { isJudgedByScene, placeInScene, placeInTest } from "./test-place.ts";
+import { refutationProblem, unrefutedStarter } from "./scene-verdicts.ts";
+import { isJudgedByScene, placeInTest } from "./test-place.ts";
 
 export type Variant = ExerciseSource & {
   readonly role: "start" | "solution" | "right" | "wrong";
@@ -48,7 +48,9 @@ export function problemOf(
       ? `Correct the scene \`${exercise.scene}\`, or name another one.`
       : "Correct it.";
     const problem = at(file, message, error.hint ?? remedy);
-    return error.cell === id ? problem : { ...problem, ...placeInTest(lesson, exercise, error) };
+    if (error.cell === id) return problem;
+    const details = isInScene ? [`This happens when the scene runs ${file}.`] : [];
+    return { ...problem, ...placeInTest(lesson, exercise, error), details };
   }
   if (judgment === null) {
     const hint = 'End it with `judge({ "a sentence that should be true": () => ... })`.';
@@ -58,22 +60,15 @@ export function problemOf(
     if (judgment.passes) return null;
     const message = `${nouns[role]} of \`${id}\` fails${isFinal ? " the final test" : ""}`;
     const hint = `Correct it, or correct ${judge}.`;
-    if (!isJudgedByScene(exercise)) return at(file, message, hint, complaintsOf(judgment));
-    const details = complaintsWithPlays(judgment);
-    const refused = misdirectedRequestIn(judgment);
-    if (refused === undefined) return at(file, message, hint, details);
-    const { operation, node, reason } = refused;
-    return {
-      ...placeInScene(lesson, exercise, operation),
-      message: `${node} refuses the request “${operation}” when the scene \`${exercise.scene}\` runs ${file}`,
-      details: [`${node} answers “${reason}”.`, ...details],
-      hint: `Correct the request, or the routes of ${node}. If the refusal is intended, correct that file or ${judge}.`,
-    };
+    const failure = at(file, message, hint, complaintsOf(judgment));
+    return isJudgedByScene(exercise) ? refutationProblem(lesson, exercise, judgment, failure) : failure;
   }
   if (judgment.passes) {
     const hint =
       role === "start" ? `Leave something to do, or make ${judge} stricter.` : `Make ${judge} stricter.`;
-    return at(file, `${nouns[role]} of \`${id}\` passes`, hint);
+    const problem = at(file, `${nouns[role]} of \`${id}\` passes`, hint);
+    const isStarterOfScene = role === "start" && isJudgedByScene(exercise);
+    return isStarterOfScene ? { ...problem, ...unrefutedStarter(exercise, judgment) } : problem;
   }
   if (role === "start" || isFinal) return null; // the page has no feedback on these
   if (wrong === null) return null; // in the first format, answers may share their first reason

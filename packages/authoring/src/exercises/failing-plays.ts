@@ -1,16 +1,18 @@
 /** What an author needs to know about the plays in which a scene refutes a right answer. */
-import { isRecord } from "@lightcone/base";
-import type { Finding, Judgment } from "@lightcone/checkers/judge";
-import type { Execution } from "@lightcone/simulation";
+import { cutText, isRecord } from "@lightcone/base";
+import type { Finding } from "@lightcone/checkers/judge";
+import { type Execution, readExecution } from "@lightcone/simulation";
 import { complaintsOf } from "./judgment.ts";
 
 /** The lines of `complaintsOf`, each followed by the facts about its play. */
-export const complaintsWithPlays = ({ findings }: Judgment): string[] =>
-  findings.flatMap((finding) => {
-    const complaints = complaintsOf({ findings: [finding] });
-    const play = playOf(finding);
-    return complaints.length === 0 || play === null ? complaints : [...complaints, `  ${play}`];
-  });
+export const complaintsWithPlays = (findings: readonly Finding[]): string[] =>
+  findings.flatMap((finding) => [
+    ...complaintsOf({ findings: [finding] }),
+    ...[playOf(finding), endOf(finding)].flatMap((line) => (line === null ? [] : `  ${line}`)),
+  ]);
+
+export const runOf = ({ shows }: Finding): Execution | null =>
+  shows?.type === "execution" ? readExecution(shows.data) : null;
 
 /** The clues name all moves of the opponent. If they are short and the check gives no advice, they are in `advice`. */
 function playOf({ account, says }: Finding): string | null {
@@ -21,30 +23,26 @@ function playOf({ account, says }: Finding): string | null {
   return "This happens without any move of the opponent.";
 }
 
-export type RefusedRequest = { readonly operation: string; readonly node: string; readonly reason: string };
-
-/**
- * The first request of a client that may have no route. A reply has no status, but the refusal of an unknown path or method
- * names the path, unlike a refusal such as "sold out".
- */
-export function misdirectedRequestIn({ findings }: Judgment): RefusedRequest | undefined {
-  return findings
-    .flatMap(({ shows }) => (shows?.type === "execution" ? refusalsIn(shows.data as Execution) : []))
-    .find(({ operation, reason }) => {
-      const path = /^[A-Z]+ (\/[^\s?]*)/.exec(operation)?.[1];
-      return path !== undefined && reason.includes(path);
-    });
+/** The results and the last states. A check compares them with something, and its own sentence may hide the difference. */
+function endOf(finding: Finding): string | null {
+  const run = runOf(finding);
+  const text = run === null ? "" : [...repliesIn(run), ...lastStatesIn(run)].join(" ");
+  return text.length > 300 ? cutText(text, 300) : text || null;
 }
 
-function refusalsIn({ envelopes, messages, nodes }: Execution): RefusedRequest[] {
-  const sent = envelopes.flatMap(({ from, message }) => {
-    const fields: unknown = messages[message];
-    return isRecord(fields) ? [{ node: nodes[from]!, fields }] : [];
+const repliesIn = ({ envelopes, messages, nodes }: Execution): string[] =>
+  envelopes.flatMap(({ to, message, fate }) => {
+    const { type, outcome, result = null } = Object(messages[message]);
+    const isResult = fate === "delivered" && type === "Reply" && outcome === "ok";
+    return isResult ? `${nodes[to]} gets ${JSON.stringify(result)}.` : [];
   });
-  return sent.flatMap(({ node, fields: { type, id, outcome, result: reason } }) => {
-    if (type !== "Reply" || outcome === "ok" || typeof reason !== "string") return [];
-    const request = sent.find(({ fields }) => fields["type"] === "Request" && fields["id"] === id);
-    const operation = request?.fields["operation"];
-    return typeof operation === "string" ? [{ operation, node, reason }] : [];
+
+const lastStatesIn = ({ nodes, clients, events, states }: Execution): string[] =>
+  nodes.slice(0, nodes.length - clients).flatMap((name, place) => {
+    const last = events.findLast(({ node }) => node === place);
+    const state: unknown = last && states[last.after];
+    if (!isRecord(state)) return [];
+    // Every service has these two.
+    const { waitsFor: _calls, resumedAt: _line, ...fields } = state;
+    return Object.keys(fields).length === 0 ? [] : `${name} ends with ${JSON.stringify(fields)}.`;
   });
-}

@@ -4,16 +4,17 @@ import { reasonsIn, testId, untestedChecks } from "@lightcone/notebook/exercises
 import type { CellResult } from "@lightcone/runtime";
 import type { ExecuteOptions } from "../execute/execute.ts";
 import { execute } from "../execute/execute.ts";
-import type { Problem } from "../course/problem.ts";
+import { asError, type Problem, type Stage } from "../course/problem.ts";
 import type { Aside, TypeProblem } from "../types/type-check.ts";
 import { problemOf, variantsOf, type Variant } from "./answer-problem.ts";
 import { withFinalTest } from "./final-test.ts";
 import { judgeRequest, judgingNotebook } from "./judge-request.ts";
 import { judgmentIn } from "./judgment.ts";
 import { missingNameWarnings } from "./missing-names.ts";
-import { isJudgedByScene, placeInTest } from "./test-place.ts";
+import { isJudgedByScene } from "./test-place.ts";
 import { untestedProblem } from "./untested-problem.ts";
-import { errorOrigin, failureAtOrigin, unknownName } from "../cells/cell-problems.ts";
+import { errorOrigin, failureAtOrigin } from "../cells/cell-problems.ts";
+import { unknownName } from "../types/type-advice.ts";
 
 /** The verdicts on the author's answers to an exercise. */
 export type JudgedExercise = {
@@ -112,20 +113,24 @@ export async function judgeExercises(
       variant,
     })),
   );
-  const requests = tried.map(({ exercise, variant }) => judgeRequest(lesson, exercise, variant.text));
-  const results = requests.length === 0 ? [] : await execute(requests, options);
+  // A scene's search can be long, and its other verdicts mean nothing while it refutes the solution.
+  const waits = ({ exercise, variant }: Trial) => exercise.scene !== undefined && variant.role !== "solution";
+  const early = await run(tried.filter((trial) => !waits(trial)));
+  const isSolved = ({ exercise }: Trial) =>
+    early.some((one) => one.exercise === exercise && judgmentIn(one.result)?.passes);
+  const results = [...early, ...(await run(tried.filter(waits).filter(isSolved)))];
   const judged: JudgedExercise[] = [];
-  const problems = only.flatMap(missingNameWarnings);
+  const problems: Problem[] = [];
   for (const { exercise, before } of exercises) {
-    const first = tried.flatMap((one, place) =>
-      one.exercise === exercise ? [{ ...one, result: results[place]! }] : [],
-    );
+    const first = results.filter((one) => one.exercise === exercise);
     const own = await withExcuses(first);
     const wrong = reasonsOf(exercise, own, before?.wrong);
     const final = await withExcuses(await runFinalTest(lesson, exercise, own, options));
     const decided = own.map((one) => final.find(({ variant }) => variant === one.variant) ?? one);
     const failing = before?.failing && { ...(quick && before.failing), ...failingChecks(own) };
-    problems.push(...verdictProblems(lesson, decided, failing ? null : wrong));
+    const inVerdicts = verdictProblems(lesson, decided, failing ? null : wrong);
+    const isNew = ({ message }: Problem) => !inVerdicts.some((problem) => problem.message === message);
+    problems.push(...missingNameWarnings(exercise).filter(isNew), ...inVerdicts);
     const solved = judgmentIn(solutionIn(own)!.result);
     const untested = untestedChecks(solved);
     judged.push({
@@ -138,37 +143,38 @@ export async function judgeExercises(
   }
   return { judged, problems };
 
-  /** If the reference solution leaves checks untested, reports them, and judges all answers again with these checks excused. */
+  async function run(trials: readonly Trial[], excusedChecks?: readonly string[]): Promise<Tried[]> {
+    const requests = trials.map(({ exercise, variant }) => ({
+      ...judgeRequest(lesson, exercise, variant.text),
+      ...(excusedChecks && { excusedChecks }),
+    }));
+    const outcomes = requests.length === 0 ? [] : await execute(requests, options);
+    return trials.map((trial, place) => ({ ...trial, result: outcomes[place]! }));
+  }
+
+  /** If the reference solution leaves checks of a test untested, judges all answers again with these checks excused. */
   async function withExcuses(all: readonly Tried[]): Promise<readonly Tried[]> {
     const solution = solutionIn(all);
-    if (solution === undefined) return all;
+    if (solution === undefined || isJudgedByScene(solution.exercise)) return all;
     const { exercise } = solution;
     const judgment = judgmentIn(solution.result);
     const advice = `Until then, it costs no points. For the page to know that, run \`npx --no lightcone record --lesson ${lesson.slug}\`.`;
-    const problem = untestedProblem(
-      course,
-      {
-        ...placeInTest(lesson, exercise, null),
-        subject: `\`${exercise.id}\``,
-        ...(isJudgedByScene(exercise) && {
-          remedy: judgment?.findings.some(({ reason }) => reason === "unfinished search")
-            ? "Allow fewer moves or faults in the goal, so that the opponent can finish its search."
-            : "Give the scene a request, or a move that is possible with the solution.",
-        }),
-        advice,
-      },
-      judgment,
-    );
+    const test = { file: exercise.test.file, subject: `\`${exercise.id}\``, advice };
+    const problem = untestedProblem(course, test, judgment);
     if (problem === null) return all;
-    problems.push(problem);
-    const excusedChecks = untestedChecks(judgment);
-    const again = await execute(
-      all.map(({ variant }) => ({ ...judgeRequest(lesson, exercise, variant.text), excusedChecks })),
-      options,
-    );
-    return all.map((one, place) => ({ ...one, result: again[place]! }));
+    const again = await run(all, untestedChecks(judgment));
+    // A failing solution may be the reason why it does not get that far.
+    if (judgmentIn(solutionIn(again)!.result)?.passes) problems.push(problem);
+    return again;
   }
 }
+
+const stageOf: Readonly<Record<Variant["role"], Stage>> = {
+  solution: "solution",
+  start: "starter",
+  right: "plays",
+  wrong: "plays",
+};
 
 /** If the solution fails, the answers that fail in the same way say nothing new: the cause is in the test, or in code that they share. */
 function verdictProblems(
@@ -181,17 +187,25 @@ function verdictProblems(
   const failureOf = ({ result }: Tried) => result.error?.message ?? judgmentIn(result)?.signature;
   return tried
     .filter((one) => isSolved || one === solution || failureOf(one) !== failureOf(solution))
-    .flatMap(({ exercise, variant, result }) => {
-      const { error } = result;
-      const problem = problemOf(lesson, exercise, variant, result, isSolved ? wrong : null);
-      if (problem === null || error === null || error.cell === exercise.id) return problem ?? [];
-      return (
-        failureAtOrigin(lesson, error, `the test of ${variant.file}`) ?? {
-          ...problem,
-          cause: errorOrigin(error),
-        }
-      );
+    .flatMap((one) => {
+      const problem = verdictProblem(lesson, one, isSolved ? wrong : null);
+      return problem ? { ...problem, scene: one.exercise.scene, stage: stageOf[one.variant.role] } : [];
     });
+}
+
+function verdictProblem(
+  lesson: LessonIR,
+  { exercise, variant, result }: Tried,
+  wrong: JudgedExercise["wrong"] | null,
+): Problem | null {
+  const { error } = result;
+  const problem = problemOf(lesson, exercise, variant, result, wrong);
+  if (problem === null || error === null || error.cell === exercise.id) return problem;
+  const missing = missingNameWarnings(exercise).find(({ file }) => file === variant.file);
+  if (missing !== undefined) return asError(missing);
+  return (
+    failureAtOrigin(lesson, error, `the test of ${variant.file}`) ?? { ...problem, cause: errorOrigin(error) }
+  );
 }
 
 const solutionIn = (tried: readonly Tried[]) => tried.find(({ variant }) => variant.role === "solution");
@@ -207,7 +221,9 @@ function sampleOf(exercise: LessonExercise, before: JudgedExercise): readonly Va
   return all.filter((variant) => isNew(variant) || chosen.includes(variant));
 }
 
-type Tried = { readonly exercise: LessonExercise; readonly variant: Variant; readonly result: CellResult };
+type Trial = { readonly exercise: LessonExercise; readonly variant: Variant };
+
+type Tried = Trial & { readonly result: CellResult };
 
 /** Runs the final test on the answers that pass the page's test. The initial code must already fail in the page. */
 async function runFinalTest(

@@ -172,6 +172,6 @@ test("a route in place of a message type is explained, without advice to allow f
     .replace(/ {2}moves: .*\n/, "")
     .replace("moves: 2", 'moves: 2, faults: { delay: ["PUT /likes"] }');
   const printed = (await runWith(misnamed, "record")).printed.join("\n");
-  expect(printed).toMatch(/No message has the type “PUT \/likes”\. .*Call.*Answer.*between/);
+  expect(printed).toMatch(/unknown message "PUT \/likes"\n.*Call.*Answer.*between/);
   expect(printed).not.toContain("fewer moves");
 });

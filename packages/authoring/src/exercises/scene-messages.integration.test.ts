@@ -96,9 +96,100 @@ test("a changed test with the same verdicts fails the check, unless another rele
   expect(await run("check")).toMatch(/^1 [^]*the verdicts on the answers to `buy` have changed/);
 });
 
-test("every message about a misspelled name in the solution leads to that file", async () => {
-  const printed = await ticketCourse({ [solutionFile]: solution.replace("buy", "bye") }).run("check");
-  expect(printed).toContain(`${solutionFile}:1:1  the solution of \`buy\` does not define \`buy\``);
-  expect(printed).toContain(`Define \`buy\` in ${solutionFile}`);
-  expect(printed).not.toContain("`bye`");
-});
+const lessonFile = "a/lesson.mdx";
+const startFile = "a/exercises/buy/start.ts";
+const inLesson = (from: string, to: string) => [lessonFile, from, to] as const;
+
+/** Each slip replaces a text in a file. Its message must match, and must be the only one. */
+const slips = {
+  "a route": [
+    inLesson('"PUT /ticket"', '"PUT /tickets"'),
+    /mdx:17:1 +shop refuses the request “PUT \/ticket”/,
+  ],
+  "a link": [inLesson("lose: true", 'lose: true, between: ["app", "shpo"]'), /^.*unknown node “shpo”/],
+  "a link without messages": [
+    inLesson("lose: true", 'lose: true, between: ["Ann", "shop"]'),
+    /^.*no move or request that tests/,
+  ],
+  "the link of a case": [
+    inLesson(
+      "checks:",
+      `cases: { Again: simulateServices({ app, shop }, { requests: [ann] }).drawn({ goal: { text: "", faults: { lose: true, between: ["app", "shpo"] } } }) },\n  checks:`,
+    ),
+    /^.*unknown node “shpo”/,
+  ],
+  "a message type": [inLesson("lose: true", 'lose: ["Cal"]'), /^.*unknown message "Cal"/],
+  "the node of a fault": [inLesson("lose: true", 'crash: ["sop"]'), /^.*unknown node "sop"/],
+  "no faults": [inLesson("lose: true", ""), /^.*the game has no moves/],
+  "no goal": [inLesson("goal:", "// goal:"), /^.*has no `goal`/],
+  "the node of a check": [inLesson("({ shop }) => shop.", "({ shpo }) => shpo."), /^.*no node `shpo`/],
+  "the field of a check": [inLesson("shop.isSold", "shop.isSlod"), /mdx:22:\d+ .*no state field `isSlod`/],
+  "the field of a route": [inLesson("state.isSold", "state.isSlod"), /mdx:17:\d+ .*no state field `isSlod`/],
+  "an inverted check": [
+    inLesson("=> shop.isSold", "=> !shop.isSold"),
+    /^.*the check “Ann gets a ticket” fails with[^]*"isSold":true/,
+  ],
+  "the option `checks`": [inLesson("checks:", "check:"), /Write `checks`/],
+  "the import": [inLesson("lightcone/services", "lightcone/service"), /^.*Cannot find module/],
+  "the name in the scene": [inLesson("=> buy()", "=> bye()"), /^.*uses `bye`.*\n.*Did you mean `buy`/],
+  "the name in the starter": [[startFile, "buy", "bye"], /^.*starter of `buy`, which does not define `buy`/],
+  "the name in the solution": [[solutionFile, "buy", "bye"], /solution.ts:1:1 .*does not define `buy`/],
+  "a path in the solution": [[solutionFile, "/ticket", "/tiket"], /solution.ts:2:1 +shop refuses/],
+  "a starter that is the solution": [
+    [startFile, "() => {}", "put"],
+    /start.ts:1:1 .*passes\n.*same as solution/,
+  ],
+} as const;
+
+const quickSlips = ["a route", "a link", "the field of a check", "the name in the scene"];
+
+function messagesIn(printed: string): string[] {
+  expect(printed).toMatch(/^1 /);
+  return printed.split("\n\n").filter((text) => /^\S+:\d+:\d+ /.test(text));
+}
+
+for (const [name, [[file, from, to], cause]] of Object.entries(slips))
+  test(
+    `a slip in ${name} gets one message, which names it`,
+    { tags: quickSlips.includes(name) ? [] : ["deep"] },
+    async () => {
+      const { edit, run } = ticketCourse();
+      expect(await run("record")).toMatch(/^0 /);
+      edit(file, from, to);
+      // The other run still tests the answers, so nothing keeps this one from being recorded.
+      for (const command of name === "the link of a case" ? ["check"] : ["check", "record"])
+        expect(messagesIn(await run(command)), command).toEqual([expect.stringMatching(cause)]);
+    },
+  );
+
+test.each([
+  ["/ticket", "/tiket", /start.ts:2:1 +shop refuses/],
+  ["await put()", 'JSON.parse("{");\n  await put()', /start.ts:\d:1 +app throws before any move/],
+])(
+  "a starter with a slip in %s fails the check of its recording with the cause, but can be recorded",
+  async (from, to, cause) => {
+    const { edit, run } = ticketCourse();
+    await run("record");
+    edit(startFile, from, to);
+    const [message, ...others] = messagesIn(await run("check"));
+    expect(message).toMatch(cause);
+    expect(message).toContain("If this is intended, record");
+    expect(others).toEqual([]);
+    expect(await run("record")).toMatch(/^0 /);
+    expect(await run("check")).toMatch(/^0 [^]*warning: /);
+  },
+);
+
+test(
+  "a game whose search cannot finish is called too large, and nothing else",
+  { tags: "deep", timeout: 600_000 },
+  async () => {
+    const { edit, run } = ticketCourse({
+      [solutionFile]: answer("for (let n = 0; n < 12; n++) await put().catch(() => {});"),
+    });
+    edit(lessonFile, "moves: 1", "moves: 6");
+    expect(messagesIn(await run("record"))).toEqual([
+      expect.stringMatching(/^.*the game `tickets` is too large/),
+    ]);
+  },
+);

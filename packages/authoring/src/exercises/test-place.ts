@@ -22,16 +22,3 @@ export function placeInTest(
     return { file, ...exercise.position };
   return { file, line: cell.position.line + line - 1, column: cell.position.column };
 }
-
-/** The first line of an exercise's scene that contains a text, or else the element of the exercise. */
-export function placeInScene(
-  lesson: LessonIR,
-  exercise: LessonExercise,
-  text: string,
-): Pick<Problem, "file" | "line" | "column"> {
-  const { file } = exercise.test;
-  const cell = lesson.cells.find(({ id }) => id === exercise.scene);
-  const index = cell?.source.split("\n").findIndex((line) => line.includes(text)) ?? -1;
-  if (cell === undefined || index === -1) return { file, ...exercise.position };
-  return { file, line: cell.position.line + index, column: cell.position.column };
-}

@@ -9,7 +9,6 @@ type Test = {
   readonly line?: number;
   readonly column?: number;
   readonly subject: string;
-  readonly remedy?: string;
   readonly advice: string;
 };
 
@@ -19,7 +18,7 @@ type Test = {
  */
 export function untestedProblem(
   course: CourseReader,
-  { subject, remedy = "Change the test so that its situation arises.", advice, ...place }: Test,
+  { subject, advice, ...place }: Test,
   judgment: Judgment | null,
 ): Problem | null {
   const untested = judgment?.findings.filter((finding) => finding.untested) ?? [];
@@ -30,7 +29,7 @@ export function untestedProblem(
     ...place,
     message: `${untested.length === 1 ? "a check" : `${untested.length} checks`} of ${subject} ${plural(untested.length, "tests", "test")} nothing, even with the reference solution`,
     details: untested.map(({ check, says }) => `? ${check}: ${says}`),
-    hint: `${remedy} ${advice}`,
+    hint: `Change the test so that its situation arises. ${advice}`,
     ...(!isOwnCourse(course) && { severity: "warning" }),
   };
 }

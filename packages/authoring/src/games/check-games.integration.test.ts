@@ -142,11 +142,15 @@ test.each<[string, Edits, RegExp]>([
     attacked('title="Tally"'),
     /:34:\d+ .*a repair of `game` may also change the cell `tally`\n.*code=folded/,
   ],
-  ["a check that no play breaks", checked("() => true"), /no play.*\n.*\n.*correct the first check/],
+  [
+    "a check that no play breaks",
+    checked("() => true"),
+    /no play.*\n.*\n.*“B hears it at most once”.*\n.*correct the first check/,
+  ],
   [
     "a check that fails from the start",
     checked('() => "No."'),
-    /won without a move\n.*first check must hold/,
+    /won without a move\n.*at most once: No\.\n.*first check must hold/,
   ],
   [
     "a check that returns nothing after a move",
@@ -224,7 +228,7 @@ test.each<[string, Edits, RegExp]>([
   [
     "a value with which the cell fails",
     { "const model": 'if (copies === 3) throw new Error("Too many."); const model', [solution]: "" },
-    /cannot be played after \[{ set: { copies: 3 } }\]\n.*Too many/,
+    /cannot be played after \[{ set: { copies: 3 } }\]: .*Too many/,
   ],
   [
     "a view that throws outside a game",

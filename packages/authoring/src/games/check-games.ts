@@ -1,4 +1,4 @@
-/** Checks the scenes of a lesson whose cells have run. Only `check` does this, so it never delays or blocks a recording. */
+/** Checks the scenes of a lesson whose cells have run. `record` does this only to explain a failure, so it never blocks a recording. */
 import { isIncluded, type LessonIR } from "@lightcone/lessons";
 import { inputId, notebook } from "@lightcone/notebook";
 import type { CellResult } from "@lightcone/runtime";
@@ -15,6 +15,7 @@ import { lessonNameFindings } from "./names.ts";
 import { openCellFindings } from "./open-cells.ts";
 import { playGame } from "./play-game.ts";
 import { sequenceFindings } from "./sequence-findings.ts";
+import { spoiledStart } from "./spoiled-start.ts";
 
 /** The quick tests of our own course search nothing, so they would not play such a game at all. One with checks is always searched. */
 const unsolved: Finding = {
@@ -51,6 +52,7 @@ export async function checkGames(
     const findings = failedOptionsIn(outputs).map(({ option, message }): Finding => ({
       at: [option],
       message,
+      stage: option === "checks" ? "checks" : "plays",
       hint: `Correct \`${option}\`.`,
     }));
     findings.push(...sequenceFindings(outputs));
@@ -70,8 +72,12 @@ export async function checkGames(
       if (depth.listsEndings) endings.push(...endingLines(cell, game, played.trials));
     }
     // Runs side by side usually share their mistakes.
-    for (const finding of new Map(findings.map((one) => [one.message, one])).values()) {
-      const problem = placed(lesson, cells, finding);
+    const distinct = [...new Map(findings.map((one) => [one.message, one])).values()];
+    const found = distinct.map((finding) => placed(lesson, cells, finding));
+    const spoiled = await spoiledStart(lesson, cells[0]!, { outputs, request }, options);
+    if (spoiled !== null) found.push({ ...spoiled, stage: "targets" });
+    for (const one of found) {
+      const problem: Problem = { stage: "plays", scene: cell, ...one };
       // A course that passed with an earlier release must still pass.
       problems.push(isOwn ? problem : { ...problem, severity: "warning" });
     }

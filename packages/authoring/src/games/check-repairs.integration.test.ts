@@ -119,8 +119,8 @@ test("a quick check judges the solution and the first wrong repair", async () =>
     "game/wrong-a.ts": sending(2),
     "game/wrong-b.ts": sending(2),
   };
-  expect(await errorsOf(files, { quick: true })).toEqual([
-    expect.stringContaining("solution.ts"),
+  expect(await errorsOf(files, { quick: true })).toEqual([expect.stringContaining("solution.ts")]);
+  expect(await errorsOf({ ...files, ...solved }, { quick: true })).toEqual([
     expect.stringContaining("wrong-a.ts"),
   ]);
 });

@@ -31,7 +31,8 @@ export async function checkRepairs(
     for (const answer of answersOf(repair, context.quick && !context.again)) {
       if (problems.some(({ file }) => file === answer.file)) continue;
       const problem = await answerProblem(context, lesson, round, answer);
-      if (problem !== null) problems.push(problem);
+      const stage = answer.file === repair.solution?.file ? "solution" : "plays";
+      if (problem !== null) problems.push({ ...problem, scene: repair.game, stage });
     }
   }
   return problems;

@@ -9,6 +9,8 @@ import { drawnRuns } from "../cells/lost-captions.ts";
 import { withInputs } from "../recordings/recorded-choices.ts";
 import { execute, type ExecuteOptions } from "../execute/execute.ts";
 
+type FirstCheck = { readonly sentence: string; readonly failure?: { readonly says: string } };
+
 /** A picture with a goal or with buttons. It may have several runs side by side. */
 export type GamePicture = {
   /** Its index among the pictures of its cell. */
@@ -19,6 +21,8 @@ export type GamePicture = {
   readonly goal: StoredGoal | undefined;
   /** Runs side by side have no buttons. */
   readonly moves: readonly StoredMove[];
+  /** The check that a win must break, with its result in the run without a move. */
+  readonly firstCheck: FirstCheck | undefined;
 };
 
 export type Game = GamePicture & {
@@ -40,7 +44,8 @@ export const gamesIn = (outputs: CellResult["outputs"]): GamePicture[] =>
       const goals = appearances.map((appearance) => appearance?.goal);
       const goal = goals.find((one) => one?.solution) ?? goals.find(Boolean);
       const moves = appearances.length === 1 ? (appearances[0]?.moves ?? []) : [];
-      return goal === undefined && moves.length === 0 ? [] : { shown, goals, goal, moves };
+      const firstCheck = appearances[goals.indexOf(goal)]?.checks?.[0];
+      return goal === undefined && moves.length === 0 ? [] : { shown, goals, goal, moves, firstCheck };
     });
 
 type Asked = { readonly changed: Setting; readonly question: { readonly kind: string } };

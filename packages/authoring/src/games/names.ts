@@ -19,7 +19,7 @@ function unknown(
   return used.flatMap((name) => {
     if (name === undefined || known.includes(name)) return [];
     const message = `\`${option}\` names the unknown ${noun} ${JSON.stringify(name)}`;
-    return { at: [option, name], message, hint: didYouMean(name, known) + remedy + note };
+    return { at: [option, name], message, hint: didYouMean(name, known) + remedy + note, stage: "targets" };
   });
 }
 
@@ -73,7 +73,12 @@ const isOnMessages = (kind: string) => kind === "lose" || kind === "delay";
 /** The possible targets of a kind of fault. Only buttons can name a node by its role. */
 function targetsOf(kind: string, trials: readonly Trial[], option: "moves" | "faults"): Known {
   const all = (field: "nodes" | "roles" | "messages") => surveysOf(trials).flatMap((one) => one[field]);
-  if (isOnMessages(kind)) return { noun: "message", names: all("messages") };
+  if (isOnMessages(kind))
+    return {
+      noun: "message",
+      names: all("messages"),
+      note: " These are types. To pick a link, use `between`.",
+    };
   if (option === "faults") return { noun: "node", names: all("nodes") };
   const note = ' "crashed" means a node that is down.';
   return { noun: "node or role", names: [...all("nodes"), ...all("roles"), "crashed"], note };

@@ -38,6 +38,7 @@ export async function playGame(
   // The solution, the duty and the search would all stop at the same exception.
   if (failures.some(({ at: [option] }) => endsPlay.includes(option)))
     return { findings: [...earlyWin(game), ...failures], trials };
+  if (hasNoMoves(game)) return { findings: [...earlyWin(game), motionless], trials };
   const winner = trials.find(({ win }) => win !== null);
   const reliesOnSearch = game.goal?.hasChecks === true && game.goal.solution === undefined;
   const needsSearch = (searches || reliesOnSearch) && winner === undefined && game.goal !== undefined;
@@ -54,6 +55,19 @@ export async function playGame(
   ];
   return { findings, trials };
 }
+
+function hasNoMoves({ goal, moves, inputs }: Game): boolean {
+  if (goal?.faults === undefined || moves.length > 0 || inputs.length > 0) return false;
+  const { between: _, ...kinds } = goal.faults;
+  return Object.values(kinds).every((targets) => !targets || (targets !== true && targets.length === 0));
+}
+
+const motionless: Finding = {
+  at: ["faults"],
+  message: "the game has no moves: its `faults` allow none, and it has no buttons",
+  hint: "Allow a fault, as in `faults: { lose: true }`, or add a button with the scene's `moves`.",
+  stage: "targets",
+};
 
 /** The places of exceptions in the protocol and in the goal. */
 const endsPlay = ["drawn", "goal", "when", "atEnd", "checks"];
@@ -81,9 +95,9 @@ function changesOf({ goal, inputs }: Game): { changes: Setting[]; isComplete: bo
 
 const unplayable = (changed: Setting, reason: string): Finding => ({
   at: ["drawn"],
-  message: `the game cannot be played${isUnchanged(changed) ? "" : ` after ${playText(changed)}`}`,
-  details: [reason],
-  hint: "The cell must show a result of `simulate` for all values of its inputs, and no move may make its code hang.",
+  message: `the game cannot be played${isUnchanged(changed) ? "" : ` after ${playText(changed)}`}: ${reason}`,
+  hint: "Correct this. A game's cell must show a result of `simulate` for all values of its inputs, and must not hang after a move.",
+  stage: "targets",
 });
 
 /** The opponent draws no pictures, so it gets further than a survey. */
@@ -141,16 +155,17 @@ const delayAdvice =
 const unreached = (game: Game, extent: string): Finding => ({
   at: ["goal"],
   message: "no play was found that reaches the goal",
-  details: [extent],
+  details: [extent, ...(game.firstCheck ? [`The first check is “${game.firstCheck.sentence}”.`] : [])],
   hint: `If you know one, write it as \`solution\`. Otherwise correct ${game.goal?.hasChecks ? "the first check, which a win must break" : "`when` or `atEnd`"}, or allow more moves or faults.${hasDelays(game) ? delayAdvice : ""}`,
 });
 
-function earlyWin({ goal, goals }: Game): Finding[] {
+function earlyWin({ goal, goals, firstCheck }: Game): Finding[] {
   if (!goals.some((one) => one?.reached)) return [];
+  const details = firstCheck?.failure ? [`✗ ${firstCheck.sentence}: ${firstCheck.failure.says}`] : [];
   const hint = goal?.hasChecks
-    ? "The first check must hold until the reader makes a move. Put another check first, or remove the goal."
+    ? "The first check must hold until the reader makes a move. Correct the code that the scene starts with, put another check first, or remove the goal."
     : "Make `when` or `atEnd` stricter, or start from a run that does not reach the goal.";
-  return [{ at: ["goal"], message: "the game is won without a move", hint }];
+  return [{ at: ["goal"], message: "the game is won without a move", details, hint }];
 }
 
 /** Of runs side by side, one must win. */
@@ -200,6 +215,7 @@ function failureFindings(trials: readonly Trial[]): Finding[] {
       message: `${option === null ? "the protocol throws" : `\`${option}\` fails`} in the play ${play}`,
       details: [message],
       cause: option === null ? message : undefined,
+      stage: option === "checks" ? "checks" : "plays",
       hint: "Handle this case, or forbid the play with the scene's `moves` and the goal's `faults`.",
     }));
 }

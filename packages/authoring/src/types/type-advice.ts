@@ -5,6 +5,39 @@ import type { TypeProblem } from "./type-check.ts";
 /** A message of the compiler without its advice to install types, which changes nothing for a cell. */
 export const causeOf = (message: string): string => /^.*?['"]\.?(?= |$)/.exec(message)?.[0] ?? message;
 
+/** The name that a message of the compiler misses. All uses of such a name have one cause. */
+export const unknownName = (message: string): string | undefined =>
+  /^Cannot find name '(.+?)'/.exec(message)?.[1];
+
+const implicitAny = ["TS7006", "TS7031"];
+
+/**
+ * After a type error, the parameters of nearby functions often lose their types. Without the import of the services, all code
+ * also lacks their globals, such as `fetch`. A syntax error spoils its whole file. `intended` has the code that a fence declares.
+ */
+export function withoutFollowingErrors(
+  problems: readonly TypeProblem[],
+  intended: ReadonlyMap<string, string | null>,
+): TypeProblem[] {
+  const mistakes = problems.filter(({ cell, code }) => code !== intended.get(cell));
+  const spoiled = mistakes.filter(({ code }) => !implicitAny.includes(code)).map(({ cell }) => cell);
+  const lacksImport = mistakes.some(
+    ({ code, message }) =>
+      (missingModule.includes(code) && message.includes("'lightcone")) ||
+      unknownName(message) === "simulateServices",
+  );
+  const following = mistakes.filter(({ cell, code, message }) =>
+    implicitAny.includes(code)
+      ? spoiled.includes(cell)
+      : lacksImport && (unknownName(message) ?? "") in globalThis,
+  );
+  const syntaxErrorOf = ({ cell }: TypeProblem) =>
+    mistakes.find((one) => one.cell === cell && /^TS1\d{3}$/.test(one.code));
+  return problems
+    .filter((problem) => !following.includes(problem))
+    .filter((problem) => !mistakes.includes(problem) || (syntaxErrorOf(problem) ?? problem) === problem);
+}
+
 const missingModule = ["TS2307", "TS7016", "TS2792"];
 const missingPlatform = ["TS2580", "TS2584", "TS2591", "TS2868"];
 

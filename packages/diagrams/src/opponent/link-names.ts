@@ -1,9 +1,9 @@
 /** Checks the nodes to which a scene limits its losses and delays. */
 import { listed } from "@lightcone/base";
-import { type Execution, Mistake, type Run } from "@lightcone/simulation";
+import { Mistake, type Run } from "@lightcone/simulation";
 
 /** Throws a `Mistake` if a `between` names neither a node of the run nor the client of a move. */
-export function checkLinkNames({ protocol: { picture } }: Run, { nodes }: Execution): void {
+export function checkLinkNames({ protocol: { picture } }: Run, nodes: readonly string[]): void {
   const goal = typeof picture?.goal === "object" ? picture.goal : undefined;
   const moves = [picture?.moves, goal?.repair?.moves].flatMap((named) => Object.entries(named ?? {}));
   const actions = moves.flatMap(([name, move]) => [move].flat().map((action) => ({ name, action })));

@@ -1,5 +1,6 @@
 /** Plays a scene for `lightcone check`. It only collects facts, because a verdict needs all runs and all values of inputs. */
 import type { Meter, Run } from "@lightcone/simulation";
+import { casesOf } from "@lightcone/simulation/parts";
 import { goalOf, type Outcome, outcomeOf } from "../game/position.ts";
 import { dutyOf, neglectOf } from "./duty.ts";
 import { type Survey, SURVEY_EFFORT, survey } from "./endings.ts";
@@ -43,7 +44,10 @@ export const answerReview = (runs: readonly Run[], question: ReviewQuestion, met
 function review(run: Run, { checksDuty, share, listsEndings }: ReviewQuestion, meter: Meter): Review {
   roundRulesOf(run); // throws if the second round names an unknown move
   const table = tableFor(run, meter);
-  checkLinkNames(run, table.start.execution);
+  const { nodes } = table.start.execution;
+  // A case takes the scene's links, even if it lacks their nodes.
+  for (const one of [run, ...casesOf(run)])
+    checkLinkNames(one, one === run ? nodes : [...nodes, ...one.names]);
   const failures = new Map<string | null, Failure>();
   let win: Review["win"] = null;
   const note = (play: Play) => {

@@ -13,7 +13,7 @@ type Texts = Pick<
 const needed = {
   start: "the initial code of the reader",
   solution: "the reference solution, which later cells use",
-  test: "the test, whose last expression is `judge({ ... })`",
+  test: 'the test, whose last expression is `judge({ ... })`. If a scene\'s checks are the test, name its cell instead: `<Exercise scene="ID" ...>`',
 } as const;
 
 /**

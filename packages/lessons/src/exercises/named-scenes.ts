@@ -1,9 +1,16 @@
 /** Joins exercises with the scenes that they name. */
 import { notebook, parseCell } from "@lightcone/notebook";
-import { didYouMean } from "../diagnostics/nearest.ts";
+import { didYouMean, typosBetween } from "../diagnostics/nearest.ts";
 import type { ExerciseSource, LessonExercise } from "../model/exercises.ts";
 import type { LessonCell, LessonProblem } from "../model/ir.ts";
-import { clashesOfStarter, usesOfSolutionOnlyNames, usesOfStarterOnlyNames } from "./starter-names.ts";
+import {
+  clashesOfStarter,
+  type Code,
+  firstUses,
+  namesIn,
+  usesOfSolutionOnlyNames,
+  usesOfStarterOnlyNames,
+} from "./starter-names.ts";
 import { sceneTest } from "./scene-test.ts";
 
 type Place = Pick<LessonProblem, "file" | "line" | "column">;
@@ -54,7 +61,10 @@ type LessonCode = {
 };
 
 /** Finds the reasons why the scene of an exercise would not run the reader's answer, or not its starter. */
-export function namedSceneProblems(exercise: LessonExercise, code: LessonCode): LessonProblem[] {
+export const namedSceneProblems = (exercise: LessonExercise, code: LessonCode): LessonProblem[] =>
+  problemsWithNames(exercise, code).map((problem) => ({ ...problem, scene: exercise.scene }));
+
+function problemsWithNames(exercise: LessonExercise, code: LessonCode): LessonProblem[] {
   const { id, scene } = exercise;
   const { file, cells, exercises } = code;
   if (scene === undefined) return [];
@@ -68,7 +78,8 @@ export function namedSceneProblems(exercise: LessonExercise, code: LessonCode): 
     .map(({ source, position }) => ({ file, text: source, firstLine: position.line }));
   if (!chain.includes(id)) {
     const [use] = usesOfStarterOnlyNames(exercise, users);
-    return [use ? missingInSolution(exercise, use.name) : unusedAnswer(exercise, file)];
+    if (use) return [missingInSolution(exercise, use.name)];
+    return [misspelledUse(exercise, users, pieces) ?? unusedAnswer(exercise, file)];
   }
 
   const clashes = clashesOfStarter(exercise, cells, exercises);
@@ -87,6 +98,27 @@ function missingInSolution({ id, scene, solution }: LessonExercise, name: string
     column: 1,
     message: `the solution of \`${id}\` does not define \`${name}\`, which the scene \`${scene}\` uses`,
     hint: `Define \`${name}\` here, as start.ts does.`,
+  };
+}
+
+/** A name in the scene that nothing defines, and that resembles one of the answer. */
+function misspelledUse(
+  { id, scene, solution }: LessonExercise,
+  users: readonly Code[],
+  pieces: readonly { readonly source: string }[],
+): LessonProblem | null {
+  const offered = namesIn(solution);
+  const defined = pieces.flatMap(({ source }) => namesIn({ text: source }));
+  const meantBy = (name: string) => offered.find((one) => typosBetween(name, one) <= 2);
+  const isTypo = (name: string) =>
+    !defined.includes(name) && !(name in globalThis) && meantBy(name) !== undefined;
+  const [use] = firstUses(isTypo, users);
+  if (use === undefined) return null;
+  const { name, ...place } = use;
+  return {
+    ...place,
+    message: `the scene \`${scene}\` uses \`${name}\`, which the answer to \`${id}\` does not define`,
+    hint: `Did you mean \`${meantBy(name)}\`? Use the same name in the scene, start.ts and solution.ts.`,
   };
 }
 

@@ -31,25 +31,25 @@ export function clashesOfStarter(
 export function usesOfSolutionOnlyNames({ start, solution }: LessonExercise, users: readonly Code[]) {
   const given = namesIn(start);
   const missing = namesIn(solution).filter((name) => !given.includes(name));
-  return firstUses(missing, users);
+  return firstUses((name) => missing.includes(name), users);
 }
 
 /** The first use in each piece of code of a name that the starter shares and the solution lacks. */
 export function usesOfStarterOnlyNames({ start, solution }: LessonExercise, users: readonly Code[]) {
   const solved = namesIn(solution);
   const missing = namesIn(start).filter((name) => !name.startsWith("_") && !solved.includes(name));
-  return firstUses(missing, users);
+  return firstUses((name) => missing.includes(name), users);
 }
 
-function namesIn({ text }: ExerciseSource): readonly string[] {
+export function namesIn({ text }: Pick<ExerciseSource, "text">): readonly string[] {
   const parsed = parseCell(text);
   return parsed.ok ? parsed.cell.declares.map(({ name }) => name) : [];
 }
 
-/** The first use of one of the names in each piece of code. */
-const firstUses = (names: readonly string[], pieces: readonly Code[]) =>
+/** The first use of such a name in each piece of code. */
+export const firstUses = (isWanted: (name: string) => boolean, pieces: readonly Code[]) =>
   pieces.flatMap(({ file, text, firstLine = 1 }) => {
     const parsed = parseCell(text);
-    const use = parsed.ok ? parsed.cell.references.find(({ name }) => names.includes(name)) : undefined;
+    const use = parsed.ok ? parsed.cell.references.find(({ name }) => isWanted(name)) : undefined;
     return use ? [{ name: use.name, file, line: firstLine + use.line - 1, column: use.column }] : [];
   });

@@ -226,6 +226,8 @@ export type LessonProblem = {
   readonly hint: string;
   /** A warning stops neither a check nor a build. Without it the problem is an error: a page would be broken or wrong. */
   readonly severity?: "warning";
+  /** The id of the scene that has the problem, whose other problems may follow from it. @internal */
+  readonly scene?: string | undefined;
 };
 
 /** The keys that lead to each value that was removed or guessed, without the indexes of lists. No keys mean the whole file. */

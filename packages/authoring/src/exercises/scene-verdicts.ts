@@ -1,0 +1,62 @@
+/** The problems with the verdicts of a scene on the answers that must pass it, and on its starter. */
+import type { Judgment } from "@lightcone/checkers/judge";
+import type { LessonExercise, LessonIR } from "@lightcone/lessons";
+import type { Execution } from "@lightcone/simulation";
+import { placed } from "../cells/finding.ts";
+import type { Problem } from "../course/problem.ts";
+import { complaintsWithPlays, runOf } from "./failing-plays.ts";
+import { misdirectedIn, refusalProblem } from "./refused-request.ts";
+
+/** `failure` only says that a right answer fails. The result says why, as far as the judgment tells. */
+export function refutationProblem(
+  lesson: LessonIR,
+  exercise: LessonExercise,
+  { findings }: Judgment,
+  failure: Problem,
+): Problem {
+  const scene = lesson.cells.find(({ id }) => id === exercise.scene)!;
+  const { file } = failure;
+  const broken = findings.filter(({ passes, untested }) => !passes && !untested);
+  // Unlike a test, a scene never excuses the checks that it leaves untested.
+  if (broken.length === 0) {
+    const untested = findings.filter(({ passes }) => !passes);
+    const details = [...new Set(untested.flatMap(({ says }) => says ?? []))];
+    const words = untested.some(({ reason }) => reason === "unfinished search")
+      ? {
+          message: `the game \`${scene.id}\` is too large: the opponent cannot finish its search against ${file}`,
+          hint: "Allow fewer `moves` or `faults` in the goal. Each move makes the search about ten times as costly.",
+        }
+      : {
+          message: `the scene \`${scene.id}\` has no move or request that tests ${file}`,
+          hint: "Correct the goal's `faults` and their `between`, so that they fit a message or a node of the run. Or give the scene a request, or a button that works with this answer.",
+        };
+    return placed(lesson, [scene], { at: ["goal"], details, ...words });
+  }
+  const details = complaintsWithPlays(broken);
+  const runs = broken.flatMap((finding) => runOf(finding) ?? []);
+  const refused = runs.map(misdirectedIn).find(Boolean);
+  if (refused === undefined) {
+    const advice = " If it need not survive such faults, remove them from the scene or its goal.";
+    const hint = failure.hint + (runs.every(hasFault) ? advice : "");
+    return { ...failure, details, hint, failedChecks: broken.map(({ id }) => id) };
+  }
+  const problem = refusalProblem(lesson, scene, refused, file);
+  return {
+    ...problem,
+    details: [...problem.details!, ...details],
+    hint: `${problem.hint} If the refusal is intended, correct that file or the scene's checks.`,
+  };
+}
+
+const hasFault = ({ faults = [], envelopes }: Execution): boolean =>
+  faults.length > 0 || envelopes.some(({ fate }) => fate === "lost");
+
+/** What to say if the opponent cannot refute the starter. */
+export function unrefutedStarter({ start, solution, scene }: LessonExercise, { findings }: Judgment) {
+  if (start.text === solution.text)
+    return { details: ["It is the same as solution.ts."], hint: "Leave something to do." };
+  return {
+    details: findings.map(({ check, says }) => `✓ ${check}: ${says}`),
+    hint: `No play breaks a check of the scene \`${scene}\`. Leave something to do, allow the \`moves\` and \`faults\` that break this code, or make the checks stricter.`,
+  };
+}
