@@ -43,6 +43,8 @@ const programs = {
     outside: for await (const x of object.outer()) { for (;;) { log(x); if (x === 2) break outside; continue outside } }
     let a; for await ({ a } of [Promise.resolve({ a: 5 })]) log(a)
     const steps = inner(); log(await Promise.all([steps.next(), steps.next("sent"), steps.return(7), steps.next()]))`,
+  "strings and comments in the head of an async loop": `outer: /* http://a */ for await (const { url = "http://shop/a\tb", // the default
+    path = \`//\${url}\` } of [{}]) log(url, path)`,
   "subclasses of Promise": `class Lazy extends Promise { constructor() { super((resolve) => resolve(null)) } then(...handlers) { return Promise.resolve(1).then(...handlers) } }
     class Own extends Promise {} class Plain extends Promise { static get [Symbol.species]() { return Promise } } ${ticking}
     log(await new Lazy(), await Promise.all([new Lazy()]), await Own.resolve(2).then((n) => n + 1), await Own.reject(4).then(log).catch(String));
