@@ -2,7 +2,7 @@
  * Compiles JavaScript for the simulator, and keeps its lines. Async functions become generators, which `web/compiled.ts` drives.
  * Loops count their rounds, each `catch` reports its error, and code that changes a variable checks which node owns it.
  */
-import { parse } from "acorn";
+import { parse, tokenizer } from "acorn";
 import { entranceOf, generatorAround, tagOf, tagsOfClass } from "./async-texts.ts";
 import { type Change, Edits, type Slices } from "./edits.ts";
 import { asyncMark, helperName } from "./marks.ts";
@@ -209,7 +209,7 @@ export function compile(code: string, { siteOf, isShared, rewrite }: CompileOpti
   /** `node` includes the labels of the loop, which must stay next to it. */
   function visitForAwait(node: Node, loop: Node, scope: Scope | null): void {
     const [left, right, body] = childrenOf(loop) as [Node, Node, Node];
-    const flat = (start: number, end: number) => rewritten.slice(start, end).replace(/\/\/.*|\s/g, " ");
+    const flat = (start: number, end: number) => inOneLine(rewritten.slice(start, end));
     const name = `${helperName}loop`;
     const assignment = `${flat(left.start, left.end)}=${name}.value`;
     const statement = left.type === "VariableDeclaration" ? assignment : `(${assignment})`;
@@ -282,7 +282,8 @@ export function compile(code: string, { siteOf, isShared, rewrite }: CompileOpti
     const isCaptured = variable !== null && variable !== "arguments" && !scope.names.has(variable);
     const owner = isCaptured ? ownerOf(variable, scope, top) : "void 0";
     const name = JSON.stringify(text.replace(/\s+/g, " ").slice(0, 40));
-    wrap(object, ` ${helperName}.${check}(`, `,${owner},${name},${site(member)})`, () =>
+    const captured = isCaptured ? `,${variable}` : "";
+    wrap(object, ` ${helperName}.${check}(`, `,${owner},${name},${site(member)}${captured})`, () =>
       visit(object, scope),
     );
     return visit(child(member, "property"), scope);
@@ -303,6 +304,14 @@ function ownerOf(name: string, scope: Scope | null, top: Pick<Scope, "names" | "
   const variable = `${helperName}owner${depth}`;
   owner.text = `const ${variable}=${helperName}.owner();`;
   return variable;
+}
+
+/** The code without the comments and line breaks between its tokens. */
+function inOneLine(code: string): string {
+  let result = "";
+  for (const { start, end } of tokenizer(code, { ecmaVersion: "latest" }))
+    result = result.padEnd(start) + code.slice(start, end);
+  return result;
 }
 
 /** Whether the next token after an offset could continue an expression. */
