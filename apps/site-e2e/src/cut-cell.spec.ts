@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { expect } from "./course.ts";
 import { test } from "./real-course.ts";
-import { saveMark, savedSections } from "./saved-work.ts";
+import { savedEdits, saveMark } from "./saved-work.ts";
 
 test("a cut cell's embed leads to its section, and its saved edit stays readable", async ({
   course,
@@ -71,8 +71,9 @@ test("the finale counts the old marks of a lesson that the reader has not opened
   course,
   page,
 }) => {
-  await course.open("lessons/cap/#references");
-  await expect.poll(async () => (await savedSections(page)).length).toBe(1);
+  await course.open("lessons/cap/");
+  await course.cell("cash-machine").write("// This edit makes the database.");
+  await expect.poll(async () => (await savedEdits(page)).length).toBe(1);
   await saveMark(page, "fallacies", "won.lost-answer.0");
   await saveMark(page, "fallacies", "repaired.lost-answer.0");
   await page.reload();
