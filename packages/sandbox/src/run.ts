@@ -55,7 +55,13 @@ export function startRun({ request, helpers, spawn, send, sentOutputs = 0 }: Run
   };
   const progress = (spent: number, { status, plays }: Activity = {}) => {
     events = Math.max(events, spent);
-    send({ type: "progress", events, effort, status, plays });
+    send({
+      type: "progress",
+      events,
+      effort,
+      ...(status !== undefined && { status }),
+      ...(plays !== undefined && { plays }),
+    });
   };
 
   /** Gives a task to a new worker, and passes its messages to `hear`, or to `relay` if they are for its team. */

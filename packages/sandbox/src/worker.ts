@@ -107,7 +107,12 @@ function throttled(post: Post, now: () => number) {
     }
     if (time - reportedAt < progressMs) return;
     reportedAt = time;
-    post({ type: "progress", events, status: status?.slice(-longestStatus), plays });
+    post({
+      type: "progress",
+      events,
+      ...(status !== undefined && { status: status.slice(-longestStatus) }),
+      ...(plays !== undefined && { plays }),
+    });
   };
 }
 
