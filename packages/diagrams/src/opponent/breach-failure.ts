@@ -25,7 +25,9 @@ export function failureOf(runs: readonly Run[], breach: Breach, check: Check, me
   const { says: complaint, reason = check.id, advice } = wordsOf(breach, check, played, execution);
   // A bad call is the likely cause, so it comes first. Clues may be folded or left out.
   const says = [refusalIn(execution), complaint].filter(Boolean).join(" ");
-  const clues = [playWords(breach, execution), ...(played.exception ? [] : endWords(played, execution))]
+  const limit = limitReachedBy(execution);
+  const hasOwnEnd = played.exception === null && limit === undefined;
+  const clues = [playWords(breach, execution), ...(hasOwnEnd ? endWords(played, execution) : [])]
     .filter(Boolean)
     .join(" ");
   // The picture of a failure is not a game, but its checks still judge the faults that a reader adds.
@@ -33,8 +35,10 @@ export function failureOf(runs: readonly Run[], breach: Breach, check: Check, me
   const event = played.exception?.event ?? lastDeedIn(execution);
   const told = { advice, ...(clues && { clues }), ...(played.exception && { headline: undefined }) };
   const sentence = advice === undefined ? says : `${says} ${advice}`;
-  const source = { origin: { run }, told: { headline: says, ...told } };
-  return new Failure(sentence, { reason, shows: run, event }, reason, source);
+  const source = { told: { headline: says, ...told } };
+  // Such a run may be too large to leave the sandbox, and would take the verdict with it.
+  if (limit === "characters") return new Failure(sentence, { reason }, reason, source);
+  return new Failure(sentence, { reason, shows: run, event }, reason, { ...source, origin: { run } });
 }
 
 function wordsOf(breach: Breach, { place }: Check, run: Run, execution: Execution): CheckFailure {

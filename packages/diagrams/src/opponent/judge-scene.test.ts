@@ -158,6 +158,7 @@ describe("the mark", () => {
   test("a run with too much data is told that limit, in an exercise and in a second round", () => {
     const run = day(shop({ keyOf: () => "x".repeat(2_000_000) }), order("Ann")).drawn({ checks, goal });
     expect(resultsOf(run)[0]).toMatch(/more than 2,000,000 characters. Send and store less/);
+    expect(JSON.stringify(judgeScene(run, meter)).length).toBeLessThan(10_000);
     const question = { run: 0, searches: 1, checksDuty: true, prefersSolution: false };
     expect(answerAttack([run], question, meter)).toMatchObject({ kind: "unjudged", limit: "characters" });
   });
@@ -173,6 +174,9 @@ describe("the mark", () => {
     });
     expect(resultsOf(run.drawn({ checks }))[0]).toMatch(/more than 100,000 events. Look for a loop/);
   });
+
+  test("a run that is drawn without options keeps its checks", () =>
+    expect(resultsOf(game().drawn())).toEqual([true, true]));
 
   test("the search reports its plays as a number", () => {
     const reported = [];

@@ -37,7 +37,7 @@ export const exercises: readonly Mistake[] = [
     broken: exercise({ "test.ts": null }),
     fixed: exercise({}),
     message:
-      "7:1 the exercise `vote` has no test.ts — Write lessons/clocks/exercises/vote/test.ts: the test, whose last expression is `judge({ ... })`.",
+      '7:1 the exercise `vote` has no test.ts — Write lessons/clocks/exercises/vote/test.ts: the test, whose last expression is `judge({ ... })`. If a scene\'s checks are the test, name its cell instead: `<Exercise scene="ID" ...>`.',
   },
   {
     name: "a solution with a capital letter",

@@ -160,7 +160,7 @@ export class Run<State = unknown, Message = Tagged> {
     view?(state: State, context: SceneViewContext<State>): StateView;
     /** False drops the moves, the goal, the checks and the cases that the run has, so that it becomes a plain figure. */
     game?: boolean;
-  }): Run<State, Message> {
+  } = {}): Run<State, Message> {
     const { protocol } = this;
     const { moves: _moves, goal: _goal, checks: _checks, cases: _cases, ...figure } = protocol.picture ?? {};
     const merged = {
