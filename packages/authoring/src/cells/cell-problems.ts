@@ -1,10 +1,11 @@
 import { readChart } from "@lightcone/diagrams";
 import { type LessonCell, type LessonIR, lessonRunBy } from "@lightcone/lessons";
 import type { CellError, CellResult } from "@lightcone/runtime";
-import { inputId, type Notebook, parseCell } from "@lightcone/notebook";
+import { inputId, type Notebook, parseCell, withoutComments } from "@lightcone/notebook";
 import type { Execution } from "@lightcone/simulation";
+import { answerId } from "../exercises/judge-request.ts";
 import { placed } from "./finding.ts";
-import { inCell, inPiece, type Place } from "./in-cell.ts";
+import { inCell, inPiece, type Place, placeAt } from "./in-cell.ts";
 import { drawnRuns, lostCaptions } from "./lost-captions.ts";
 import { adviceOnImport, isOurs } from "../types/import-advice.ts";
 import { foldByCause, type Problem } from "../course/problem.ts";
@@ -38,12 +39,33 @@ const adviceOnChecks = ({ message }: TypeProblem): string | null =>
     ? "Write `checks` in place of `check`, which takes one function of the history."
     : null;
 
+/** The compiler sees the solution of an exercise, so it blames a cell for using a member that only the starter has. */
+function lackOfSolution({ exercises }: LessonIR, { cell, missing }: TypeProblem): Problem | null {
+  if (missing === undefined) return null;
+  const { owner, member, foundIn, lacksNew } = missing;
+  const exercise = exercises.find(({ id }) => foundIn.includes(answerId(id, "start", "start")));
+  const parsed = exercise && parseCell(exercise.solution.text);
+  const declared = parsed?.ok && parsed.cell.declares.find(({ name }) => name === owner);
+  if (!exercise || !declared) return null;
+  return {
+    file: exercise.solution.file,
+    line: declared.line,
+    column: declared.column,
+    message: `\`${owner}\` has no \`${member}\` in the solution of \`${exercise.id}\`, but the cell \`${cell}\` uses it`,
+    hint: lacksNew
+      ? "It is a class, not an instance of it. Write `new`."
+      : `Give it \`${member}\` under this name, as start.ts does.`,
+  };
+}
+
 /** The type errors that the fences do not declare, and the declared errors that do not occur. */
 export function cellTypeProblems(lesson: LessonIR, found: readonly TypeProblem[]): Problem[] {
   return lesson.cells.flatMap((cell) => {
     const own = found.filter((problem) => problem.cell === cell.id);
     const undeclared = own.filter(({ code }) => code !== cell.expectError);
     const problems = undeclared.map((problem) => {
+      const inSolution = lackOfSolution(lesson, problem);
+      if (inSolution !== null) return inSolution;
       const { code, message, details } = problem;
       const declare = `Correct the code. If the error is intended, write \`expect-error=${code}\` on the fence.`;
       const advice = adviceFor(problem);
@@ -193,7 +215,15 @@ function ownFailure(lesson: LessonIR, cell: LessonCell, error: CellError): Probl
   const unknown = error.detail?.code === "unknown-module" ? error.detail.module : undefined;
   const advice = unknown === undefined || isOurs(unknown) ? error.hint : adviceOnImport(unknown);
   const hint = [advice ?? "Correct the cell.", ...(forAuthors[error.kind] ?? [])].join(" ");
-  return inCell(lesson, cell, place, { message: error.message, hint, cause: errorOrigin(error) });
+  const words = { message: error.message, hint, cause: errorOrigin(error) };
+  return inCell(lesson, cell, placeOfUnknownNode(cell, error) ?? place, words);
+}
+
+/** A run checks its faults when it starts, which may be many lines away from them. */
+function placeOfUnknownNode({ source }: LessonCell, { message }: CellError): Place | null {
+  const quoted = /names the node ("[^"]+"), which does not exist/.exec(message)?.[1];
+  const offset = quoted === undefined ? -1 : withoutComments(source).indexOf(quoted);
+  return offset === -1 ? null : placeAt(source, offset);
 }
 
 const declare = 'If the failure is intended, write `expect-throws="..."` on the fence.';

@@ -1,7 +1,7 @@
 import type { LessonCell, LessonIR } from "@lightcone/lessons";
 import { codeOnly, withoutComments } from "@lightcone/notebook";
 import type { Setting } from "@lightcone/notebook/input-values";
-import { inCell } from "./in-cell.ts";
+import { inCell, placeAt } from "./in-cell.ts";
 import type { Problem } from "../course/problem.ts";
 
 /** A problem of a scene. `at` leads to its place in the source: an option, and optionally a quoted name after it. */
@@ -19,8 +19,7 @@ export function placed(lesson: LessonIR, cells: readonly LessonCell[], { at, ...
     withKey.find(({ source }) => withoutComments(source).includes(quoted)) ?? withKey[0] ?? cells[0]!;
   const start = Math.max(0, codeOnly(cell.source).search(key));
   const offset = Math.max(start, withoutComments(cell.source).indexOf(quoted, start));
-  const lines = cell.source.slice(0, offset).split("\n");
-  return inCell(lesson, cell, { line: lines.length, column: lines.at(-1)!.length + 1 }, words);
+  return inCell(lesson, cell, placeAt(cell.source, offset), words);
 }
 
 /** A play as an author would write it in `solution`. */

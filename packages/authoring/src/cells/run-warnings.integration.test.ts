@@ -33,6 +33,6 @@ test("check passes with warnings about a pattern in a key and a thrown Response"
   const { status, printed } = await courseIn(folder, ["check"]);
   const text = printed.join("\n");
   expect(text).toContain('lesson.mdx:10:3  warning: The route "GET /files/*" has a pattern');
-  expect(text).toContain('lesson.mdx:18:1  warning: The service "shop" throws a Response for POST /orders');
+  expect(text).toContain('lesson.mdx:12:5  warning: The service "shop" throws a Response for POST /orders');
   expect(status).toBe(0);
 });

@@ -15,6 +15,7 @@ import type { CheckContext, OpenContext } from "../cells/context.ts";
 import { judgedDrift, readJudged, writeJudged } from "../recordings/exercise-recording.ts";
 import type { MutatedExercise } from "../exercises/surviving-mutants.ts";
 import { checkGames } from "../games/check-games.ts";
+import { withUnheard } from "../games/unheard.ts";
 import { answersOf, checkRepairs } from "../games/check-repairs.ts";
 import { openCourseAt } from "../course/load.ts";
 import { foldByCause, type Problem } from "../course/problem.ts";
@@ -93,7 +94,7 @@ export async function reviewLesson(context: OpenContext, entry: CourseLesson): P
     ...(await checkRepairs(context, { ...lesson, repairs }, results)),
     ...atStage("recording", lesson, drift.problems),
   ];
-  const problems = foldByCause(withoutConsequences(lesson, results, found));
+  const problems = foldByCause(withoutConsequences(lesson, results, withUnheard(games.unheard, found)));
   const isWhole = isRecordable && run.ok && repairs.length === (lesson.repairs ?? []).length;
   // Other courses must still pass after an upgrade, which outdates all their checksums.
   if (isWhole && isOwnCourse(reader) && !lesson.isGuide && !problems.some(isError))
@@ -144,12 +145,15 @@ async function compareRecordings({ course }: OpenContext, lesson: LessonIR, run:
   return { problems: all.flatMap((drift) => drift.problems), notes: all.flatMap((drift) => drift.notes) };
 }
 
-/** If a scene misjudges its solution or its starter, playing its game may show why. */
+/** If a scene misjudges an answer, playing its game may show why. */
 async function causesOf(context: OpenContext, lesson: LessonIR, { results, problems }: FailedRun) {
-  const misjudging = problems.filter(({ stage }) => stage === "solution" || stage === "starter");
+  const misjudging = problems.filter(
+    ({ stage, isUnrefuted }) => isUnrefuted || stage === "solution" || stage === "starter",
+  );
   const scenes = results.filter(({ cell }) => misjudging.some(({ scene }) => scene === cell));
   const games = await checkGames(context, lesson, scenes);
-  return withoutConsequences(lesson, results, [...games.problems, ...problems]);
+  const found = withUnheard(games.unheard, [...games.problems, ...problems]);
+  return foldByCause(withoutConsequences(lesson, results, found));
 }
 
 /** Runs a lesson and, if nothing is wrong, records the outputs of its cells and the verdicts on its exercises. */

@@ -3,7 +3,7 @@ import { isError, type LessonProblem } from "@lightcone/lessons";
 
 /**
  * The stages of a scene's check, each of which relies on the earlier ones: the names that its exercise defines, its code, the
- * targets of its moves and requests, its checks, the verdicts on the solution and on the starter, other plays, and its recordings.
+ * targets of its moves and requests, its checks, the verdict on the solution, its goal, the verdict on the starter, other plays, and its recordings.
  */
 export const stages = [
   "names",
@@ -11,6 +11,7 @@ export const stages = [
   "targets",
   "checks",
   "solution",
+  "goal",
   "starter",
   "plays",
   "recording",
@@ -27,6 +28,10 @@ export type Problem = LessonProblem & {
   readonly stage?: Stage;
   /** @internal The ids of the checks that the solution fails. */
   readonly failedChecks?: readonly string[];
+  /** @internal The request for which a node has no route. */
+  readonly refused?: { readonly node: string; readonly request: string };
+  /** @internal An answer that must fail passes the checks of `scene`. */
+  readonly isUnrefuted?: boolean;
   /** @internal Nothing is wrong, except that `record` has not run yet. */
   readonly isUnrecorded?: boolean;
 };

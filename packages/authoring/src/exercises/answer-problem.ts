@@ -4,7 +4,7 @@ import { feedbackOn } from "@lightcone/notebook/exercises";
 import type { CellResult } from "@lightcone/runtime";
 import type { Problem } from "../course/problem.ts";
 import { complaintsOf, judgmentIn } from "./judgment.ts";
-import { refutationProblem, unrefutedStarter } from "./scene-verdicts.ts";
+import { refutationProblem, unrefutedAnswer, unrefutedStarter } from "./scene-verdicts.ts";
 import { isJudgedByScene, placeInTest } from "./test-place.ts";
 
 export type Variant = ExerciseSource & {
@@ -67,8 +67,11 @@ export function problemOf(
     const hint =
       role === "start" ? `Leave something to do, or make ${judge} stricter.` : `Make ${judge} stricter.`;
     const problem = at(file, `${nouns[role]} of \`${id}\` passes`, hint);
-    const isStarterOfScene = role === "start" && isJudgedByScene(exercise);
-    return isStarterOfScene ? { ...problem, ...unrefutedStarter(exercise, judgment) } : problem;
+    if (!isJudgedByScene(exercise)) return problem;
+    return {
+      ...problem,
+      ...(role === "start" ? unrefutedStarter(exercise, judgment) : unrefutedAnswer(judgment)),
+    };
   }
   if (role === "start" || isFinal) return null; // the page has no feedback on these
   if (wrong === null) return null; // in the first format, answers may share their first reason

@@ -8,7 +8,7 @@ import { asError, type Problem, type Stage } from "../course/problem.ts";
 import type { Aside, TypeProblem } from "../types/type-check.ts";
 import { problemOf, variantsOf, type Variant } from "./answer-problem.ts";
 import { withFinalTest } from "./final-test.ts";
-import { judgeRequest, judgingNotebook } from "./judge-request.ts";
+import { answerId, judgeRequest, judgingNotebook } from "./judge-request.ts";
 import { judgmentIn } from "./judgment.ts";
 import { missingNameWarnings } from "./missing-names.ts";
 import { isJudgedByScene } from "./test-place.ts";
@@ -30,7 +30,7 @@ export type JudgedExercise = {
 };
 
 const variantId = (exercise: LessonExercise, { role, name }: Variant): string =>
-  role === "solution" ? exercise.id : `${exercise.id}/${role}/${name}`;
+  role === "solution" ? exercise.id : answerId(exercise.id, role, name);
 
 const finalTestId = ({ id }: LessonExercise): string => `${id}/final-test`;
 

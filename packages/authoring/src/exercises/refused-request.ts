@@ -58,6 +58,7 @@ export function refusalProblem(
     // A path that several answers use is probably right.
     ...(caller && callers.length === 1 ? caller : inScene),
     message: `${node} refuses the request “${request}”${when}`,
+    refused: { node, request },
     details: [`${node} answers “${reason}”.`],
     hint: `Correct the request${where}, or the routes of ${node}.`,
   };

@@ -19,7 +19,7 @@ Change \`buy\`, so that Ann gets a ticket.
 </Exercise>
 
 \`\`\`ts cell id=tickets
-import { type Routes, simulateServices } from "lightcone/services";
+import { type Routes, simulateServices } from "lightcone/services"; import { crash } from "lightcone/simulation";
 
 const app: Routes = { "POST /buy": () => buy() };
 const shop: Routes = { state: { isSold: false }, "PUT /ticket": ({ state }) => (state.isSold = true) };
@@ -77,6 +77,7 @@ test("a solution that fails without a move is reported as such, although it refu
 test("a request without a route is reported in the scene, with the routes to try", async () => {
   const printed = await ticketCourse({ "a/lesson.mdx": lesson.replace("/buy Ann", "/by Ann") }).run("record");
   expect(printed).toMatch(/lesson\.mdx:18:1 +app refuses the request “POST \/by Ann”.*\n.*try POST \/buy/);
+  expect(printed).not.toContain("correct that file");
 });
 
 test("a changed test with the same verdicts fails the check, unless another release has recorded it", async () => {
@@ -105,6 +106,28 @@ const slips = {
   "a route": [
     inLesson('"PUT /ticket"', '"PUT /tickets"'),
     /mdx:17:1 +shop refuses the request “PUT \/ticket”/,
+  ],
+  "the pattern of a route": [
+    inLesson('"PUT /ticket"', '"PUT /*"'),
+    /^\S+ +The route "PUT \/\*" has a pattern/,
+  ],
+  "the braces of a check": [
+    inLesson('=> shop.isSold || "Ann has no ticket."', "=> { shop.isSold; }"),
+    /^.*returns nothing.*\n.*`return`.*$/,
+  ],
+  "the parameters of a check": [
+    inLesson("({ shop }) => shop.isSold", "(all) => all.length === 1 || all.length > 2"),
+    /Write `\(_, all\)`/,
+  ],
+  "a kind of fault": [inLesson("lose: true", "drop: true"), /valid keys are .*`lose`/],
+  "an await": [[solutionFile, "await put().catch(put)", "if (put()) return"], /Write `await`/],
+  "an arrow function": [
+    [solutionFile, "async function", "const o = { n: 0, add: () => this.n + this.n };\nasync function"],
+    /`add` is an arrow function/,
+  ],
+  "the node of a case's fault": [
+    inLesson("[ann] }", '[ann],\n  faults: [crash("shpo", { atMs: 1 })] }'),
+    /mdx:21:18 .*"shpo"/,
   ],
   "a link": [inLesson("lose: true", 'lose: true, between: ["app", "shpo"]'), /^.*unknown node “shpo”/],
   "a link without messages": [
@@ -161,6 +184,54 @@ for (const [name, [[file, from, to], cause]] of Object.entries(slips))
         expect(messagesIn(await run(command)), command).toEqual([expect.stringMatching(cause)]);
     },
   );
+
+const withCase = (options: string) =>
+  lesson.replace("checks:", `cases: { Later: simulateServices({ app, shop }, ${options}) },\n  checks:`);
+
+test("a goal with one move too few is reported at the goal", async () => {
+  const { run } = ticketCourse({
+    [startFile]: answer("await put().catch(put).catch(() => {});"),
+    [solutionFile]: answer("await put().catch(put).catch(put);"),
+  });
+  expect(messagesIn(await run("record"))).toEqual([
+    expect.stringMatching(/mdx:21:3 +the goal allows 1 move.*needs 2/),
+  ]);
+});
+
+test("a Response that only a case throws gets a warning at the throw", async () => {
+  const text = withCase('{ requests: [ann, { client: "Bo", operation: "GET /seat" }] }');
+  const { run } = ticketCourse({
+    [lessonFile]: text.replace("buy() }", 'buy(),\n"GET /seat"() {\nthrow new Response(""); } }'),
+  });
+  await run("record");
+  expect(await run("check")).toMatch(/^0 [^]*mdx:18:1 +warning: .*throws a Response/);
+});
+
+test("a wrong answer that passes is reported with the request that a crashed node misses", async () => {
+  const { run } = ticketCourse({
+    [lessonFile]: withCase(
+      '{ requests: [ann, { ...ann, client: "Bo", atMs: 9_000 }], faults: [crash("app", { atMs: 8_000 })] }',
+    ),
+    "a/exercises/buy/wrong-same.ts": `/** Why? */\n${solution}`,
+  });
+  expect(messagesIn(await run("record"))).toEqual([
+    expect.stringMatching(/“Later”.* of Bo goes to app while it is crashed\n +✓ Ann gets/),
+  ]);
+});
+
+test.each([
+  ["class App { order = buy; }\nconst service = new App();", "as start.ts does"],
+  ["class App { sell = buy; }\nconst service = App;", "Write `new`"],
+])("a member that only the solution lacks is reported there: %s", async (code, hint) => {
+  const { run } = ticketCourse({
+    [lessonFile]: lesson.replace("=> buy()", "=> service.sell()"),
+    [startFile]: `${start}const service = { sell: buy };`,
+    [solutionFile]: solution + code,
+  });
+  expect(messagesIn(await run("record"))).toEqual([
+    expect.stringMatching(`solution.ts:6:7 .*no .sell.*\n.*${hint}`),
+  ]);
+});
 
 test.each([
   ["/ticket", "/tiket", /start.ts:2:1 +shop refuses/],

@@ -41,22 +41,29 @@ export function refutationProblem(
     return { ...failure, details, hint, failedChecks: broken.map(({ id }) => id) };
   }
   const problem = refusalProblem(lesson, scene, refused, file);
+  const remedy =
+    problem.file === file ? "correct that file or the scene's checks" : "make the scene's checks allow it";
   return {
     ...problem,
     details: [...problem.details!, ...details],
-    hint: `${problem.hint} If the refusal is intended, correct that file or the scene's checks.`,
+    hint: `${problem.hint} If the refusal is intended, ${remedy}.`,
   };
 }
 
 const hasFault = ({ faults = [], envelopes }: Execution): boolean =>
   faults.length > 0 || envelopes.some(({ fate }) => fate === "lost");
 
-/** What to say if the opponent cannot refute the starter. */
-export function unrefutedStarter({ start, solution, scene }: LessonExercise, { findings }: Judgment) {
+const evidenceIn = ({ findings }: Judgment) => findings.map(({ check, says }) => `✓ ${check}: ${says}`);
+
+/** What to say if the opponent cannot refute a wrong answer. */
+export const unrefutedAnswer = (judgment: Judgment) => ({ details: evidenceIn(judgment), isUnrefuted: true });
+
+/** The same for the starter. */
+export function unrefutedStarter({ start, solution, scene }: LessonExercise, judgment: Judgment) {
   if (start.text === solution.text)
     return { details: ["It is the same as solution.ts."], hint: "Leave something to do." };
   return {
-    details: findings.map(({ check, says }) => `✓ ${check}: ${says}`),
+    ...unrefutedAnswer(judgment),
     hint: `No play breaks a check of the scene \`${scene}\`. Leave something to do, allow the \`moves\` and \`faults\` that break this code, or make the checks stricter.`,
   };
 }

@@ -5,6 +5,7 @@ import type { CellResult } from "@lightcone/runtime";
 import { failedOptionsIn } from "../cells/cell-problems.ts";
 import { cellRequests } from "../cells/cell-requests.ts";
 import { executeOptions, type OpenContext } from "../cells/context.ts";
+import { warningProblem } from "../cells/run-warnings.ts";
 import { isOwnCourse } from "../course/own-course.ts";
 import type { Problem } from "../course/problem.ts";
 import { piecesOf } from "../exercises/judge-request.ts";
@@ -16,6 +17,7 @@ import { openCellFindings } from "./open-cells.ts";
 import { playGame } from "./play-game.ts";
 import { sequenceFindings } from "./sequence-findings.ts";
 import { spoiledStart } from "./spoiled-start.ts";
+import type { Unheard } from "./unheard.ts";
 
 /** The quick tests of our own course search nothing, so they would not play such a game at all. One with checks is always searched. */
 const unsolved: Finding = {
@@ -28,14 +30,15 @@ export async function checkGames(
   context: OpenContext,
   lesson: LessonIR,
   results: readonly CellResult[],
-): Promise<{ problems: Problem[]; endings: string[] }> {
+): Promise<{ problems: Problem[]; endings: string[]; unheard: Unheard }> {
+  const unheard: Unheard = new Map();
   const problems: Problem[] = [];
   const endings: string[] = [];
   const scenes = results.filter(
     ({ outputs }) =>
       gamesIn(outputs).length + failedOptionsIn(outputs).length + sequenceFindings(outputs).length > 0,
   );
-  if (scenes.length === 0) return { problems, endings };
+  if (scenes.length === 0) return { problems, endings, unheard };
   const requests = cellRequests(lesson, notebook(piecesOf(lesson)));
   const options = await executeOptions(context);
   // A guide has the rules of any course, and its check always searches.
@@ -64,6 +67,9 @@ export async function checkGames(
         hasOwnLabels: lesson.translation?.areas["scene"] !== undefined,
       };
       const played = await playGame(game, depth, options);
+      const warnings = played.trials.flatMap((trial) => trial.warnings);
+      problems.push(...warnings.map((warning) => warningProblem(lesson, cells[0]!, warning)));
+      unheard.set(cell, played.trials[0]?.unheard ?? []);
       findings.push(...lessonNameFindings(game, lesson), ...played.findings);
       // One of our lessons leaves a cell open on purpose, so round-rules.content.test.ts checks them instead.
       if (!isOwn && !isIncluded(lesson.file)) findings.push(...openCellFindings(game, cells));
@@ -82,5 +88,5 @@ export async function checkGames(
       problems.push(isOwn ? problem : { ...problem, severity: "warning" });
     }
   }
-  return { problems, endings };
+  return { problems, endings, unheard };
 }

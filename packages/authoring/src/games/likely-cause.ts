@@ -5,7 +5,8 @@ import { type Execution, readExecution } from "@lightcone/simulation";
 import { placed } from "../cells/finding.ts";
 import { inPiece } from "../cells/in-cell.ts";
 import { drawnRuns } from "../cells/lost-captions.ts";
-import type { Problem } from "../course/problem.ts";
+import { warningProblem } from "../cells/run-warnings.ts";
+import { asError, type Problem } from "../course/problem.ts";
 import { misspelledIn } from "./misspelled.ts";
 
 /** A better message for the first problem of a scene; null if there is none. */
@@ -20,7 +21,9 @@ export function likelyCause(lesson: LessonIR, result: CellResult, problem: Probl
 }
 
 function causeIn(lesson: LessonIR, cell: LessonCell, run: Execution, problem: Problem): Problem | null {
-  const { stage, failedChecks = [] } = problem;
+  const { stage, failedChecks = [], refused } = problem;
+  const warning = refused && run.appearance!.warnings?.find(({ key }) => isMeantFor(key, refused));
+  if (warning) return asError(warningProblem(lesson, cell, warning));
   if (stage !== "checks" && stage !== "solution" && stage !== "starter") return null;
   const { goal, moves = [], checks = [] } = run.appearance!;
   const atChecks = (message: string, hint: string, sentence?: string) =>
@@ -45,6 +48,12 @@ function causeIn(lesson: LessonIR, cell: LessonCell, run: Execution, problem: Pr
     "Correct this check, or the requests and the nodes of the scene. If they are right, correct the solution.",
     check.sentence,
   );
+}
+
+/** Whether a key names the node, or is a route that fits the request up to its first pattern. */
+function isMeantFor(key: string | undefined, { node, request }: NonNullable<Problem["refused"]>): boolean {
+  if (key === undefined) return false;
+  return key === node || request.startsWith(key.split(/[*:?([{<]/)[0]!);
 }
 
 function typoIn(lesson: LessonIR, cell: LessonCell, run: Execution): Problem | null {

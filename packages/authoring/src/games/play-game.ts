@@ -46,14 +46,39 @@ export async function playGame(
   const win = winner ? playText(winner.changed, winner.win!) : found.win;
   const solving = trials.filter(({ changed }) => changed === changes[0]);
   const [unsolved] = solutionFindings(game, solving, win);
+  const tooFew = found.finding?.at[0] === "goal" ? await tooFewMoves(game, options) : null;
   const findings = [
     ...earlyWin(game),
-    ...joinFindings(unsolved, found.finding),
+    ...(tooFew ? [tooFew] : joinFindings(unsolved, found.finding)),
     ...dutyFindings(trials),
     ...failures,
     ...(searches ? [...buttonFindings(game, trials), ...faultFindings(game, trials)] : []),
   ];
   return { findings, trials };
+}
+
+/** For a game without a win: whether one more move gives it one. */
+async function tooFewMoves(game: Game, options: ExecuteOptions): Promise<Finding | null> {
+  const allowed = game.goal?.moves;
+  if (allowed === undefined) return null;
+  const moves = allowed + 1;
+  const question: ReviewQuestion = {
+    kind: "review",
+    checksDuty: false,
+    share: 1,
+    listsEndings: false,
+    moves,
+  };
+  const answer = (await ask<Review[]>(game, [{ changed: {}, question }], options))[0]!;
+  const win = typeof answer === "string" ? null : answer.find((one) => one.win !== null)?.win;
+  if (!win || win.length < moves) return null;
+  return {
+    at: ["goal"],
+    message: `the goal allows ${counted(allowed, "move")}, but the shortest win that was found needs ${moves}`,
+    details: [`This play wins: ${playText({}, win)}.`],
+    hint: `Write \`moves: ${moves}\` in the goal.`,
+    stage: "goal",
+  };
 }
 
 function hasNoMoves({ goal, moves, inputs }: Game): boolean {

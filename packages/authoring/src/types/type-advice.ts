@@ -33,10 +33,18 @@ export function withoutFollowingErrors(
   );
   const syntaxErrorOf = ({ cell }: TypeProblem) =>
     mistakes.find((one) => one.cell === cell && /^TS1\d{3}$/.test(one.code));
+  const isRepeated = (problem: TypeProblem) =>
+    mistakes
+      .slice(0, Math.max(0, mistakes.indexOf(problem)))
+      .some((one) => wordsOf(one) === wordsOf(problem));
   return problems
+    .filter((problem) => !isRepeated(problem))
     .filter((problem) => !following.includes(problem))
     .filter((problem) => !mistakes.includes(problem) || (syntaxErrorOf(problem) ?? problem) === problem);
 }
+
+/** One slip can cause errors with different codes. */
+const wordsOf = ({ cell, line, column, message }: TypeProblem) => `${cell}:${line}:${column} ${message}`;
 
 const missingModule = ["TS2307", "TS7016", "TS2792"];
 const missingPlatform = ["TS2580", "TS2584", "TS2591", "TS2868"];

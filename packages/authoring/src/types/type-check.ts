@@ -6,6 +6,8 @@ import { declareGlobals, moduleText, type Notebook, usesServices } from "@lightc
 import { publicName } from "@lightcone/notebook/module-names";
 import { findCourse } from "../course/course-files.ts";
 import { adviceFor } from "./type-advice.ts";
+import { type MissingMember, missingMember } from "./missing-member.ts";
+import { slipBehind } from "./slips.ts";
 import { followPrograms, type SemanticErrors } from "./changed-types.ts";
 import { loadCompiler } from "./load-compiler.ts";
 import type { ResultCache } from "../cache/result-cache.ts";
@@ -25,6 +27,8 @@ export type TypeProblem = {
   readonly details: readonly string[];
   /** Advice, if there is more to say than to correct the code. */
   readonly hint: string | null;
+  /** @internal */
+  readonly missing?: MissingMember;
 };
 
 /** Code that can use the names of all cells but defines none for them, such as another answer to an exercise. */
@@ -138,7 +142,12 @@ export const problemsOf = (
   modules.flatMap(({ id, source, path }) => {
     const file = program.getSourceFile(path)!;
     const found = [...program.getSyntacticDiagnostics(file), ...errorsOf(file)];
-    return found.map(({ start, code, messageText }) => {
+    return found.map((error) => {
+      const { code } = error;
+      const slip = slipBehind(program.getTypeChecker(), error);
+      const missing = missingMember(program, modules, error);
+      const start = slip?.at?.getStart() ?? error.start;
+      const messageText = slip?.message ?? error.messageText;
       // An error after the end of the source concerns the whole cell.
       const at = start !== undefined && start < source.length ? start : 0;
       const { line, character } = file.getLineAndCharacterOfPosition(at);
@@ -150,7 +159,11 @@ export const problemsOf = (
         code: `TS${code}`,
         message: message!,
         details,
-        hint: adviceOnRoot(program, message!) ?? adviceFor({ code: `TS${code}`, message: message! }),
+        hint:
+          slip?.hint ??
+          adviceOnRoot(program, message!) ??
+          adviceFor({ code: `TS${code}`, message: message! }),
+        ...(missing && { missing }),
       };
     });
   });

@@ -1,5 +1,5 @@
 /** Plays a scene for `lightcone check`. It only collects facts, because a verdict needs all runs and all values of inputs. */
-import type { Meter, Run } from "@lightcone/simulation";
+import { type Execution, executionOf, type Meter, type Run } from "@lightcone/simulation";
 import { casesOf } from "@lightcone/simulation/parts";
 import { goalOf, type Outcome, outcomeOf } from "../game/position.ts";
 import { dutyOf, neglectOf } from "./duty.ts";
@@ -16,6 +16,8 @@ export type ReviewQuestion = {
   /** The share of a survey's usual effort; 0 for no survey. */
   readonly share: number;
   readonly listsEndings: boolean;
+  /** Replaces the number of moves that the goal allows. */
+  readonly moves?: number;
 };
 
 /** An exception in a play. `option` names the option of the picture that has failed, and is null for the protocol. */
@@ -25,7 +27,20 @@ export type Failure = {
   readonly script: readonly string[];
 };
 
+type Warnings = NonNullable<NonNullable<Execution["appearance"]>["warnings"]>;
+
+/** A client's request that reaches a crashed node in the case with this name. */
+type Unheard = {
+  readonly name: string;
+  readonly client: string;
+  readonly node: string;
+  readonly operation: unknown;
+};
+
 export type Review = {
+  /** Those of the cases and of all plays, each once. */
+  readonly warnings: Warnings;
+  readonly unheard: readonly Unheard[];
   /** The shortest winning play among those that were tried. */
   readonly win: readonly string[] | null;
   /** Null without a solution. `reason` is the impossible step, or else the last caption. */
@@ -39,18 +54,30 @@ export type Review = {
 
 /** One review for each run. */
 export const answerReview = (runs: readonly Run[], question: ReviewQuestion, meter: Meter): Review[] =>
-  runs.map((run) => review(run, question, { spend: () => meter.spend(0) }));
+  runs.map((run) => review(withMoves(run, question.moves), question, { spend: () => meter.spend(0) }));
+
+function withMoves(run: Run, moves: number | undefined): Run {
+  const goal = run.protocol.picture?.goal;
+  return moves === undefined || typeof goal !== "object" ? run : run.drawn({ goal: { ...goal, moves } });
+}
 
 function review(run: Run, { checksDuty, share, listsEndings }: ReviewQuestion, meter: Meter): Review {
   roundRulesOf(run); // throws if the second round names an unknown move
   const table = tableFor(run, meter);
   const { nodes } = table.start.execution;
   // A case takes the scene's links, even if it lacks their nodes.
-  for (const one of [run, ...casesOf(run)])
-    checkLinkNames(one, one === run ? nodes : [...nodes, ...one.names]);
+  const cases = casesOf(run);
+  for (const one of [run, ...cases]) checkLinkNames(one, one === run ? nodes : [...nodes, ...one.names]);
   const failures = new Map<string | null, Failure>();
   let win: Review["win"] = null;
+  const warnings = new Map<string, Warnings[number]>();
+  const noteWarnings = ({ appearance }: Execution) => {
+    for (const warning of appearance?.warnings ?? []) warnings.set(warning.message, warning);
+  };
+  const inCases = cases.map((one) => executionOf(one));
+  inCases.forEach(noteWarnings);
   const note = (play: Play) => {
+    noteWarnings(play.position.execution);
     const isShorter = (other?: readonly string[] | null) => play.script.length < (other?.length ?? Infinity);
     if (outcomeOf(play.position) === "won" && isShorter(win)) win = play.script;
     for (const failure of failuresIn(play))
@@ -71,7 +98,32 @@ function review(run: Run, { checksDuty, share, listsEndings }: ReviewQuestion, m
     surveyed = { ...inventory.close(), plays, isFinished, endings: listsEndings ? endings : [] };
   }
   const neglect = checksDuty ? neglectIn(run, table, meter) : null;
-  return { win, solved, neglect, failures: [...failures.values()], surveyed };
+  const unheard = unheardIn(run, inCases);
+  return {
+    win,
+    solved,
+    neglect,
+    failures: [...failures.values()],
+    surveyed,
+    warnings: [...warnings.values()],
+    unheard,
+  };
+}
+
+function unheardIn({ protocol }: Run, cases: readonly Execution[]): Unheard[] {
+  const names = Object.entries(protocol.picture?.cases ?? {}).flatMap(([name, runs]) =>
+    [runs].flat().map(() => name),
+  );
+  return cases.flatMap(({ envelopes, messages, nodes, clients }, place) =>
+    envelopes
+      .filter(({ from, fate }) => fate === "to-crashed" && from >= nodes.length - clients)
+      .map(({ from, to, message }) => ({
+        name: names[place]!,
+        client: nodes[from]!,
+        node: nodes[to]!,
+        operation: Object(messages[message]).operation ?? null,
+      })),
+  );
 }
 
 /** `note` sees the position after each move, as a reader does. */
