@@ -189,7 +189,7 @@ function verdictProblems(
     .filter((one) => isSolved || one === solution || failureOf(one) !== failureOf(solution))
     .flatMap((one) => {
       const problem = verdictProblem(lesson, one, isSolved ? wrong : null);
-      return problem ? { ...problem, scene: one.exercise.scene, stage: stageOf[one.variant.role] } : [];
+      return problem ? { stage: stageOf[one.variant.role], ...problem, scene: one.exercise.scene } : [];
     });
 }
 

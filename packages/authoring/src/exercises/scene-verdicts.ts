@@ -60,8 +60,13 @@ export const unrefutedAnswer = (judgment: Judgment) => ({ details: evidenceIn(ju
 
 /** The same for the starter. */
 export function unrefutedStarter({ start, solution, scene }: LessonExercise, judgment: Judgment) {
+  // This comes before doubts about the goal, because more moves would refute the solution too.
   if (start.text === solution.text)
-    return { details: ["It is the same as solution.ts."], hint: "Leave something to do." };
+    return {
+      details: ["It is the same as solution.ts."],
+      hint: "Leave something to do.",
+      stage: "solution" as const,
+    };
   return {
     ...unrefutedAnswer(judgment),
     hint: `No play breaks a check of the scene \`${scene}\`. Leave something to do, allow the \`moves\` and \`faults\` that break this code, or make the checks stricter.`,
