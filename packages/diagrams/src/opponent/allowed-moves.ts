@@ -5,7 +5,7 @@ import { storedMove } from "@lightcone/simulation/stored-move";
 import { notate } from "./notation.ts";
 
 /** The buttons, and one move for each fault that the menus offer. */
-export function allowedMoves(run: Run, { faults }: Goal<unknown>): StoredMove[] {
+export function allowedMoves(run: Run, { faults }: Goal<unknown>, { hasButtons = true } = {}): StoredMove[] {
   const { moves = {}, clients = [] } = run.protocol.picture ?? {};
   const buttons = Object.entries(moves).map(([name, move]) => storedMove(name, move));
   const allowed = allowedBy(run.options);
@@ -28,6 +28,7 @@ export function allowedMoves(run: Run, { faults }: Goal<unknown>): StoredMove[] 
     ...(allowed.lose ? cuts(servers, targetsOf("cut", servers)) : []),
     ...onMessages("delay"),
   ];
+  if (!hasButtons) return ofMenus;
   const isButton = ({ actions }: StoredMove) =>
     buttons.some((button) => JSON.stringify(button.actions) === JSON.stringify(actions));
   return [...buttons, ...ofMenus.filter((move) => !isButton(move))];

@@ -3,7 +3,8 @@ import type { Meter, Run } from "@lightcone/simulation";
 import { goalOf, outcomeOf } from "../game/position.ts";
 import { attackChecks, isClearer } from "./attack-checks.ts";
 import { type Attack, attack, USUAL_EFFORT } from "./attack.ts";
-import { attackWithOtherSeeds, type SeedsResult, SEEDS_EFFORT } from "./other-seeds.ts";
+import { andLongDelays } from "./long-delays.ts";
+import { attackWithOtherSeeds, hasDrawn, type SeedsResult, SEEDS_EFFORT } from "./other-seeds.ts";
 import { type AttackQuestion, isAttackQuestion } from "./question.ts";
 import { roundRulesOf } from "./round-rules.ts";
 import { attackRepair } from "./round.ts";
@@ -23,12 +24,14 @@ export function answerAttack(
   if (triesOtherSeeds)
     return attackWithOtherSeeds(run, { meter, checksDuty, effort: shareOf(SEEDS_EFFORT, run, question) });
   if (checksDuty && run.protocol.picture?.checks !== undefined) return attackOnChecks(run, meter);
-  let { hasDrawn } = run.trace;
-  const attacked = attackWithOwnSeed(run, question, {
+  let isRandom = hasDrawn(run);
+  const observer: Observer = {
     spend: (...progress) => meter.spend(...progress),
-    onRun: ({ trace }) => (hasDrawn ||= trace.hasDrawn),
-  });
-  return attacked?.kind === "survived" && hasDrawn ? { ...attacked, hasDrawn } : attacked;
+    onRun: (played) => (isRandom ||= hasDrawn(played)),
+  };
+  const usual = attackWithOwnSeed(run, question, observer);
+  const attacked = usual && checksDuty ? andLongDelays(usual, run, { meter: observer }) : usual;
+  return attacked?.kind === "survived" && isRandom ? { ...attacked, hasDrawn: true } : attacked;
 }
 
 /** The page shows one play: the shortest, and among those the one that breaks the earliest check. */

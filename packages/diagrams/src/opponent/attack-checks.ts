@@ -2,8 +2,9 @@
 import type { Meter, Run } from "@lightcone/simulation";
 import { casesOf, listChecks } from "@lightcone/simulation/parts";
 import { movesIn } from "../scene/story/change.ts";
-import { type Breach, type Defeat, progressOf, type Survival } from "./attack.ts";
-import { attackWithOtherSeeds } from "./other-seeds.ts";
+import { afterPlays, type Breach, type Defeat, playsOfSearch, progressOf, type Survival } from "./attack.ts";
+import { attackWithLongDelays } from "./long-delays.ts";
+import { attackWithOtherSeeds, hasDrawn } from "./other-seeds.ts";
 import { roundRulesOf } from "./round-rules.ts";
 import { Round } from "./round.ts";
 import type { Observer } from "./table.ts";
@@ -33,6 +34,7 @@ export function attackChecks(scene: Run, meter: Meter): ChecksAttack {
   const runs = [scene, ...casesOf(scene)];
   const search = new Search(runs, meter);
   const searched = search.attackAll();
+  search.attackWithLongDelays();
   const otherSeeds = search.isUnbroken ? search.attackWithOtherSeeds() : 0;
   const [own] = searched as [Survival];
   const impossibleMove = searched.find((one) => one.impossibleMove)?.impossibleMove;
@@ -56,6 +58,9 @@ class Search {
   /** The places of the runs whose code has drawn a random number. */
   private readonly randomRuns = new Set<number>();
 
+  /** The plays with long delays or other seeds. */
+  private furtherPlays = 0;
+
   constructor(runs: readonly Run[], meter: Meter) {
     this.runs = runs;
     this.meter = meter;
@@ -67,7 +72,7 @@ class Search {
   }
 
   get plays(): number {
-    return this.rounds.reduce((sum, { plays }) => sum + plays, 0);
+    return this.rounds.reduce((sum, { plays }) => sum + plays, this.furtherPlays);
   }
 
   get spent(): number {
@@ -91,30 +96,48 @@ class Search {
     );
   }
 
+  /** These count only against the first check. */
+  attackWithLongDelays(): void {
+    for (const [place, run] of this.runs.entries()) {
+      if (this.breaches[0] !== undefined) return;
+      const result = attackWithLongDelays(run, { meter: afterPlays(this.observerOf(place), this.plays) });
+      if (result?.kind === "survived") this.furtherPlays += playsOfSearch(result);
+      else this.note(place, result);
+    }
+  }
+
   /** Returns the number of seeds that every random run has survived. */
   attackWithOtherSeeds(): number {
     const counts: number[] = [];
-    const options = { meter: this.meter, checksDuty: true, effort: EFFORT.seeds / this.randomRuns.size };
+    const options = { checksDuty: true, effort: EFFORT.seeds / this.randomRuns.size };
     for (const place of [...this.randomRuns].sort((a, b) => a - b)) {
-      const result = attackWithOtherSeeds(this.runs[place]!, options);
+      const result = attackWithOtherSeeds(this.runs[place]!, {
+        ...options,
+        meter: afterPlays(this.meter, this.plays),
+      });
       if (result.kind !== "unrefuted") {
         this.note(place, result);
         return 0;
       }
       counts.push(result.seeds);
+      this.furtherPlays += result.plays;
     }
     return counts.length === 0 ? 0 : Math.min(...counts);
   }
 
   private open(place: number, isCoarse: boolean): Round {
     const run = this.runs[place]!;
-    const observer: Observer = {
-      ...progressOf(this.meter, () => this.plays),
-      onRun: ({ trace }) => trace.hasDrawn && this.randomRuns.add(place),
-    };
+    const observer = progressOf(this.observerOf(place), () => this.plays);
     observer.onRun!(run);
     this.rounds.push(new Round(run, roundRulesOf(run)!, observer, isCoarse));
     return this.rounds.at(-1)!;
+  }
+
+  private observerOf(place: number): Observer {
+    return {
+      spend: (...progress) => this.meter.spend(...progress),
+      onRun: (run) => hasDrawn(run) && this.randomRuns.add(place),
+    };
   }
 
   private get isOver(): boolean {
@@ -151,7 +174,8 @@ export function isClearer(a: Breach, b: Breach): boolean {
 }
 
 /** A goal's own `when` or `atEnd` counts against the first check, and a duty against the last. */
-function brokenBy({ kind, failedChecks = [] }: Defeat, count: number): readonly number[] {
+function brokenBy({ kind, failedChecks = [], isOnlyHarm }: Defeat, count: number): readonly number[] {
+  if (isOnlyHarm) return [0];
   if (kind === "threw" || kind === "unjudged") return Array.from({ length: count }, (_, check) => check);
   if (failedChecks.length > 0) return failedChecks;
   return [kind === "won" ? 0 : count - 1];

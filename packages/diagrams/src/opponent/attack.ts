@@ -22,6 +22,8 @@ type DecidingPlay = {
   readonly script: readonly string[];
   /** The indexes of the scene's checks that fail after this play. */
   readonly failedChecks?: readonly number[];
+  /** Whether the play counts against only the first check, even if the code throws. */
+  readonly isOnlyHarm?: boolean;
   /** The length of the run in which they fail. */
   readonly events?: number;
 };
@@ -140,6 +142,14 @@ export const progressOf = (meter: Observer | undefined, plays: () => number): Ob
   spend: () => meter?.spend(0, undefined, plays()),
   onRun: meter?.onRun,
 });
+
+/** Lets a search that is part of a larger one continue its count of plays. */
+export const afterPlays = (meter: Observer, earlier: number): Observer => ({
+  spend: (_events, _status, plays = 0) => meter.spend(0, undefined, earlier + plays),
+  onRun: meter.onRun,
+});
+
+export const playsOfSearch = ({ tried }: Survival): number => tried.buttons.plays + tried.everything.plays;
 
 /** The number of moves up to which a game is searched. */
 export function depthOf({ moves, solution = [] }: Pick<Goal<unknown>, "moves" | "solution"> = {}): number {

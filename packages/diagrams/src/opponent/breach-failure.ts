@@ -2,7 +2,13 @@
 import { withPeriod } from "@lightcone/base";
 import { Failure } from "@lightcone/checkers/findings";
 import { type Execution, type Meter, replay, type Run } from "@lightcone/simulation";
-import { type CheckFailure, isIdleTimer, unansweredIn, untilException } from "@lightcone/simulation/parts";
+import {
+  type CheckFailure,
+  isIdleTimer,
+  isLoadedSeed,
+  unansweredIn,
+  untilException,
+} from "@lightcone/simulation/parts";
 import { stagingOf } from "../scene/staging.ts";
 import { duration } from "../words/duration.ts";
 import { brief } from "../words/visible.ts";
@@ -62,12 +68,16 @@ function playWords({ script, turns, choiceSeed }: Breach, execution: Execution):
   const moves = script.length === 0 ? [] : describeMoves(script, stagingOf(execution), turns);
   return [
     moves.length > 0 && `The opponent's ${moves.length === 1 ? "move" : "moves"}: ${moves.join("; ")}.`,
-    choiceSeed !== undefined &&
-      `The code draws random numbers, and this run has the seed ${choiceSeed} for them.`,
+    choiceSeed !== undefined && seedWords(choiceSeed),
   ]
     .filter(Boolean)
     .join(" ");
 }
+
+const seedWords = (choiceSeed: number): string =>
+  isLoadedSeed(choiceSeed)
+    ? "The code draws random numbers, and the opponent chose extreme ones, which are rare but possible."
+    : `The code draws random numbers, and this run has the seed ${choiceSeed} for them.`;
 
 /** Facts that the sentence of a check is unlikely to mention: an error that a service has survived, and a run without an end. */
 function endWords(run: Run, execution: Execution): string[] {

@@ -1,5 +1,5 @@
 /** Marks an answer by the checks of the scene that runs it. */
-import { counted, groupDigits, listed } from "@lightcone/base";
+import { counted, listed } from "@lightcone/base";
 import {
   Failure,
   findingOf,
@@ -79,10 +79,8 @@ function unbroken({ runs, breaches, survival }: ChecksAttack): Outcome {
   const where =
     runs.length === 1 ? "the scene's run" : `the scene's run and ${counted(runs.length - 1, "other")}`;
   const attacks = plays > 0 ? `, and in ${counted(plays, "play")} of the opponent` : "";
-  const seeds = otherSeeds
-    ? ` The code draws random numbers, so ${groupDigits(otherSeeds)} other seeds were tried too.`
-    : "";
-  return new Passed(`It holds in ${where}${attacks}.${seeds}`);
+  const seeds = otherSeeds ? ", also with other random numbers" : "";
+  return new Passed(`It holds in ${where}${attacks}${seeds}.`);
 }
 
 /** An untested check whose reason tells `lightcone check` that a smaller game would help. */

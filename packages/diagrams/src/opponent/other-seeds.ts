@@ -1,7 +1,8 @@
 /** Attacks code that draws random numbers again with other ones. The model keeps the seed that the author has chosen for the scene. */
 import { type Meter, Mistake, replay, type Run } from "@lightcone/simulation";
-import { untilException } from "@lightcone/simulation/parts";
-import { type Attack, attack, type AttackOptions, type Defeat } from "./attack.ts";
+import { isLive, loadedSeeds, untilException } from "@lightcone/simulation/parts";
+import { afterPlays, type Attack, attack, type Defeat, playsOfSearch } from "./attack.ts";
+import { andLongDelays } from "./long-delays.ts";
 import { costOfRun } from "./plays.ts";
 import { roundRulesOf } from "./round-rules.ts";
 import { attackRepair } from "./round.ts";
@@ -9,52 +10,91 @@ import { type Observer, thrownIn } from "./table.ts";
 
 export type SeedsResult =
   | (Defeat & { readonly choiceSeed: number })
-  | { readonly kind: "unrefuted"; readonly seeds: number };
+  | { readonly kind: "unrefuted"; readonly seeds: number; readonly plays: number };
 
-/** The limit of the work for all seeds, in events. */
+/** The limit of the work for all short searches, in events. */
 export const SEEDS_EFFORT = 120_000;
+
+/** The limit for each whole search. It can only refute, so it need not finish in a large game. */
+const WHOLE_EFFORT = 15_000;
+
+/** Loaded dice miss a failure that needs a draw from the middle of its range, so this many seeds are ordinary. */
+const WHOLE_SEEDS = 2;
 
 /** Each pass gets an equal share of the effort. A rare coincidence needs many seeds, and a long attack needs much work for each. */
 const SEEDS_BY_PASS = [100, 5];
 
 type Options = { readonly meter: Meter; readonly checksDuty: boolean; readonly effort: number };
 
+/** What the runs so far have cost, and the most numbers of each kind that one of them has drawn. */
+type Seen = { spent: number; plain: number; loadable: number };
+
+type Trial = { readonly choiceSeed: number; readonly effort: number };
+
+export const hasDrawn = ({ trace: { draws } }: Run): boolean => draws.plain + draws.loadable > 0;
+
 export function attackWithOtherSeeds(run: Run, { meter, checksDuty, effort }: Options): SeedsResult {
-  const ownSeed = run.options.choiceSeed ?? run.options.seed;
-  const share = effort / SEEDS_BY_PASS.length;
-  let choiceSeed = 0;
-  let tried = 0;
-  let spent = 0;
-  let plays = 0;
-  const observer = {
-    spend: () => meter.spend(0, undefined, plays),
-    onRun({ metrics }: Run) {
-      plays++;
-      spent += costOfRun(metrics.events);
+  const seen: Seen = { spent: 0, ...run.trace.draws };
+  const observer: Observer = {
+    spend: (...progress) => meter.spend(...progress),
+    onRun({ metrics, trace: { draws } }) {
+      seen.spent += costOfRun(metrics.events);
+      seen.plain = Math.max(seen.plain, draws.plain);
+      seen.loadable = Math.max(seen.loadable, draws.loadable);
     },
-  } satisfies Observer;
+  };
+  let seeds = 0;
+  let plays = 0;
+  for (const trial of trialsFor(run, seen, effort)) {
+    const result = attackWith(trial, run, afterPlays(observer, plays), checksDuty);
+    if (result === null || result.kind === "unjudged") continue;
+    if (result.kind !== "survived") return { ...result, choiceSeed: trial.choiceSeed };
+    seeds++;
+    plays += playsOfSearch(result);
+  }
+  return { kind: "unrefuted", seeds, plays };
+}
+
+/** Services get a few whole searches, most with loaded dice. Draws that cannot be loaded need many short searches instead. */
+function* trialsFor(run: Run, seen: Readonly<Seen>, effort: number): Generator<Trial> {
+  const ownSeed = run.options.choiceSeed ?? run.options.seed;
+  let latest = 0;
+  function nextSeed(): number {
+    latest++;
+    if (latest === ownSeed) latest++;
+    return latest;
+  }
+  if (isLive(run.protocol)) {
+    for (let count = 0; count < WHOLE_SEEDS; count++) yield { choiceSeed: nextSeed(), effort: WHOLE_EFFORT };
+    for (const choiceSeed of loadedSeeds(seen.loadable)) yield { choiceSeed, effort: WHOLE_EFFORT };
+    if (seen.plain === 0) return;
+  }
+  const before = seen.spent;
+  const share = effort / SEEDS_BY_PASS.length;
   for (const [pass, seeds] of SEEDS_BY_PASS.entries())
-    for (let count = 0; count < seeds && spent < share * (pass + 1); count++) {
-      choiceSeed += choiceSeed + 1 === ownSeed ? 2 : 1;
-      const result = attackWith(choiceSeed, run, { meter: observer, checksDuty, effort: share / seeds });
-      if (result === null || result.kind === "unjudged") continue;
-      if (result.kind !== "survived") return { ...result, choiceSeed };
-      tried++;
-    }
-  return { kind: "unrefuted", seeds: tried };
+    for (let count = 0; count < seeds && seen.spent - before < share * (pass + 1); count++)
+      yield { choiceSeed: nextSeed(), effort: share / seeds };
 }
 
 /** Null if the model forbids the scene's own faults in this run. */
-function attackWith(choiceSeed: number, original: Run, options: AttackOptions): Attack | null {
+function attackWith(
+  { choiceSeed, effort }: Trial,
+  original: Run,
+  meter: Observer,
+  checksDuty: boolean,
+): Attack | null {
   try {
-    const run = untilException(() => replay(original, { choiceSeed }, options.meter));
-    options.meter?.onRun?.(run);
+    const run = untilException(() => replay(original, { choiceSeed }, meter));
+    meter.onRun?.(run);
     const thrown = thrownIn(run);
     if (thrown !== undefined) return { kind: "threw", turns: [], script: [], thrown };
-    const rules = options.checksDuty ? roundRulesOf(run) : null;
-    return rules === null
-      ? attack(run, options)
-      : attackRepair(run, rules, { ...options, beginsWithDuties: true });
+    if (!checksDuty) return attack(run, { meter, effort, checksDuty });
+    const rules = roundRulesOf(run);
+    const usual =
+      rules === null
+        ? attack(run, { meter, effort })
+        : attackRepair(run, rules, { meter, effort, beginsWithDuties: true });
+    return usual && andLongDelays(usual, run, { meter, effort });
   } catch (error) {
     if (error instanceof Mistake) return null;
     throw error;

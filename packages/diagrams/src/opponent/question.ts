@@ -47,7 +47,7 @@ export const isTurn = record({
 const play = {
   turns: listOf(isTurn),
   script: listOf(isText),
-  choiceSeed: orAbsent(isCount),
+  choiceSeed: orAbsent(Number.isFinite),
   case: orAbsent(isCount),
 };
 const defeats = {
@@ -72,7 +72,7 @@ const isAttack = oneOf({
     otherSeeds: orAbsent(isCount),
   }),
 });
-const isSeedsResult = oneOf({ ...defeats, unrefuted: record({ seeds: isCount }) });
+const isSeedsResult = oneOf({ ...defeats, unrefuted: record({ seeds: isCount, plays: isCount }) });
 
 export type Answer = { readonly type: string; readonly data: unknown };
 

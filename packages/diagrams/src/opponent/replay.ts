@@ -22,7 +22,7 @@ export function answerReplay(runs: readonly Run[], question: unknown, meter: Met
     question.turns === null ? repeatSolution(table) : repeatTurns(table, question.turns);
   // A repair that is only slow must not lose to the horizon here, after it has survived the search.
   const hasClocks = run.options.model.clocks.kind !== "none";
-  const position = goalOf(played)!.hasChecks ? settle(table, played, PATIENCE.plain, hasClocks) : played;
+  const position = goalOf(played)!.hasChecks ? settle(table, played, PATIENCE.plain, { hasClocks }) : played;
   const outcome = outcomeOf(position);
   if (outcome === "threw" || outcome === "unjudged") return null;
   return {

@@ -1,6 +1,6 @@
 /** Plays the attacks of a second round, and counts their events. */
 import { Mistake, type Run } from "@lightcone/simulation";
-import type { StoredMove } from "@lightcone/simulation/parts";
+import { isLive, type StoredMove } from "@lightcone/simulation/parts";
 import { outcomeOf, type Position } from "../game/position.ts";
 import { endOfFault, horizonOf, objectionTo } from "../game/timing.ts";
 import { movesIn, type Turn } from "../scene/story/change.ts";
@@ -40,8 +40,9 @@ export class RoundPlays {
   private readonly isCoarse: boolean;
   /** For the plays that are not plain. */
   private readonly patience: Patience;
-  /** A move may choose its node by a role, which needs the views. Verdicts do not. */
-  private readonly viewed: Table;
+  /** Whether a run may end once it is steady. Only failed checks get a second, longer look. */
+  private readonly endsWhenSteady: boolean;
+  private viewedTable: Table | undefined;
   private readonly judged: Table;
   /** For each turn of a plan that the search has reached, the moves that it could make there. */
   private readonly made = new Map<Plan[number], Set<StoredMove>>();
@@ -53,19 +54,26 @@ export class RoundPlays {
     this.rules = rules;
     this.meter = meter;
     this.hasClocks = run.options.model.clocks.kind !== "none";
-    this.viewed = this.countingTable(this.run);
+    const hasOnlyChecks = rules.hasChecks && rules.goal.atEnd === undefined && rules.always.length === 0;
+    this.endsWhenSteady = hasOnlyChecks && isLive(run.protocol);
     this.judged = this.judgingTable(rules.always);
   }
 
   /** The run without a move. */
   get start(): Position {
-    return this.viewed.start;
+    return this.judged.start;
+  }
+
+  /** A move needs the labels, and may choose its node by a role, which needs the views. Verdicts need neither. */
+  private get viewed(): Table {
+    return (this.viewedTable ??= this.countingTable(this.run));
   }
 
   /** The outcome of these turns. */
   after(turns: readonly Turn[], patience = PATIENCE.plain): Position {
+    const { hasClocks, endsWhenSteady } = this;
     const short = this.judged.after(turns);
-    const long = settle(this.judged, short, patience, this.hasClocks);
+    const long = settle(this.judged, short, patience, { hasClocks, endsWhenSteady });
     if (failedChecks(long).length > 0) return this.confirmed(short, long);
     // If a run never ends, its beginning shows a failure in fewer steps.
     const bothFail = failedDuty(long) !== undefined && failedDuty(short) !== undefined;
@@ -107,8 +115,10 @@ export class RoundPlays {
 
   /** A guess at the work of all attacks, from the ways to make a first move. Each later move has fewer moments left. */
   estimate(): number {
-    const { start, hasClocks, isCoarse } = this;
+    const { hasClocks, isCoarse } = this;
     const { plans } = this.rules;
+    if (plans.length === 0) return 0;
+    const { start } = this.viewed;
     const ways = [...new Set(plans.flat(2))].flatMap((move) => [
       ...strikesOf(start, move, { hasClocks, isCoarse }),
     ]);
@@ -128,7 +138,7 @@ export class RoundPlays {
 
   /** A check may fail only because the run was cut off, so a failure gets all the time that any play gets. */
   private confirmed(short: Position, failing: Position): Position {
-    const long = settle(this.judged, failing, PATIENCE.plain, this.hasClocks);
+    const long = settle(this.judged, failing, PATIENCE.plain, { hasClocks: this.hasClocks });
     const isEndless = long.execution.total >= PATIENCE.plain.events;
     return isEndless && failedChecks(short).join() === failedChecks(long).join() ? short : long;
   }
@@ -136,12 +146,12 @@ export class RoundPlays {
   private *outcomesOf(position: Position, move: StoredMove, isPlain: boolean): Generator<Position> {
     let patience = isPlain ? PATIENCE.plain : this.patience;
     const { hasClocks, isCoarse } = this;
-    for (const strike of strikesOf(position, move, { hasClocks, isCoarse })) {
-      const longest = this.struck(position, strike, patience);
+    for (const way of strikesOf(position, move, { hasClocks, isCoarse })) {
+      const longest = this.struck(position, way.strike, patience);
       if (longest === null) continue;
       yield longest;
       patience = this.patience;
-      for (const shorter of shorterStrikes(strike, longest.execution, isCoarse)) {
+      for (const shorter of shorterStrikes(way, longest.execution, isCoarse)) {
         const next = this.struck(position, shorter, patience);
         if (next !== null) yield next;
       }
@@ -170,7 +180,9 @@ export class RoundPlays {
   private judgingTable(duties: readonly Duty[]): Table {
     const missed: RoundRules["goal"]["missed"] = (end) => duties.find((duty) => !duty.atEnd(end))?.text;
     const { repair: _repair, ...goal } = this.rules.goal;
-    return this.countingTable(this.run.drawn({ view: () => ({}), goal: { ...goal, missed } }));
+    return this.countingTable(
+      this.run.drawn({ view: () => ({}), label: () => "", goal: { ...goal, missed } }),
+    );
   }
 
   private countingTable(run: Run): Table {

@@ -4,11 +4,12 @@ import { goalWithChecks, type StoredMove } from "@lightcone/simulation/parts";
 import { storedMove } from "@lightcone/simulation/stored-move";
 import { allowedMoves } from "./allowed-moves.ts";
 import { depthOf } from "./attack.ts";
+import type { OpponentsMove } from "./strikes.ts";
 
 export type Duty = NonNullable<NonNullable<Goal<unknown>["repair"]>["duties"]>[number];
 
 /** For each turn of an attack, the moves to choose from. */
-export type Plan = readonly (readonly StoredMove[])[];
+export type Plan = readonly (readonly OpponentsMove[])[];
 
 export type RoundRules = {
   readonly goal: Goal<unknown>;
@@ -19,15 +20,15 @@ export type RoundRules = {
   readonly hasChecks: boolean;
   /** Whether the author has listed the attacks, each of which must then be possible. */
   readonly listsAttacks: boolean;
+  /** Whether only the first check counts, or the goal itself. */
+  readonly countsOnlyHarm?: boolean;
 };
 
 /** Null for a scene with neither checks nor attacks. Throws a `Mistake` for the name of an unknown move. */
 export function roundRulesOf(run: Run): RoundRules | null {
   const { picture = {} } = run.protocol;
   const hasChecks = picture.checks !== undefined;
-  const goal = (hasChecks ? goalWithChecks(picture, run.protocol) : picture.goal) as
-    | Goal<unknown>
-    | undefined;
+  const goal = goalFor(run);
   if (goal?.repair?.attacks === undefined) return hasChecks ? rulesOfChecks(run, goal) : null;
   const { attacks, moves, duties = [] } = goal.repair;
   const known = Object.entries({ ...picture.moves, ...moves }).map(([name, move]) => storedMove(name, move));
@@ -48,6 +49,13 @@ export function roundRulesOf(run: Run): RoundRules | null {
     hasChecks,
     listsAttacks: true,
   };
+}
+
+/** The goal of a run, with the defaults that its checks imply. */
+export function goalFor({ protocol }: Run): Goal<unknown> | undefined {
+  const { picture = {} } = protocol;
+  const goal = picture.checks === undefined ? picture.goal : goalWithChecks(picture, protocol);
+  return typeof goal === "string" ? { text: goal } : (goal as Goal<unknown> | undefined);
 }
 
 /** The opponent has the reader's moves, in any order. Without a goal it has none. */

@@ -77,7 +77,7 @@ export class Round {
   }
 
   unprovoked(): Defeat | null {
-    return defeatIn(this.played.after([]));
+    return this.defeatIn(this.played.after([]));
   }
 
   /** The result of each play. */
@@ -90,7 +90,7 @@ export class Round {
     if (beginsWithDuties) yield* this.duties();
     for (const position of this.played.attacks()) {
       this.plays++;
-      yield defeatIn(position);
+      yield this.defeatIn(position);
     }
     if (!beginsWithDuties) yield* this.duties();
     // The attacks that checks imply include the moves of the solution, and may do with fewer.
@@ -113,6 +113,11 @@ export class Round {
     };
   }
 
+  private defeatIn(position: Position): Defeat | null {
+    const defeat = defeatIn(position);
+    return defeat && this.rules.countsOnlyHarm ? harmIn(defeat) : defeat;
+  }
+
   private solution(): Defeat | null {
     const table = tableFor(this.run, this.meter);
     const { position, script, problem } = follow(table, goalOf(table.start)?.solution ?? []);
@@ -126,6 +131,12 @@ export class Round {
       yield defeatIn(position, isComplete ? failedDuty(position) : scripted.duty.text);
     }
   }
+}
+
+/** The part of a defeat that counts against the first check. */
+function harmIn(defeat: Defeat): Defeat | null {
+  const isHarm = defeat.kind === "won" || defeat.kind === "threw" || defeat.failedChecks?.includes(0);
+  return isHarm ? { ...defeat, isOnlyHarm: true } : null;
 }
 
 function defeatIn(position: Position, duty = failedDuty(position)): Defeat | null {

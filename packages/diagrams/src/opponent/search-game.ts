@@ -52,14 +52,17 @@ export type SearchProgress = { readonly setting: Ordinal; readonly run: Ordinal;
 type Part = {
   readonly run: number;
   readonly setting: Setting;
-  ask(changes?: Partial<AttackQuestion>): Promise<Answer>;
+  /** The count of plays continues from `earlierPlays`. */
+  ask(changes?: Partial<AttackQuestion>, earlierPlays?: number): Promise<Answer>;
 };
+
+type SearchedPart = Part & { readonly survival: Survival };
 
 export async function searchGame(search: Search): Promise<Finding> {
   const { isAttack, sample } = search;
   const settings = partsBySetting(search);
   const searches: Survival[] = [];
-  const random: Part[] = [];
+  const random: SearchedPart[] = [];
   let neglect: FoundPlay | undefined;
   for (const parts of settings) {
     const plays: FoundPlay[] = [];
@@ -72,7 +75,8 @@ export async function searchGame(search: Search): Promise<Finding> {
       else plays.push({ ...result, run, setting });
       if (!isAttack && result.kind === "won") return plays.at(-1)!;
       // A hint or a solution must work in the reader's own scene, which has only one seed.
-      if (isAttack && result.kind === "survived" && result.hasDrawn) random.push(part);
+      if (isAttack && result.kind === "survived" && result.hasDrawn)
+        random.push({ ...part, survival: result });
     }
     const [shortest] = plays.sort((a, b) => movesIn(a.turns).length - movesIn(b.turns).length);
     if (shortest !== undefined) return shortest;
@@ -82,10 +86,15 @@ export async function searchGame(search: Search): Promise<Finding> {
 }
 
 /** Other seeds can refute code that has survived, but they leave its searches as they are. */
-async function searchOtherSeeds(parts: readonly Part[], survived: Survived): Promise<Finding> {
+async function searchOtherSeeds(parts: readonly SearchedPart[], survived: Survived): Promise<Finding> {
   let otherSeeds = Math.max(0, ...survived.searches.map((search) => search.otherSeeds ?? 0));
-  for (const { run, setting, ask } of parts) {
-    const result = readSeedsResult(await ask({ triesOtherSeeds: true, searches: parts.length }));
+  for (const { run, setting, ask, survival } of parts) {
+    const { buttons, everything } = survival.tried;
+    const answer = await ask(
+      { triesOtherSeeds: true, searches: parts.length },
+      buttons.plays + everything.plays,
+    );
+    const result = readSeedsResult(answer);
     if (typeof result === "string") return { kind: "failed", message: result, setting };
     if (result.kind !== "unrefuted") return { ...result, run, setting };
     otherSeeds = Math.max(otherSeeds, result.seeds);
@@ -110,7 +119,7 @@ function partsBySetting({
     runs.map((run) => ({
       run,
       setting,
-      ask(changes) {
+      ask(changes, earlierPlays = 0) {
         const progress = {
           setting: { number: place + 1, total: settings.length },
           run: { number: runs.indexOf(run) + 1, total: runs.length },
@@ -119,7 +128,7 @@ function partsBySetting({
         const checksDuty = isAttack && isSameSetting(setting, usual);
         return ask(
           { kind: "attack", run, searches, checksDuty, prefersSolution, ...changes },
-          { inputs: setting, onPlays: (plays) => onStatus({ ...progress, plays }) },
+          { inputs: setting, onPlays: (plays) => onStatus({ ...progress, plays: earlierPlays + plays }) },
         );
       },
     })),

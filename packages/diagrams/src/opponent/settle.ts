@@ -7,6 +7,7 @@ import type { Turn } from "../scene/story/change.ts";
 import { isCut } from "../space-time/end-of-run.ts";
 import { timerEnds } from "../space-time/timer-ends.ts";
 import { notation } from "./notation.ts";
+import { isSteady } from "./steady.ts";
 import type { Table } from "./table.ts";
 
 export type Patience = {
@@ -21,7 +22,7 @@ export function settle(
   table: Table,
   played: Position,
   { events, eventsForTimeout }: Patience,
-  hasClocks: boolean,
+  { hasClocks, endsWhenSteady = false }: { readonly hasClocks: boolean; readonly endsWhenSteady?: boolean },
 ): Position {
   let position = played;
   while (!isDecided(position)) {
@@ -31,6 +32,7 @@ export function settle(
     const halfway = (last.now.micros + last.until) / 2;
     if (execution.total >= (pending.some(({ since }) => since < halfway) ? eventsForTimeout : events)) break;
     if (pending.length === 0 || (!hasClocks && onlyRepeats(execution, pending, last))) break;
+    if (endsWhenSteady && isSteady(execution, pending, turns)) break;
     const next = Math.min(...pending.map(({ at }) => at));
     const until = Math.max(next + horizonOf(table.start), 2 * last.until - last.now.micros);
     if (until > Number.MAX_SAFE_INTEGER) break;

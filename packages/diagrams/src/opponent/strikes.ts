@@ -15,6 +15,12 @@ import { pendingIn } from "./settle.ts";
 
 export type Strike = Omit<Turn, "until">;
 
+/** A long delay takes only the lengths that exceed the one of the menus. */
+export type OpponentsMove = StoredMove & { readonly isLong?: boolean };
+
+/** A strike whose shorter forms must still be longer than `aboveMs`. */
+export type LongestStrike = { readonly strike: Strike; readonly aboveMs: number };
+
 /** Of events that look alike, such as heartbeats, only the first ones are struck: more if they change a state. */
 const MOST_ALIKE = { idle: 1, changing: 4 };
 
@@ -25,18 +31,25 @@ const LONG_SILENCE = 86_400_000_000;
 type Timing = { readonly hasClocks: boolean; readonly isCoarse: boolean };
 
 /** The first strike is the one of a reader who only presses the button. */
-export function* strikesOf(position: Position, move: StoredMove, timing: Timing): Generator<Strike> {
+export function* strikesOf(
+  position: Position,
+  move: OpponentsMove,
+  timing: Timing,
+): Generator<LongestStrike> {
   const only = move.actions.length === 1 ? move.actions[0] : undefined;
   if (only?.kind === "lose" || only?.kind === "delay") {
-    yield* messageStrikes(position, only.kind, only, timing);
+    yield* messageStrikes(position, only.kind, only, { ...timing, isLong: move.isLong ?? false });
     return;
   }
   const earlier = position.turns.flatMap(({ edits }) => edits);
   for (const micros of new Set(timesFor(position, move, timing))) {
     const moment = momentOf(position, micros);
     const edits = pressed(position.staging, moment, move, earlier);
-    if (typeof edits !== "string")
-      yield { name: move.name, now: moment.now, edits: edits.map(losingUnsyncedWrites) };
+    if (typeof edits === "string") continue;
+    yield {
+      strike: { name: move.name, now: moment.now, edits: edits.map(losingUnsyncedWrites) },
+      aboveMs: 0,
+    };
   }
 }
 
@@ -70,8 +83,8 @@ function* messageStrikes(
   position: Position,
   kind: MessageFault,
   action: StoredAction,
-  { isCoarse }: Timing,
-): Generator<Strike> {
+  { isCoarse, isLong }: Timing & { readonly isLong: boolean },
+): Generator<LongestStrike> {
   const { execution, staging } = position;
   const first = earliestTime(position);
   const senders = new Set(distinctEvents(execution, first, isCoarse));
@@ -80,12 +93,14 @@ function* messageStrikes(
     const { at } = execution.events[sentBy]!;
     const fits = isTargetOf(execution, execution.envelopes[envelope]!, action);
     if (!fits || !canStrike(envelope) || (at >= first && !senders.has(sentBy))) continue;
+    const aboveMs = isLong ? lateMs(staging, envelope) : 0;
+    if (isLong && action.forMs! <= aboveMs) continue;
     const moment = momentOf(position, Math.max(first, at));
     const hand = handOf(staging, moment);
     const edits =
       kind === "lose" ? hand.lose(envelope) : hand.delay(envelope, action.forMs ?? lateMs(staging, envelope));
-    if (typeof edits !== "string")
-      yield { name: messageMoveName(staging, kind, envelope), now: moment.now, edits };
+    if (typeof edits === "string") continue;
+    yield { strike: { name: messageMoveName(staging, kind, envelope), now: moment.now, edits }, aboveMs };
   }
 }
 
@@ -93,7 +108,11 @@ function* messageStrikes(
  * Shorter forms of a stall or a delay, given the run with its full length. They end just before and just after each event that
  * it spans. So they lie on both sides of each timer, and of a comparison of clocks whose result changes between two events.
  */
-export function shorterStrikes(strike: Strike, execution: Execution, isCoarse: boolean): Strike[] {
+export function shorterStrikes(
+  { strike, aboveMs }: LongestStrike,
+  execution: Execution,
+  isCoarse: boolean,
+): Strike[] {
   const { at, edit } = strike.edits[0]!;
   if (strike.edits.length > 1 || (edit.kind !== "pause" && edit.kind !== "delay")) return [];
   const effect = strike.now.micros + 1;
@@ -102,7 +121,7 @@ export function shorterStrikes(strike: Strike, execution: Execution, isCoarse: b
     .map((event) => execution.events[event]!.at)
     .filter((time) => time < start + edit.forMs * 1_000)
     .flatMap((time) => [time - 1, time + 1])
-    .filter((end) => end > Math.max(start, effect));
+    .filter((end) => end > Math.max(start + aboveMs * 1_000, effect));
   return [...new Set(ends)].map((end) => {
     const shorter = { ...edit, forMs: (end - start) / 1_000 };
     return { ...strike, edits: [{ at, edit: shorter, words: describeFault(shorter) }] };

@@ -23,7 +23,7 @@ test.each([
 ])("D5 another choiceSeed changes a node's draw, but not the network (%#)", (effect) => {
   const run = simulate(greeting(effect), { nodes: 2, model, seed: 7 });
   const other = replay(run, { choiceSeed: 8 });
-  expect(run.trace.hasDrawn).toBe(true);
+  expect(run.trace.draws.plain).toBeGreaterThan(0);
   expect(other.fingerprint).not.toBe(run.fingerprint);
   expect(arrivalIn(other)).toBe(arrivalIn(run));
   expect(replay(other).fingerprint).toBe(other.fingerprint);
@@ -35,11 +35,11 @@ test("D5 the draws of the network and of clients are not those of the code", () 
   const workload = closedLoop({ clients: 2, operations: 5, mix, think: { betweenMs: [1, 50] } });
   const run = simulate(greeting(setTimer("wait", { afterMs: 5 })), { nodes: 2, model, workload });
   expect(replay(run, { seed: 2 }).history).not.toEqual(run.history);
-  expect(run.trace.hasDrawn).toBe(false);
+  expect(run.trace.draws).toEqual({ plain: 0, loadable: 0 });
   expect(replay(run, { choiceSeed: 2 }).fingerprint).toBe(run.fingerprint);
 });
 
-test("a choiceSeed is an integer", () =>
-  expect(() => simulate(greeting(), { nodes: 2, model, choiceSeed: 0.5 })).toThrow(
-    "simulate({ choiceSeed }) is 0.5: a seed is an integer.",
+test("a choiceSeed is an integer, unless it loads the dice", () =>
+  expect(() => simulate(greeting(), { nodes: 2, model, choiceSeed: 0.25 })).toThrow(
+    "simulate({ choiceSeed }) is 0.25: a seed is an integer.",
   ));

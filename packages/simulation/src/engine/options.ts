@@ -9,6 +9,7 @@ import { checkProtocol } from "../protocol/define-protocol.ts";
 import type { AnyProtocol, NodeId } from "../protocol/protocol.ts";
 import { Mistake, refuseUnknownKeys, requireNumber } from "../values/mistake.ts";
 import { checkedOptions } from "../values/options.ts";
+import { isLoadedSeed } from "./live/loaded-dice.ts";
 import { readVersions, type Versions } from "./versions.ts";
 import { nameNodes } from "../protocol/node-names.ts";
 
@@ -37,7 +38,8 @@ export type SimulateOptions = {
   readonly seed?: number;
   /**
    * Another seed for the random numbers that the code of the nodes draws: with `choose`, with random timers, and in
-   * services. The network, the clients and the rest of the model keep `seed`, which is also the default.
+   * services. The network, the clients and the rest of the model keep `seed`, which is also the default. A positive one
+   * that ends in .5 also makes four draws of services extreme.
    */
   readonly choiceSeed?: number;
   /** A run ends when no events are left, or at one of these limits. Default 10 s and 100,000 events. */
@@ -100,7 +102,7 @@ export function readOptions(options: SimulateOptions): ReadOptions {
   requireNumber(events, "simulate({ until: { events } })", 1);
   const { choiceSeed } = options;
   requireSeed(seed, "seed");
-  if (choiceSeed !== undefined) requireSeed(choiceSeed, "choiceSeed");
+  if (choiceSeed !== undefined && !isLoadedSeed(choiceSeed)) requireSeed(choiceSeed, "choiceSeed");
   if (!model?.timing?.kind)
     throw new Mistake(
       "simulate needs a model: give model: systemModel({ timing: synchronous({ deltaMs: 50 }) }), for example.",

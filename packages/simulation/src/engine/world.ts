@@ -16,6 +16,7 @@ import { Disk } from "./disk.ts";
 import type { Entity } from "./entity.ts";
 import { EventQueue, kinds } from "./event-queue.ts";
 import type { LiveRun } from "./live/live-run.ts";
+import { type End, endOfDraw } from "./live/loaded-dice.ts";
 import { Network } from "./network.ts";
 import type { ReadOptions } from "./options.ts";
 import { Properties } from "./properties.ts";
@@ -61,6 +62,8 @@ export class World {
   readonly surroundings: Surroundings;
   /** Null until a live program starts. */
   live: LiveRun | null = null;
+  /** @internal */
+  private loadableDraws = 0;
   /** Whether the run notes which facts of live programs its properties read. */
   notesReads = true;
   /** The number of lines that a console has reported. */
@@ -196,12 +199,20 @@ export class World {
   /** The seed of an entity's choices and timers. @internal */
   choiceSeedOf(entity: Entity): number {
     const { seed, choiceSeed = seed } = this.options;
-    return isEnvironment(entity) ? seed : choiceSeed;
+    return isEnvironment(entity) ? seed : Math.floor(choiceSeed);
   }
 
   /** Notes that an entity's code has drawn a random number. @internal */
   noteDraw(entity: Entity): void {
-    if (this.trace !== null && !isEnvironment(entity)) this.trace.hasDrawn = true;
+    if (this.trace !== null && !isEnvironment(entity)) this.trace.draws.plain++;
+  }
+
+  /** The same for a draw that `choiceSeed` can load. Returns its end, if it is loaded. @internal */
+  noteLoadableDraw(entity: Entity): End | null {
+    if (isEnvironment(entity)) return null;
+    const draw = this.loadableDraws++;
+    if (this.trace !== null) this.trace.draws.loadable++;
+    return endOfDraw(this.options.choiceSeed ?? 0, draw);
   }
 
   /** How long a step keeps its node busy: up to phi. */

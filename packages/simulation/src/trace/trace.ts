@@ -50,8 +50,8 @@ export class Trace {
   readonly warnings: RunWarning[] = [];
   /** By event, the last call of a service that was not sent, because its signal was already aborted. @internal */
   readonly abortedCalls = new Map<number, { readonly to: string; readonly site: string | null }>();
-  /** Whether the code of a node has drawn a random number, so that another `choiceSeed` may give another run. @internal */
-  hasDrawn = false;
+  /** How many random numbers the code of the nodes has drawn. `choiceSeed` changes them all, and can load some. @internal */
+  readonly draws = { plain: 0, loadable: 0 };
   private readonly nodes: number;
   /** Each node's latest event before every `stride`th event. Computed when first needed. */
   private checkpoints: Int32Array[] | null = null;

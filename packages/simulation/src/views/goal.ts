@@ -27,6 +27,8 @@ export type GoalFaults = Readonly<
 type Faults = GoalFaults & {
   /** Limits `lose` and `delay` to the messages between these two nodes, in either direction. */
   readonly between?: readonly [string, string];
+  /** How late a message can be. The opponent also tries such long delays on a repair, but only against the first check. */
+  readonly longestDelayMs?: number;
 };
 
 /**
@@ -131,6 +133,8 @@ const targets = orAbsent(
   ),
 );
 
+const LONGEST_DELAY_MS = 86_400_000;
+
 const faultFields = record<Faults>({
   crash: targets,
   restart: targets,
@@ -138,12 +142,20 @@ const faultFields = record<Faults>({
   lose: targets,
   delay: targets,
   between: checkBetween,
+  longestDelayMs: orAbsent(
+    check<number>(
+      (value) => typeof value === "number" && value > 0 && value <= LONGEST_DELAY_MS,
+      "a time above 0 and up to a day, such as 10_000",
+    ),
+  ),
 });
 
 const readFaults: Shape<Faults> = (value, where) => {
   const faults = faultFields(value, where);
   if (faults.between !== undefined && (faults.lose ?? faults.delay) === undefined)
     throw new Mistake(`${where} has between, which limits only lose and delay: add one, such as lose: true.`);
+  if (faults.longestDelayMs !== undefined && !faults.delay)
+    throw new Mistake(`${where} has longestDelayMs, but allows no delays: add delay: true.`);
   return faults;
 };
 

@@ -9,6 +9,7 @@ import type { RunWarning } from "../../views/appearance.ts";
 import { runningWorld } from "../printing.ts";
 import type { World } from "../world.ts";
 import { Connections } from "./connections.ts";
+import type { End } from "./loaded-dice.ts";
 import { type LostValue, withGuards } from "./lost-values.ts";
 
 /** The facts of one node, which the run keeps for its next life. */
@@ -131,6 +132,12 @@ export class LiveRun {
   noteDraw(node: NodeId): void {
     const world = this.#world;
     world.noteDraw(world.entities[world.places.get(node)!]!);
+  }
+
+  /** Notes a draw that a `choiceSeed` can load, and says at which end of its range it must lie. @internal */
+  noteLoadableDraw(node: NodeId): End | null {
+    const world = this.#world;
+    return world.noteLoadableDraw(world.entities[world.places.get(node)!]!);
   }
 
   /** Notes a call that leaves no message, because its signal was already aborted. @internal */
