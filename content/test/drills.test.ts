@@ -23,7 +23,7 @@ import safeTimeout from "../lessons/02-failures/01-crash-stop/drills/safe-timeou
 import quorumSizes from "../lessons/02-failures/06-thresholds/drills/quorum-sizes.ts";
 import whichModels from "../lessons/02-failures/06-thresholds/drills/which-models.ts";
 import consistentCuts from "../lessons/04-order/02-time-and-order/drills/consistent-cuts.ts";
-import callGraph from "../lessons/05-practice/03-profile-call/drills/call-graph.ts";
+import callGraph from "../lessons/05-practice/02-profile-call/drills/call-graph.ts";
 import whoGetsAnAnswer from "../lessons/06-consistency/01-quorums/drills/who-gets-an-answer.ts";
 import linearizableReads from "../lessons/06-consistency/02-consistency-models/drills/linearizable-reads.ts";
 import whichAnomaly from "../lessons/06-consistency/03-transactions/drills/which-anomaly.ts";
