@@ -1,11 +1,10 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { content, lessonFiles } from "./lesson-files.ts";
 
 const root = join(import.meta.dirname, "../..");
-const lessons = readdirSync(join(import.meta.dirname, "../lessons"), { recursive: true })
-  .map(String)
-  .filter((path) => path.endsWith("lesson.mdx"));
+const lessons = lessonFiles.filter((path) => path.endsWith("lesson.mdx"));
 
 /** The lines without the indentation that they share. */
 function dedent(text) {
@@ -33,10 +32,7 @@ function isIn(source, excerpt) {
 
 describe("code that a lesson shows from a source file", () => {
   const shown = lessons.flatMap((lesson) => {
-    const text = readFileSync(join(import.meta.dirname, "../lessons", lesson), "utf8").replaceAll(
-      "\r\n",
-      "\n",
-    );
+    const text = readFileSync(join(content, lesson), "utf8").replaceAll("\r\n", "\n");
     return [...text.matchAll(/^```ts from=(\S+).*\n([\s\S]*?\n)```$/gm)].map(([, file, excerpt]) => ({
       lesson,
       file,

@@ -1,15 +1,14 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-
-const lessons = join(import.meta.dirname, "../lessons");
+import { content, lessonFiles } from "./lesson-files.ts";
 
 /** A scene repeats its task at the last step, where Next is disabled. */
 test("no task of a game offers only Next", () => {
-  const tasks = readdirSync(lessons, { recursive: true, encoding: "utf8" })
+  const tasks = lessonFiles
     .filter((path) => /recorded[\\/][\w-]+\.json$/.test(path))
     .flatMap((path) => [
-      ...readFileSync(join(lessons, path), "utf8").matchAll(/"goal": \{\s*"text": (".*")/g),
+      ...readFileSync(join(content, path), "utf8").matchAll(/"goal": \{\s*"text": (".*")/g),
     ])
     .map(([, text]) => text!);
   expect(tasks.length).toBeGreaterThan(0);

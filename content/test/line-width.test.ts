@@ -1,17 +1,15 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { expect, test } from "vitest";
+import { content, filesIn, lessonFiles } from "./lesson-files.ts";
 
 /** The columns of the editor in a window of 1280 px. The formatter uses the same width for starters. */
 const editorWidth = 72;
 
 function filesNamed(name: string) {
-  return ["lessons", "labs"].flatMap((folder) =>
-    readdirSync(join(import.meta.dirname, "..", folder), { recursive: true })
-      .map((path) => join(folder, String(path)))
-      .filter((path) => basename(path) === name)
-      .map((path) => ({ path, text: readFileSync(join(import.meta.dirname, "..", path), "utf8") })),
-  );
+  return [...lessonFiles, ...filesIn("labs")]
+    .filter((path) => basename(path) === name)
+    .map((path) => ({ path, text: readFileSync(join(content, path), "utf8") }));
 }
 
 const openCells = filesNamed("lesson.mdx").flatMap(({ path, text }) =>

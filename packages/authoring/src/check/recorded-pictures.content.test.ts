@@ -2,7 +2,7 @@ import { draw, type Execution, layOut, readExecution, statePicture } from "@ligh
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 
-const lessons = new URL("../../../../content/lessons/", import.meta.url);
+const content = new URL("../../../../content/", import.meta.url);
 
 function executionsIn(data: unknown): Execution[] {
   if (typeof data !== "object" || data === null) return [];
@@ -11,10 +11,10 @@ function executionsIn(data: unknown): Execution[] {
     : Object.values(data).flatMap(executionsIn);
 }
 
-const pictures = readdirSync(lessons, { recursive: true, encoding: "utf8" })
+const pictures = readdirSync(content, { recursive: true, encoding: "utf8" })
   .filter((path) => /recorded[\\/][^\\/]+\.json$/.test(path))
   .flatMap((path) =>
-    executionsIn(JSON.parse(readFileSync(new URL(path, lessons), "utf8"))).map((execution) => ({
+    executionsIn(JSON.parse(readFileSync(new URL(path, content), "utf8"))).map((execution) => ({
       path,
       execution,
     })),

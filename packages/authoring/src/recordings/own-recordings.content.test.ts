@@ -35,9 +35,9 @@ test("this release computed all our claims", () => {
 });
 
 test("in every kind of output, another release may reword all sentences, but may change no fingerprint of a run", () => {
-  const cells = recordingsIn(deep("docs", "content/lessons")).filter(
-    (file) => !/\/(drills|exercises)\//.test(file),
-  );
+  const cells = deep(["docs"], ["content/opening", "content/lessons"])
+    .flatMap(recordingsIn)
+    .filter((file) => !/\/(drills|exercises)\//.test(file));
   const seen = new Set<string>();
   for (const file of cells) {
     const text = read(file);

@@ -24,7 +24,7 @@ const course: Course = {
     },
   ],
   paths: [{ title: "Short", summary: "An hour.", minutes: 60, lessons: ["clocks"] }],
-  opening: { slug: "opening", path: "lessons/00-opening/lesson.mdx" },
+  opening: { slug: "opening", path: "opening/lesson.mdx" },
 };
 
 function problemsOf(json: string): string[] {

@@ -114,7 +114,8 @@ test("parts that double at each level are refused", async () => {
 
 test("no built-in lesson imports a part, which `copy` and `from` would not bring along", async () => {
   const folder = openFolder(join(import.meta.dirname, "../../../../../content"));
-  const lessons = (await folder.list("lessons")).filter((path) => path.endsWith(".mdx"));
+  const files = [...(await folder.list("opening")), ...(await folder.list("lessons"))];
+  const lessons = files.filter((path) => path.endsWith(".mdx"));
   expect(lessons).not.toEqual([]);
   for (const path of lessons)
     expect(await loadSharedParts(folder, path, await readFile(join(folder.path, path), "utf8"))).toEqual({});
