@@ -151,7 +151,7 @@ describe("all releases", { tags: "deep" }, () => {
     return (await successorsOf(old.slug)).flatMap((lesson) =>
       (old.repairs ?? []).flatMap((repairs) => {
         const scene = replacedCellsOf(lesson)[repairs.game] ?? repairs.game;
-        const exercise = lesson.exercises.find((each) => each.scene === scene);
+        const exercise = lesson.exercises.find((each) => each.scene === scene || each.id === repairs.game);
         return exercise === undefined ? [] : [{ ...repairs, lesson, exercise, release: old.release }];
       }),
     );

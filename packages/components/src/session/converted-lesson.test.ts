@@ -115,6 +115,16 @@ test("the game stays won and its repair is solved, but there is no receipt and n
   expect(marksIn(browser)).toEqual({ pay: null, "won.new-game.0": null });
 });
 
+test("the marks of a game that was in the exercise's own cell go to its scene", async () => {
+  const browser = fakeBrowser();
+  await visit(before, browser, ({ session: { savedWork } }) => {
+    savedWork.complete("won.pay.0", ["Lose 200 OK"]);
+    savedWork.complete("repaired.pay.0", { codeHash: "1234" });
+  });
+  await visit(after, browser);
+  expect(marksIn(browser)).toEqual({ pay: null, "won.new-game.0": null });
+});
+
 test("a win alone solves nothing", async () => {
   const browser = fakeBrowser();
   await visit(before, browser, ({ session }) => session.savedWork.complete("won.old-game.0", null));

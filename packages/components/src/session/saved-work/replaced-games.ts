@@ -20,7 +20,9 @@ function presentMark(row: Done, replaced: ReplacedGames): Done {
   if (mark === null) return row;
   const { achievement, variant } = mark;
   const { cells = {}, exercises = {} } = entryOf(replaced, row.lesson) ?? {};
-  const cell = entryOf(cells, mark.cell) ?? mark.cell;
+  // A cell that has become an exercise has left its game to the scene of that exercise.
+  const scene = Object.keys(exercises).find((each) => exercises[each] === mark.cell);
+  const cell = entryOf(cells, mark.cell) ?? scene ?? mark.cell;
   const exercise = achievement === "repaired" ? entryOf(exercises, cell) : undefined;
   const id = exercise ?? achievementId(achievement, cell, variant);
   return id === row.id ? row : { ...row, id, receipt: null };
