@@ -15,9 +15,6 @@ const rounds = readdirSync(join(course, "lessons"), { recursive: true, encoding:
   return slug ? { slug, game } : [];
 });
 
-/** These open cells hold a part of the protocol and record no harm, so a real repair may change them too. */
-const partsOfProtocol = { "crash-recovery": ["one-vote-per-term"] };
-
 test("the rounds are found", () => expect(rounds).toContainEqual({ slug: "paxos", game: "forgetful" }));
 
 test.each(rounds)(
@@ -31,7 +28,7 @@ test.each(rounds)(
       ({ id, isFolded }) => chain.includes(id) && isFolded && id !== repaired,
     );
     const editable = chain.filter((id) => rules.every((cell) => cell.id !== id));
-    expect(editable.toSorted()).toEqual([repaired, ...(partsOfProtocol[slug] ?? [])].toSorted());
+    expect(editable).toEqual([repaired]);
     expect(rules.map(({ source }) => source).join("\n")).toMatch(/attacks: |checks: /);
   },
 );
