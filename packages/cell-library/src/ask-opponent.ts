@@ -5,9 +5,10 @@ import { comparedRuns } from "./find-run.ts";
 
 type Answer = (runs: readonly Run[], question: unknown, meter: Meter) => object | null;
 
-/** The opponent's function for each kind of question. The page asks for attacks and replays, and `check` also for reviews. */
+/** The opponent's function for each kind of question. The page asks for attacks and replays, and `check` for the rest too. */
 const answerers: Readonly<Record<string, string>> = {
   attack: "answerAttack",
+  longDelays: "answerLongDelays",
   replay: "answerReplay",
   review: "answerReview",
 };

@@ -3,7 +3,7 @@ import { type LessonCell, type LessonIR, lessonRunBy } from "@lightcone/lessons"
 import type { CellError, CellResult } from "@lightcone/runtime";
 import { inputId, type Notebook, parseCell, withoutComments } from "@lightcone/notebook";
 import type { Execution } from "@lightcone/simulation";
-import { answerId } from "../exercises/judge-request.ts";
+import { answerId } from "./answer-id.ts";
 import { placed } from "./finding.ts";
 import { inCell, inPiece, type Place, placeAt } from "./in-cell.ts";
 import { drawnRuns, lostCaptions } from "./lost-captions.ts";
@@ -11,6 +11,8 @@ import { adviceOnImport, isOurs } from "../types/import-advice.ts";
 import { foldByCause, type Problem } from "../course/problem.ts";
 import type { TypeProblem } from "../types/type-check.ts";
 import type { LibraryError } from "../execute/run-in-thread.ts";
+import { missingField } from "./route-tables.ts";
+import { syntaxOf, valuesOf } from "./syntax.ts";
 import { adviceOnStarterName } from "./starter-names.ts";
 import { causeOf, adviceFor, unknownName } from "../types/type-advice.ts";
 
@@ -212,9 +214,21 @@ function ownFailure(lesson: LessonIR, cell: LessonCell, error: CellError): Probl
     const message = `the fence declares that the cell throws "${cell.expectThrows}", but it threw: ${error.message}`;
     return inCell(lesson, cell, place, { message, hint: "Correct the cell, or correct `expect-throws`." });
   }
+  const missing = error.message.startsWith("TypeError") && missingField(cell.source, place.line);
+  if (missing)
+    return inCell(lesson, cell, place, {
+      message: `the \`state\` of ${missing.table} has no field \`${missing.field}\``,
+      details: [error.message],
+      hint: "Give it a first value in `state`, or correct the name.",
+      cause: errorOrigin(error),
+    });
   const unknown = error.detail?.code === "unknown-module" ? error.detail.module : undefined;
   const advice = unknown === undefined || isOurs(unknown) ? error.hint : adviceOnImport(unknown);
-  const hint = [advice ?? "Correct the cell.", ...(forAuthors[error.kind] ?? [])].join(" ");
+  // A game that throws cannot be played.
+  const isGame =
+    valuesOf("goal", syntaxOf(cell.source)).length > 0 || lessonRunBy(lesson, cell.id) !== lesson;
+  const further = (forAuthors[error.kind] ?? []).filter((one) => !isGame || one !== declare);
+  const hint = [advice ?? "Correct the cell.", ...further].join(" ");
   const words = { message: error.message, hint, cause: errorOrigin(error) };
   return inCell(lesson, cell, placeOfUnknownNode(cell, error) ?? place, words);
 }

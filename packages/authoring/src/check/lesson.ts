@@ -15,6 +15,9 @@ import type { CheckContext, OpenContext } from "../cells/context.ts";
 import { judgedDrift, readJudged, writeJudged } from "../recordings/exercise-recording.ts";
 import type { MutatedExercise } from "../exercises/surviving-mutants.ts";
 import { checkGames } from "../games/check-games.ts";
+import { scenesIn } from "../games/ask-with-answer.ts";
+import { longDelayWarnings } from "../games/long-delays.ts";
+import { explainMisjudged } from "../games/misjudged.ts";
 import { withUnheard } from "../games/unheard.ts";
 import { answersOf, checkRepairs } from "../games/check-repairs.ts";
 import { openCourseAt } from "../course/load.ts";
@@ -94,7 +97,12 @@ export async function reviewLesson(context: OpenContext, entry: CourseLesson): P
     ...(await checkRepairs(context, { ...lesson, repairs }, results)),
     ...atStage("recording", lesson, drift.problems),
   ];
-  const problems = foldByCause(withoutConsequences(lesson, results, withUnheard(games.unheard, found)));
+  const scenes = scenesIn(context, lesson, results);
+  const explained = await explainMisjudged(scenes, withUnheard(games.unheard, found));
+  const problems = foldByCause(withoutConsequences(lesson, results, explained));
+  for (const scene of run.ok ? scenes : [])
+    if (!problems.some((problem) => problem.scene === scene.exercise.scene && !problem.isUnrecorded))
+      problems.push(...(await longDelayWarnings(scene)));
   const isWhole = isRecordable && run.ok && repairs.length === (lesson.repairs ?? []).length;
   // Other courses must still pass after an upgrade, which outdates all their checksums.
   if (isWhole && isOwnCourse(reader) && !lesson.isGuide && !problems.some(isError))
@@ -153,7 +161,8 @@ async function causesOf(context: OpenContext, lesson: LessonIR, { results, probl
   const scenes = results.filter(({ cell }) => misjudging.some(({ scene }) => scene === cell));
   const games = await checkGames(context, lesson, scenes);
   const found = withUnheard(games.unheard, [...games.problems, ...problems]);
-  return foldByCause(withoutConsequences(lesson, results, found));
+  const explained = await explainMisjudged(scenesIn(context, lesson, results), found);
+  return foldByCause(withoutConsequences(lesson, results, explained));
 }
 
 /** Runs a lesson and, if nothing is wrong, records the outputs of its cells and the verdicts on its exercises. */

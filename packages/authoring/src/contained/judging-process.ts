@@ -26,8 +26,11 @@ const barrier = [
 /** V8 optimizes each realm again. Doing that later halves the time of a test with a thousand runs. */
 const speed = optimizeLater ? [optimizeLater, "--min-semi-space-size=16", "--single-threaded-gc"] : [];
 
-/** An answer that makes progress is stopped after this multiple of the time that it may stall. */
-const mostStalls = 10;
+/**
+ * An answer that makes progress is stopped after this multiple of the time that it may stall. The opponent's search ends by
+ * itself, so its limit is only for code that wastes time in every event.
+ */
+const mostStalls = { test: 10, search: 120 };
 
 export type ProcessLimits = {
   /** The memory for objects. */
@@ -42,7 +45,7 @@ export type JudgingProcess = {
    * @throws {Stall} if the answer makes no progress. Its cause is a sentence about the loop, if one is known.
    * @throws {LibraryError} if the first realm cannot be made.
    */
-  run(code: string, request: string): Promise<string | null>;
+  run(code: string, request: string, kind?: keyof typeof mostStalls): Promise<string | null>;
   end(): void;
 };
 
@@ -81,11 +84,11 @@ export function startJudgingProcess(
 
   return {
     end: () => void child.kill("SIGKILL"),
-    run(code, request) {
+    run(code, request, kind = "test") {
       const script = scripts.includes(code)
         ? { script: scripts.indexOf(code) }
         : { script: scripts.push(code) - 1, code };
-      const mostMs = Math.min(mostStalls * stallSeconds * 1000, deadlineMs - performance.now());
+      const mostMs = Math.min(mostStalls[kind] * stallSeconds * 1000, deadlineMs - performance.now());
       const task: Task = { ...script, request, mostMs: Math.max(1, Math.ceil(mostMs)) };
       child.stdin.write(`${JSON.stringify(task)}\n`);
       const patience = openPatience<string>(stallSeconds);

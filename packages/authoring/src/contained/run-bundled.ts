@@ -50,7 +50,7 @@ export async function runBundled(
   const run = async (request: TestRequest, runner: Runner): Promise<TestResult> => {
     const cached = cache?.get({ contained: request }) as TestResult | undefined;
     if (cached !== undefined) return cached;
-    const result = await runner.run(await bundleFor(request), JSON.stringify(request));
+    const result = await runner.run(await bundleFor(request), request);
     if (!("error" in result)) cache?.set({ contained: request }, result); // an error may depend on the machine
     return result;
   };
@@ -83,13 +83,15 @@ function openLane(stallSeconds: number, limits: ProcessLimits) {
     current?.end();
     current = null;
   }
-  async function run(bundle: Bundle, request: string): Promise<TestResult> {
+  async function run(bundle: Bundle, request: TestRequest): Promise<TestResult> {
     if (performance.now() >= (limits.deadlineMs ?? Infinity))
       return { error: "The time for grading has run out." };
     const isFirst = current === null;
     current ??= startJudgingProcess(bundle.program, stallSeconds, limits);
+    const kind = request.chain.some(({ isNodeMemory }) => isNodeMemory) ? "search" : "test";
     try {
-      const result = schema.safeParse(JSON.parse((await current.run(bundle.realm, request)) ?? "null"));
+      const printed = await current.run(bundle.realm, JSON.stringify(request), kind);
+      const result = schema.safeParse(JSON.parse(printed ?? "null"));
       if (result.success) return result.data;
     } catch (error) {
       if (!(error instanceof Stall)) throw error;

@@ -7,6 +7,7 @@ import { afterAll, expect, test } from "vitest";
 import { compileModule } from "../built/compile-module.ts";
 import { openBundles } from "./bundle.ts";
 import { startJudgingProcess } from "./judging-process.ts";
+import { runBundled } from "./run-bundled.ts";
 import { runContained } from "./run-contained.ts";
 
 const library = compileModule(join(import.meta.dirname, "../../test/fixtures/arithmetic/content/library.ts"));
@@ -58,6 +59,16 @@ test("an endless loop is stopped", async () => {
   expect(await outcomes(["for (;;);"], 0.2)).toEqual([
     expect.stringMatching(/was stopped|too much memory or time/),
   ]);
+});
+
+test("the search of a scene gets an hour, and any other test five minutes", async () => {
+  const program = `require("readline").createInterface({ input: process.stdin })
+    .on("line", (task) => console.log(JSON.stringify({ error: JSON.parse(task).mostMs / 60_000 + " min" })));`;
+  const requests = [{ isNodeMemory: true }, {}].map((cell) => ({
+    chain: [{ id: "a", source: "", ...cell }],
+  }));
+  const results = await runBundled(requests, () => ({ program, realm: "" }), { stallSeconds: 30 });
+  expect(results).toEqual([{ error: "60 min" }, { error: "5 min" }]);
 });
 
 test("outside of the realm, the process has no files, programs, new code or environment either", async () => {

@@ -29,7 +29,7 @@ export type Problem = LessonProblem & {
   /** @internal The ids of the checks that the solution fails. */
   readonly failedChecks?: readonly string[];
   /** @internal The request for which a node has no route. */
-  readonly refused?: { readonly node: string; readonly request: string };
+  readonly refused?: { readonly node: string; readonly request: string; readonly isFromClient: boolean };
   /** @internal An answer that must fail passes the checks of `scene`. */
   readonly isUnrefuted?: boolean;
   /** @internal Nothing is wrong, except that `record` has not run yet. */

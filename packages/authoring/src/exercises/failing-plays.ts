@@ -32,9 +32,12 @@ function endOf(finding: Finding): string | null {
 
 const repliesIn = ({ envelopes, messages, nodes }: Execution): string[] =>
   envelopes.flatMap(({ to, message, fate }) => {
-    const { type, outcome, result = null } = Object(messages[message]);
-    const isResult = fate === "delivered" && type === "Reply" && outcome === "ok";
-    return isResult ? `${nodes[to]} gets ${JSON.stringify(result)}.` : [];
+    const { type, id, outcome, result = null } = Object(messages[message]);
+    if (fate !== "delivered" || type !== "Reply" || outcome !== "ok") return [];
+    const sent = envelopes.filter(({ from }) => from === to).map((one) => Object(messages[one.message]));
+    const operation: unknown = sent.find((request) => request.id === id)?.operation;
+    const asks = typeof operation === "string" ? ` sends “${operation}” and` : "";
+    return `${nodes[to]}${asks} gets ${JSON.stringify(result)}.`;
   });
 
 const lastStatesIn = ({ nodes, clients, events, states }: Execution): string[] =>
@@ -46,3 +49,16 @@ const lastStatesIn = ({ nodes, clients, events, states }: Execution): string[] =
     const { waitsFor: _calls, resumedAt: _line, ...fields } = state;
     return Object.keys(fields).length === 0 ? [] : `${name} ends with ${JSON.stringify(fields)}.`;
   });
+
+/** A service whose last message to or from another one is lost, and that still waits for it at the end. */
+export function waiterIn({ nodes, events, states, envelopes }: Execution) {
+  return nodes.flatMap((node, place) => {
+    const last = events.findLast((event) => event.node === place);
+    const { waitsFor = [] }: { waitsFor?: readonly string[] } = Object(last && states[last.after]);
+    const callee = waitsFor.find((name) => {
+      const link = [place, nodes.indexOf(name)];
+      return envelopes.findLast(({ from, to }) => link.includes(from) && link.includes(to))?.fate === "lost";
+    });
+    return callee === undefined || last?.kind === "crash" ? [] : { node, callee };
+  })[0];
+}

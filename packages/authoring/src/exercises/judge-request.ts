@@ -4,10 +4,6 @@ import type { RunRequest } from "@lightcone/runtime";
 
 export { piecesOf };
 
-/** The id under which the compiler sees an answer other than the solution. */
-export const answerId = (exercise: string, role: string, name: string): string =>
-  `${exercise}/${role}/${name}`;
-
 /** The notebook that judges an answer: the cells of the lesson, with the answer in its place and the test after it. */
 export const judgingNotebook = (lesson: LessonIR, exercise: LessonExercise, answer: string): Notebook =>
   answerNotebook(piecesOf(lesson), exerciseTest(exercise), answer);

@@ -5,7 +5,12 @@ import { parseCell, withoutComments } from "@lightcone/notebook";
 import type { Execution } from "@lightcone/simulation";
 import type { Problem } from "../course/problem.ts";
 
-type Refusal = { readonly request: string; readonly node: string; readonly reason: string };
+type Refusal = {
+  readonly request: string;
+  readonly node: string;
+  readonly reason: string;
+  readonly isFromClient: boolean;
+};
 
 export type Misdirected = Refusal & { readonly path: string };
 
@@ -32,7 +37,14 @@ function refusalsIn({ envelopes, messages, nodes }: Execution): Refusal[] {
     const request = asked?.["operation"] ?? asked?.["request"];
     const reason = result ?? body;
     if (typeof request !== "string" || typeof reason !== "string") return [];
-    return [{ request, node: nodes[from]!, reason: reason.replace(/^"(.*)"$/, "$1") }];
+    return [
+      {
+        request,
+        node: nodes[from]!,
+        reason: reason.replace(/^"(.*)"$/, "$1"),
+        isFromClient: type === "Reply",
+      },
+    ];
   });
 }
 
@@ -40,7 +52,7 @@ function refusalsIn({ envelopes, messages, nodes }: Execution): Refusal[] {
 export function refusalProblem(
   lesson: LessonIR,
   scene: LessonCell,
-  { request, node, reason, path }: Misdirected,
+  { request, node, reason, path, isFromClient }: Misdirected,
   file?: string,
 ): Problem {
   const exercise = lesson.exercises.find((one) => one.scene === scene.id);
@@ -58,7 +70,7 @@ export function refusalProblem(
     // A path that several answers use is probably right.
     ...(caller && callers.length === 1 ? caller : inScene),
     message: `${node} refuses the request “${request}”${when}`,
-    refused: { node, request },
+    refused: { node, request, isFromClient },
     details: [`${node} answers “${reason}”.`],
     hint: `Correct the request${where}, or the routes of ${node}.`,
   };

@@ -152,6 +152,33 @@ const slips = {
     inLesson("=> shop.isSold", "=> !shop.isSold"),
     /^.*the check “Ann gets a ticket” fails with[^]*"isSold":true/,
   ],
+  "the operator of a check": [inLesson("isSold ||", "isSold &&"), /^.*mdx:22:\d+ .*never returns `true`/],
+  "the order of the services": [
+    inLesson("{ app, shop }", "{ shop, app }"),
+    /^.*goes to shop, but app has its route[^]*without `at` goes to the first service/,
+  ],
+  "the host of a call": [[solutionFile, "//shop", "//app"], /^.*goes to app, but shop has[^]*`http:..shop`/],
+  "the first state": [
+    inLesson("(state.isSold = true)", "(state.isSold = state._buyers.push(1) > 0)"),
+    /^.*the `state` of shop has no field `_buyers`/,
+  ],
+  "a route's code": [
+    inLesson("(state.isSold = true)", "state.isSold.a.b"),
+    /^.*TypeError(?![^]*expect-throws)/,
+  ],
+  "a timeout": [
+    [solutionFile, ", signal: AbortSignal.timeout(500)", ""],
+    /^.*app still waits for its `fetch` to shop[^]*AbortSignal.timeout/,
+  ],
+  "the number of moves": [inLesson("moves: 1", "moves: 2"), /mdx:21:3 .*more `moves`[^]*Write `moves: 1`/],
+  "the targets of a fault": [inLesson("lose: true", 'lose: ["Answer"]'), /mdx:21:\d+ +no win .* `faults`/],
+  "the requests of a case": [
+    inLesson(
+      "checks:",
+      'cases: { Ask: simulateServices({ app: { "GET /": () => 1 }, shop }, { requests: [{ ...ann, operation: "GET /" }] }) },\n  checks:',
+    ),
+    /^.*in one of the scene's `cases`[^]*Ann sends “GET \/” and gets 1[^]*correct the case/,
+  ],
   "the option `checks`": [inLesson("checks:", "check:"), /Write `checks`/],
   "the import": [inLesson("lightcone/services", "lightcone/service"), /^.*Cannot find module/],
   "the name in the scene": [inLesson("=> buy()", "=> bye()"), /^.*uses `bye`.*\n.*Did you mean `buy`/],
@@ -164,7 +191,13 @@ const slips = {
   ],
 } as const;
 
-const quickSlips = ["a route", "a link", "the field of a check", "the name in the scene"];
+const quickSlips = [
+  "a route",
+  "a link",
+  "the field of a check",
+  "the name in the scene",
+  "the number of moves",
+];
 
 function messagesIn(printed: string): string[] {
   expect(printed).toMatch(/^1 /);

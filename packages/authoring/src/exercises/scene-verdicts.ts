@@ -4,7 +4,7 @@ import type { LessonExercise, LessonIR } from "@lightcone/lessons";
 import type { Execution } from "@lightcone/simulation";
 import { placed } from "../cells/finding.ts";
 import type { Problem } from "../course/problem.ts";
-import { complaintsWithPlays, runOf } from "./failing-plays.ts";
+import { complaintsWithPlays, runOf, waiterIn } from "./failing-plays.ts";
 import { misdirectedIn, refusalProblem } from "./refused-request.ts";
 
 /** `failure` only says that a right answer fails. The result says why, as far as the judgment tells. */
@@ -35,6 +35,14 @@ export function refutationProblem(
   const details = complaintsWithPlays(broken);
   const runs = broken.flatMap((finding) => runOf(finding) ?? []);
   const refused = runs.map(misdirectedIn).find(Boolean);
+  const waiter = runs.map(waiterIn).find(Boolean);
+  if (refused === undefined && waiter !== undefined)
+    return {
+      ...failure,
+      message: `${failure.message}, and ${waiter.node} still waits for its \`fetch\` to ${waiter.callee}`,
+      details,
+      hint: `Without a timeout, a \`fetch\` waits forever if a message is lost. Give it one, such as \`signal: AbortSignal.timeout(500)\`. If it need not survive a loss, remove that from the scene or its goal.`,
+    };
   if (refused === undefined) {
     const advice = " If it need not survive such faults, remove them from the scene or its goal.";
     const hint = failure.hint + (runs.every(hasFault) ? advice : "");

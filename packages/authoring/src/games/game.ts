@@ -52,7 +52,7 @@ type Asked = { readonly changed: Setting; readonly question: { readonly kind: st
 
 /** The data of each answer, or a sentence about why there is none. */
 export async function ask<Answer extends object>(
-  { request, inputs, shown }: Game,
+  { request, inputs, shown }: Pick<Game, "request" | "inputs" | "shown">,
   asked: readonly Asked[],
   options: ExecuteOptions,
 ): Promise<(Answer | string)[]> {

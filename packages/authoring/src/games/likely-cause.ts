@@ -5,9 +5,13 @@ import { type Execution, readExecution } from "@lightcone/simulation";
 import { placed } from "../cells/finding.ts";
 import { inPiece } from "../cells/in-cell.ts";
 import { drawnRuns } from "../cells/lost-captions.ts";
+import { tablesFor } from "../cells/route-tables.ts";
 import { warningProblem } from "../cells/run-warnings.ts";
 import { asError, type Problem } from "../course/problem.ts";
 import { misspelledIn } from "./misspelled.ts";
+import { isNeverTrue } from "./never-true.ts";
+
+type Refused = NonNullable<Problem["refused"]>;
 
 /** A better message for the first problem of a scene; null if there is none. */
 export function likelyCause(lesson: LessonIR, result: CellResult, problem: Problem): Problem | null {
@@ -24,6 +28,8 @@ function causeIn(lesson: LessonIR, cell: LessonCell, run: Execution, problem: Pr
   const { stage, failedChecks = [], refused } = problem;
   const warning = refused && run.appearance!.warnings?.find(({ key }) => isMeantFor(key, refused));
   if (warning) return asError(warningProblem(lesson, cell, warning));
+  const misplaced = refused && wrongReceiver(cell, run, refused);
+  if (misplaced) return { ...problem, ...misplaced };
   if (stage !== "checks" && stage !== "solution" && stage !== "starter") return null;
   const { goal, moves = [], checks = [] } = run.appearance!;
   const atChecks = (message: string, hint: string, sentence?: string) =>
@@ -38,6 +44,13 @@ function causeIn(lesson: LessonIR, cell: LessonCell, run: Execution, problem: Pr
       `nothing is sent in the scene \`${cell.id}\``,
       "Give its run `requests`, or give the scene buttons.",
     );
+  const hopeless = checks.find(({ sentence, failure }) => failure && isNeverTrue(cell.source, sentence));
+  if (hopeless !== undefined)
+    return atChecks(
+      `the check “${hopeless.sentence}” never returns \`true\`, so every answer fails it`,
+      'Return `true` if all is well, as in `condition || "What went wrong."`, with `||` and not `&&`.',
+      hopeless.sentence,
+    );
   const typo = typoIn(lesson, cell, run);
   if (typo !== null) return typo;
   // The starter of a game usually keeps all checks until a move is made.
@@ -50,8 +63,21 @@ function causeIn(lesson: LessonIR, cell: LessonCell, run: Execution, problem: Pr
   );
 }
 
+function wrongReceiver({ source }: LessonCell, { nodes }: Execution, refused: Refused) {
+  const { node, request, isFromClient } = refused;
+  const owners = tablesFor(source, request).filter((name) => nodes.includes(name));
+  const [owner] = owners;
+  if (owner === undefined || owners.includes(node)) return null;
+  return {
+    message: `the request “${request}” goes to ${node}, but ${owner} has its route`,
+    hint: isFromClient
+      ? `A request without \`at\` goes to the first service. Write \`at: "${owner}"\` in it, or put ${owner} first.`
+      : `Call \`http://${owner}\`, or move the route to ${node}.`,
+  };
+}
+
 /** Whether a key names the node, or is a route that fits the request up to its first pattern. */
-function isMeantFor(key: string | undefined, { node, request }: NonNullable<Problem["refused"]>): boolean {
+function isMeantFor(key: string | undefined, { node, request }: Refused): boolean {
   if (key === undefined) return false;
   return key === node || request.startsWith(key.split(/[*:?([{<]/)[0]!);
 }

@@ -4,6 +4,7 @@ import { didYouMean } from "@lightcone/lessons";
 import type { Execution } from "@lightcone/simulation";
 import type ts from "typescript";
 import type { Place } from "../cells/in-cell.ts";
+import { descendantsOf, syntaxOf, valuesOf } from "../cells/syntax.ts";
 import { loadCompiler } from "../types/load-compiler.ts";
 
 type Use = Place & { readonly name: string; readonly isInSolution: boolean };
@@ -12,7 +13,7 @@ type Typo = Use & { readonly noun: string; readonly known: readonly string[] };
 
 /** The names that a scene and its solution use without effect, and that resemble a known one. */
 export function misspelledIn(scene: string, solution: string, run: Execution): Typo[] {
-  const syntax = syntaxOf(scene, "scene.ts");
+  const syntax = syntaxOf(scene);
   const read = fieldsOf(["query"], syntax);
   const sent = sentParameters([...syntax, ...syntaxOf(solution, "solution.ts")]);
   return [
@@ -30,24 +31,11 @@ const typosAmong = (uses: readonly Use[], noun: string, known: readonly string[]
     .filter(({ name }) => !known.includes(name) && didYouMean(name, known) !== "")
     .map((use) => ({ ...use, noun, known }));
 
-function syntaxOf(source: string, file: string): ts.Node[] {
-  const { createSourceFile, ScriptTarget } = loadCompiler();
-  return descendantsOf(createSourceFile(file, source, ScriptTarget.Latest, true));
-}
-
-const descendantsOf = (node: ts.Node): ts.Node[] => [node, ...node.getChildren().flatMap(descendantsOf)];
-
 function useAt(node: ts.Node, name = node.getText()): Use {
   const file = node.getSourceFile();
   const { line, character } = file.getLineAndCharacterOfPosition(node.getStart());
   return { name, line: line + 1, column: character + 1, isInSolution: file.fileName === "solution.ts" };
 }
-
-const valuesOf = (key: string, syntax: readonly ts.Node[]) =>
-  syntax
-    .filter(loadCompiler().isPropertyAssignment)
-    .filter(({ name }) => name.getText() === key)
-    .map(({ initializer }) => initializer);
 
 /** The names in the first parameter of each check, as in `({ bank }) => ...`. */
 function checkedNodes(syntax: readonly ts.Node[]): Use[] {

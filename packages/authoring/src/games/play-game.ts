@@ -7,6 +7,7 @@ import type { ExecuteOptions } from "../execute/execute.ts";
 import { type Finding, playText } from "../cells/finding.ts";
 import { ask, type Game, type Trial } from "./game.ts";
 import { buttonFindings, faultFindings } from "./names.ts";
+import { narrowGoal } from "./narrow-goal.ts";
 
 type Depth = { readonly searches: boolean; readonly listsEndings: boolean };
 
@@ -46,10 +47,10 @@ export async function playGame(
   const win = winner ? playText(winner.changed, winner.win!) : found.win;
   const solving = trials.filter(({ changed }) => changed === changes[0]);
   const [unsolved] = solutionFindings(game, solving, win);
-  const tooFew = found.finding?.at[0] === "goal" ? await tooFewMoves(game, options) : null;
+  const narrow = found.finding?.at[0] === "goal" ? await narrowGoal(game, options) : null;
   const findings = [
     ...earlyWin(game),
-    ...(tooFew ? [tooFew] : joinFindings(unsolved, found.finding)),
+    ...(narrow ? [narrow] : joinFindings(unsolved, found.finding)),
     ...dutyFindings(trials),
     ...failures,
     ...(searches ? [...buttonFindings(game, trials), ...faultFindings(game, trials)] : []),
@@ -57,33 +58,9 @@ export async function playGame(
   return { findings, trials };
 }
 
-/** For a game without a win: whether one more move gives it one. */
-async function tooFewMoves(game: Game, options: ExecuteOptions): Promise<Finding | null> {
-  const allowed = game.goal?.moves;
-  if (allowed === undefined) return null;
-  const moves = allowed + 1;
-  const question: ReviewQuestion = {
-    kind: "review",
-    checksDuty: false,
-    share: 1,
-    listsEndings: false,
-    moves,
-  };
-  const answer = (await ask<Review[]>(game, [{ changed: {}, question }], options))[0]!;
-  const win = typeof answer === "string" ? null : answer.find((one) => one.win !== null)?.win;
-  if (!win || win.length < moves) return null;
-  return {
-    at: ["goal"],
-    message: `the goal allows ${counted(allowed, "move")}, but the shortest win that was found needs ${moves}`,
-    details: [`This play wins: ${playText({}, win)}.`],
-    hint: `Write \`moves: ${moves}\` in the goal.`,
-    stage: "goal",
-  };
-}
-
 function hasNoMoves({ goal, moves, inputs }: Game): boolean {
   if (goal?.faults === undefined || moves.length > 0 || inputs.length > 0) return false;
-  const { between: _, ...kinds } = goal.faults;
+  const { between: _link, longestDelayMs: _length, ...kinds } = goal.faults;
   return Object.values(kinds).every((targets) => !targets || (targets !== true && targets.length === 0));
 }
 
@@ -175,7 +152,7 @@ function hasDelays({ goal, moves }: Game): boolean {
 }
 
 const delayAdvice =
-  ' If a delay is too short, set its length with a button such as `{ delay: "*", forMs: 500 }`.';
+  ' If a delay is too short, give the reader a longer one with a button such as `{ delay: "*", forMs: 500 }`.';
 
 const unreached = (game: Game, extent: string): Finding => ({
   at: ["goal"],

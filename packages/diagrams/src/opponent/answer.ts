@@ -6,7 +6,7 @@ import { type Attack, attack, USUAL_EFFORT } from "./attack.ts";
 import { andLongDelays } from "./long-delays.ts";
 import { attackWithOtherSeeds, hasDrawn, type SeedsResult, SEEDS_EFFORT } from "./other-seeds.ts";
 import { type AttackQuestion, isAttackQuestion } from "./question.ts";
-import { roundRulesOf } from "./round-rules.ts";
+import { roundRulesOf, withRules } from "./round-rules.ts";
 import { attackRepair } from "./round.ts";
 import { follow } from "./script.ts";
 import { type Observer, tableFor } from "./table.ts";
@@ -18,8 +18,10 @@ export function answerAttack(
   meter: Meter,
 ): Attack | SeedsResult | null {
   if (!isAttackQuestion(question)) return null;
-  const run = runs[question.run];
-  if (run === undefined) return null;
+  const shown = runs[question.run];
+  if (shown === undefined) return null;
+  const { moves } = question;
+  const run = moves === undefined ? shown : withRules(shown, { moves });
   const { checksDuty, triesOtherSeeds } = question;
   if (triesOtherSeeds)
     return attackWithOtherSeeds(run, { meter, checksDuty, effort: shareOf(SEEDS_EFFORT, run, question) });

@@ -37,7 +37,7 @@ export function judgeScene(run: Run, meter: Meter): Judgment {
   return judgmentOf(findings);
 }
 
-function taskIn(value: unknown): Run {
+export function taskIn(value: unknown): Run {
   if (!(value instanceof Run))
     throw new Mistake(
       "The scene of an exercise must end with one run that has checks, as in simulate(...).drawn({ checks }).",

@@ -24,6 +24,8 @@ export type AttackQuestion = {
   readonly prefersSolution: boolean;
   /** Asks for the search with other seeds, whose answer is a `SeedsResult`. */
   readonly triesOtherSeeds?: true;
+  /** Replaces the number of moves that the goal allows. */
+  readonly moves?: number;
 };
 
 const isCount: Predicate = (value) => isInteger(value) && (value as number) >= 0;
@@ -35,6 +37,7 @@ export const isAttackQuestion = (question: unknown): question is AttackQuestion 
     checksDuty: isBoolean,
     prefersSolution: isBoolean,
     triesOtherSeeds: orAbsent(isBoolean),
+    moves: orAbsent(isCount),
   })(question);
 
 /** The sandbox checks the details of the edits when the page replays them. */

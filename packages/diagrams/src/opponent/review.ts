@@ -6,9 +6,10 @@ import { dutyOf, neglectOf } from "./duty.ts";
 import { type Survey, SURVEY_EFFORT, survey } from "./endings.ts";
 import { type Inventory, openInventory } from "./inventory.ts";
 import { checkLinkNames } from "./link-names.ts";
-import { roundRulesOf } from "./round-rules.ts";
+import { type OtherRules, roundRulesOf, withRules } from "./round-rules.ts";
 import { follow, type Play } from "./script.ts";
 import { type Table, tableFor } from "./table.ts";
+import { writtenCases } from "./written-cases.ts";
 
 export type ReviewQuestion = {
   readonly kind: "review";
@@ -16,8 +17,8 @@ export type ReviewQuestion = {
   /** The share of a survey's usual effort; 0 for no survey. */
   readonly share: number;
   readonly listsEndings: boolean;
-  /** Replaces the number of moves that the goal allows. */
-  readonly moves?: number;
+  /** Replaces these options of the goal. */
+  readonly rules?: OtherRules | undefined;
 };
 
 /** An exception in a play. `option` names the option of the picture that has failed, and is null for the protocol. */
@@ -54,12 +55,7 @@ export type Review = {
 
 /** One review for each run. */
 export const answerReview = (runs: readonly Run[], question: ReviewQuestion, meter: Meter): Review[] =>
-  runs.map((run) => review(withMoves(run, question.moves), question, { spend: () => meter.spend(0) }));
-
-function withMoves(run: Run, moves: number | undefined): Run {
-  const goal = run.protocol.picture?.goal;
-  return moves === undefined || typeof goal !== "object" ? run : run.drawn({ goal: { ...goal, moves } });
-}
+  runs.map((run) => review(withRules(run, question.rules), question, { spend: () => meter.spend(0) }));
 
 function review(run: Run, { checksDuty, share, listsEndings }: ReviewQuestion, meter: Meter): Review {
   roundRulesOf(run); // throws if the second round names an unknown move
@@ -110,10 +106,8 @@ function review(run: Run, { checksDuty, share, listsEndings }: ReviewQuestion, m
   };
 }
 
-function unheardIn({ protocol }: Run, cases: readonly Execution[]): Unheard[] {
-  const names = Object.entries(protocol.picture?.cases ?? {}).flatMap(([name, runs]) =>
-    [runs].flat().map(() => name),
-  );
+function unheardIn(run: Run, cases: readonly Execution[]): Unheard[] {
+  const names = writtenCases(run).map(({ name }) => name);
   return cases.flatMap(({ envelopes, messages, nodes, clients }, place) =>
     envelopes
       .filter(({ from, fate }) => fate === "to-crashed" && from >= nodes.length - clients)

@@ -58,6 +58,14 @@ export function goalFor({ protocol }: Run): Goal<unknown> | undefined {
   return typeof goal === "string" ? { text: goal } : (goal as Goal<unknown> | undefined);
 }
 
+export type OtherRules = Pick<Goal<unknown>, "moves" | "faults">;
+
+/** `lightcone check` tries other rules to find the cause of a problem. */
+export function withRules(run: Run, rules: OtherRules | undefined): Run {
+  const goal = run.protocol.picture?.goal;
+  return rules === undefined || typeof goal !== "object" ? run : run.drawn({ goal: { ...goal, ...rules } });
+}
+
 /** The opponent has the reader's moves, in any order. Without a goal it has none. */
 function rulesOfChecks(run: Run, goal: Goal<unknown> | undefined): RoundRules {
   const rules = { always: [], scripted: [], hasChecks: true, listsAttacks: false };

@@ -1,0 +1,36 @@
+/** Asks the opponent about the scene of an exercise while it runs one of the author's answers. */
+import { type LessonExercise, type LessonIR, piecesOf } from "@lightcone/lessons";
+import { notebook } from "@lightcone/notebook";
+import type { CellResult } from "@lightcone/runtime";
+import { cellRequests } from "../cells/cell-requests.ts";
+import { executeOptions, type OpenContext } from "../cells/context.ts";
+import { ask } from "./game.ts";
+
+export type Scene = {
+  readonly context: OpenContext;
+  readonly lesson: LessonIR;
+  readonly exercise: LessonExercise;
+  readonly outputs: CellResult["outputs"];
+};
+
+/** The scenes of exercises among the cells that have run. */
+export const scenesIn = (context: OpenContext, lesson: LessonIR, results: readonly CellResult[]): Scene[] =>
+  lesson.exercises.flatMap((exercise) => {
+    const result = results.find(({ cell }) => cell === exercise.scene);
+    return result ? { context, lesson, exercise, outputs: result.outputs } : [];
+  });
+
+/** Null if the scene cannot be played with this answer. */
+export async function askWithAnswer<Answer extends object>(
+  { context, lesson, exercise, outputs }: Scene,
+  start: LessonExercise["start"],
+  question: { readonly kind: string },
+): Promise<Answer | null> {
+  const exercises = lesson.exercises.map((each) => (each === exercise ? { ...each, start } : each));
+  const requests = cellRequests({ ...lesson, exercises }, notebook(piecesOf(lesson)));
+  const request = requests.find(({ chain }) => chain.at(-1)!.id === exercise.scene)!;
+  const shown = outputs.filter(({ kind }) => kind === "shown").length - 1;
+  const asked = [{ changed: {}, question }];
+  const [answer] = await ask<Answer>({ request, inputs: [], shown }, asked, await executeOptions(context));
+  return typeof answer === "object" ? answer : null;
+}

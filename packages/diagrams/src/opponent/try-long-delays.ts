@@ -1,0 +1,62 @@
+/** Tells `lightcone check` what `longestDelayMs` would change in a scene that allows delays without it. */
+import type { Goal, Meter, Run } from "@lightcone/simulation";
+import { allowedBy, casesOf } from "@lightcone/simulation/parts";
+import { writtenCases } from "./written-cases.ts";
+import { taskIn } from "./judge-scene.ts";
+import { attackWithLongDelays } from "./long-delays.ts";
+import { roundRulesOf } from "./round-rules.ts";
+
+export type LongDelaysQuestion = { readonly kind: "longDelays"; readonly longestDelayMs: number };
+
+type Faults = NonNullable<Goal<unknown>["faults"]>;
+
+/** The result for one goal that lacks the option. */
+export type LongDelaysTrial = {
+  /** The name of the case, if this is its own goal. */
+  readonly case: string | undefined;
+  /** The goal's faults, with the option. */
+  readonly faults: Faults;
+  readonly isRefuted: boolean;
+};
+
+export function answerLongDelays(
+  [shown]: readonly Run[],
+  { longestDelayMs }: LongDelaysQuestion,
+  meter: Meter,
+): LongDelaysTrial[] {
+  const scene = taskIn(shown);
+  const names = [
+    undefined,
+    ...writtenCases(scene).map(({ name, run }) => (run.protocol.picture?.goal ? name : undefined)),
+  ];
+  return [scene, ...casesOf(scene)].flatMap((run, place) => {
+    if (!lacksLongDelays(run)) return [];
+    const given = run.protocol.picture!.goal!;
+    const goal = typeof given === "string" ? { text: given } : given;
+    const faults = { ...(goal.faults ?? defaultFaults(run)), longestDelayMs };
+    const attack = attackWithLongDelays(run.drawn({ goal: { ...goal, faults } }), {
+      meter: { spend: () => meter.spend(0) },
+    });
+    return { case: names[place], faults, isRefuted: attack!.kind !== "survived" };
+  });
+}
+
+/** Listed attacks with a delay have their own length. */
+function lacksLongDelays(run: Run): boolean {
+  if (run.protocol.picture!.goal === undefined) return false;
+  const { goal, plans, listsAttacks } = roundRulesOf(run)!;
+  const listed = listsAttacks ? plans.flat(2).flatMap(({ actions }) => actions) : [];
+  if (listed.some(({ kind }) => kind === "delay")) return false;
+  const { delay = false, longestDelayMs }: Faults = goal.faults ?? { delay: true };
+  return longestDelayMs === undefined && (delay === true || (delay !== false && delay.length > 0));
+}
+
+function defaultFaults({ options }: Run): Faults {
+  const { crash, restart, lose } = allowedBy(options);
+  return {
+    ...(crash && { crash }),
+    ...(restart && { restart }),
+    ...(lose && { cut: true, lose }),
+    delay: true,
+  };
+}
