@@ -1,9 +1,6 @@
-/** The page is quick because it makes up the history. */
 async function oneAfterAnother(id: number) {
   const user = await getJson(`http://users/${id}`);
   const preferences = await getJson(`http://preferences/${id}`);
-  const history = ["tent"];
+  const history = await getJson(`http://history/${id}`);
   return { user, preferences, history };
 }
-
-playAgainst(oneAfterAnother);

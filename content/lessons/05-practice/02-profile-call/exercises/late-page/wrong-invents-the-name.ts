@@ -1,10 +1,9 @@
+/** Not every user is called Ann. */
 async function oneAfterAnother(id: number) {
   const [user, preferences, history] = await Promise.all([
-    getJson(`http://users/${id}`),
+    Promise.race([getJson(`http://users/${id}`), sleep(100).then(() => ({ name: "Ann" }))]),
     getJson(`http://preferences/${id}`),
     getJson(`http://history/${id}`),
   ]);
   return { user, preferences, history };
 }
-
-playAgainst(oneAfterAnother);

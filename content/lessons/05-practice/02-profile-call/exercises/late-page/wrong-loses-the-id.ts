@@ -5,4 +5,3 @@ async function oneAfterAnother(id: number) {
   );
   return { user, preferences, history };
 }
-playAgainst(oneAfterAnother);

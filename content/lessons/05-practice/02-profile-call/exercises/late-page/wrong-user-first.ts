@@ -1,4 +1,4 @@
-/** Two calls of 60 ms in a row leave only 80 ms to spare. */
+/** @like wrong-awaits-in-the-list */
 async function oneAfterAnother(id: number) {
   const user = await getJson(`http://users/${id}`);
   const [preferences, history] = await Promise.all([
@@ -7,5 +7,3 @@ async function oneAfterAnother(id: number) {
   ]);
   return { user, preferences, history };
 }
-
-playAgainst(oneAfterAnother);

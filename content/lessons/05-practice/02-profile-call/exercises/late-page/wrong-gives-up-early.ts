@@ -1,11 +1,9 @@
-/** Not every user is called Ann. */
+/** The name can take 160 ms, and it has no fallback. */
 async function oneAfterAnother(id: number) {
   const [user, preferences, history] = await Promise.all([
-    Promise.race([getJson(`http://users/${id}`), sleep(100).then(() => ({ name: "Ann" }))]),
+    Promise.race([getJson(`http://users/${id}`), sleep(158).then(() => null)]),
     getJson(`http://preferences/${id}`),
     getJson(`http://history/${id}`),
   ]);
   return { user, preferences, history };
 }
-
-playAgainst(oneAfterAnother);

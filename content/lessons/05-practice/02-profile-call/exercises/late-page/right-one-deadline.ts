@@ -5,5 +5,3 @@ async function oneAfterAnother(id: number) {
   const history = await Promise.race([getJson(`http://history/${id}`), deadline]);
   return { user, preferences, history };
 }
-
-playAgainst(oneAfterAnother);

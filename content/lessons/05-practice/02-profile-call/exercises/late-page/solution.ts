@@ -1,11 +1,8 @@
-/** The name can take 160 ms, and it has no fallback. */
 async function oneAfterAnother(id: number) {
   const [user, preferences, history] = await Promise.all([
-    Promise.race([getJson(`http://users/${id}`), sleep(158).then(() => null)]),
+    getJson(`http://users/${id}`),
     getJson(`http://preferences/${id}`),
     getJson(`http://history/${id}`),
   ]);
   return { user, preferences, history };
 }
-
-playAgainst(oneAfterAnother);
