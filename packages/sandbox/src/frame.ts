@@ -143,14 +143,14 @@ export function serve(page: MessagePort, spawn: Spawn, helpers: number): void {
   page.onmessage = ({ data }) => {
     const message = read(toFrame, data);
     if (message?.type === "run") {
-      const { request, stays } = message;
+      const { request, stays, keepsResident } = message;
       rehearsals.cancel();
       run?.end();
       latest = request.chain;
       expected = [];
       sharesCode = request.sharesCode === true;
       adopt(message.entryPoints);
-      if (!stays) resident.leave();
+      if (!stays && !keepsResident) resident.leave();
       const begin = sharesCode ? compiler.run : startRun;
       run = stays ? stay(request) : begin({ request, helpers, spawn: take, send });
     } else if (message?.type === "prepare" && run === null) {

@@ -117,9 +117,16 @@ export function createHost({ open, after, stallSeconds }: HostParts): Sandbox {
 
   const begin = (run: Run) => {
     const { request, entryPoints, stays } = run;
+    const { keepsResident } = run.options;
     run.isEndangered = lingering > 0;
     if (run.isEndangered || sentEntryPoints !== null) watch(replaceSeconds); // a used document may have died since its last run
-    frame?.post({ type: "run", request, entryPoints: unlessSent(entryPoints), stays });
+    frame?.post({
+      type: "run",
+      request,
+      entryPoints: unlessSent(entryPoints),
+      stays,
+      ...(keepsResident && { keepsResident }),
+    });
     setTimer(openSeconds, () => end(failures.unreachable(openSeconds)));
   };
 

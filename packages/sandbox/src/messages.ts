@@ -47,6 +47,8 @@ export type ToFrame =
       readonly request: RunRequest;
       readonly entryPoints: readonly EntryPointCode[] | null;
       readonly stays: boolean;
+      /** The kept worker outlasts this run, although the run does not use it. */
+      readonly keepsResident?: boolean | undefined;
     }
   | {
       readonly type: "prepare";
@@ -272,6 +274,7 @@ export const toFrame = z.discriminatedUnion("type", [
     request,
     entryPoints: z.nullable(z.array(entryPoint)),
     stays: z.boolean(),
+    keepsResident: z.optional(z.boolean()),
   }),
   z.object({
     type: z.literal("prepare"),

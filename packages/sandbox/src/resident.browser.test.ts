@@ -63,6 +63,18 @@ describe("STAY-1 runs in a resident worker", () => {
     expect(a).toBe(b);
     expect(new Set([a, c, d]).size).toBe(3);
   });
+
+  test("STAY-2 keep their worker during a run with `keepsResident`, which has another", async () => {
+    const which = 'import { me } from "toy"; me()';
+    const [before] = await follow([1], which);
+    const between = await page.evaluate((source) => {
+      const request = { chain: [{ id: "cell-1", source }], seed: 1, budget: 100 };
+      return globalThis.sandbox.run(request, { keepsResident: true });
+    }, which);
+    expect(between.error).toBeNull();
+    expect(formatResult(between)).not.toBe(before);
+    expect(await follow([1], which)).toEqual([before]);
+  });
 });
 
 describe("STAY-4 code that an earlier run left running", () => {

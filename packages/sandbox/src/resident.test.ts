@@ -93,6 +93,22 @@ describe("STAY-1 a worker stays for the next `rerun`", () => {
     expect(workers.map(({ asked }) => asked.length)).toEqual([2, 0]);
   });
 
+  test("STAY-2 also during a run with `keepsResident`, which gets a new worker", async () => {
+    const { workers, post, says } = stage();
+    await post(rerun("1"));
+    await says(0, done);
+    await post({ ...run("2"), keepsResident: true });
+    await says(1, done);
+    await post({ type: "end" });
+    await post(rerun("3"));
+    expect(workers[0]!.asked).toEqual([
+      { type: "stay", request: requestOf("1") },
+      { request: requestOf("3") },
+    ]);
+    expect(workers[1]!.asked).toMatchObject([{ type: "attempt", request: requestOf("2") }]);
+    expect(workers.map(({ isTerminated }) => isTerminated)).toEqual([false, true, false]);
+  });
+
   test("STAY-2 until a run comes that does not use it, or that needs other entry points", async () => {
     for (const next of [run("2"), rerun("2", "function () {}")]) {
       const { workers, post, says } = stage();

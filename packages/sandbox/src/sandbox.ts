@@ -59,7 +59,11 @@ export type RunListener = {
 };
 
 /** A run may have its own time limit. */
-export type RunOptions = RunListener & Pick<SandboxOptions, "stallSeconds">;
+export type RunOptions = RunListener &
+  Pick<SandboxOptions, "stallSeconds"> & {
+    /** For a `run` that a `rerun` follows: it has new workers as always, but does not end the worker of `rerun`. */
+    readonly keepsResident?: boolean;
+  };
 
 export type SandboxOptions = {
   /** The address of the sandbox document, such as `/sandbox/index.html`. */

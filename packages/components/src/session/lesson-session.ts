@@ -9,13 +9,13 @@ import { createFollowing } from "./following.ts";
 import { earnedReceipt } from "./judgment.ts";
 import { withAnswers, type Lesson } from "./lesson.ts";
 import { initialState } from "./lesson-state.ts";
-import { currentCheck } from "./named-scene.ts";
+import { currentCheck, hasCurrentAnswer } from "./named-scene.ts";
 import { sceneRunsOf } from "./scene-runs.ts";
 import { createPlays } from "./play/plays.ts";
 import { recordedEnding, type RecordedChoice } from "./recorded-choices.ts";
 import { expectationOf, rehearsalOf } from "./rehearsal.ts";
 import { createRelations } from "./relations.ts";
-import { createRunner, type RunOptions } from "./runner.ts";
+import { createRunner, type Ending, type RunOptions } from "./runner.ts";
 import { createSavedWork, storageTrouble } from "./saved-work.ts";
 import type { LessonSession, SessionParts } from "./session.ts";
 import { createStore } from "./store.ts";
@@ -98,14 +98,33 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
     return runner.run(cell, options);
   }
 
-  /** Runs the scene of an exercise after its check. An error that has ended the check would only appear a second time. */
-  async function illustrate(exercise: string, scene: string): Promise<void> {
+  /** The scene of an exercise, unless the page shows the exercise without it. */
+  function sceneOf(exercise: string): string | undefined {
+    const scene = store.get().references[exercise]?.scene;
+    return scene !== undefined && scene in store.get().cells ? scene : undefined;
+  }
+
+  /** Checks an answer together with its scene. An error that has ended the check would only appear there a second time. */
+  function runCheck(exercise: string): Promise<void> {
+    const scene = sceneOf(exercise);
+    if (scene === undefined) return runner.run(testId(exercise));
+    store.dispatch({ type: "switched", cell: scene, showsLesson: false });
+    const isDue = ({ result, chain }: Ending) =>
+      result.error === null && hasCurrentAnswer(store.get(), exercise, chain);
+    return runner.run(testId(exercise), { figure: { id: scene, isDue } });
+  }
+
+  const rehearse = (cell: string) =>
+    runner.prepare(sourcesSeenBy(lesson.cells, store.get(), cell), () =>
+      rehearsalOf(lesson, parts, store, cell),
+    );
+
+  /** Tells the verdict which runs its scene shows, and lets a game replay the reader's attack. */
+  function illustrate(exercise: string, scene: string): void {
     const test = testId(exercise);
-    const { run } = store.get().cells[test]!;
-    const isDue = scene in store.get().cells && currentCheck(store.get(), scene)?.result.error === null;
-    if (isDue) await runAsked(scene, { sharesWorker: true });
-    if (run.phase !== "ended" || store.get().cells[test]!.run !== run) return; // a newer check has begun
-    const sceneRuns = isDue ? sceneRunsOf(store.get(), scene) : [];
+    if (store.get().cells[test]!.run.phase !== "ended") return; // a newer check has begun
+    const isDrawn = scene in store.get().cells && currentCheck(store.get(), scene)?.result.error === null;
+    const sceneRuns = isDrawn ? sceneRunsOf(store.get(), scene) : [];
     store.dispatch({ type: "illustrated", cell: test, sceneRuns });
     const game = plays.games().find(({ cell }) => cell === scene);
     if (game !== undefined && (sceneRuns === "failing" || sceneRuns.length > 0))
@@ -137,12 +156,11 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
       const seen = sourcesSeenBy(lesson.cells, store.get(), cell);
       const parsing = parseInSteps(parts, seen).catch(() => null);
       runner.prepare(seen, () => parsing.then((notebook) => notebook && expectationOf(notebook, seen, cell)));
+      const scene = sceneOf(cell);
+      if (scene !== undefined) rehearse(scene);
     },
     prepare: () => runner.prepare(sourcesSeenBy(lesson.cells, store.get(), "")),
-    rehearse: (cell) =>
-      runner.prepare(sourcesSeenBy(lesson.cells, store.get(), cell), () =>
-        rehearsalOf(lesson, parts, store, cell),
-      ),
+    rehearse,
     run(cell, { onEffect, ...options } = {}) {
       asked += 1;
       savedWork.save(); // save first: the run may crash the page
@@ -171,14 +189,14 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
     check(id) {
       asked += 1;
       savedWork.save();
-      void runner.run(testId(id)).then(async () => {
+      void runCheck(id).then(() => {
         const receipt = earnedReceipt(lesson, store.get(), id);
         if (receipt !== null) {
           savedWork.complete(id, receipt);
           savedWork.trust.grant({ id, source: acceptedSource(store.get(), id)! }, store.get().cells[id]!);
         }
         const { scene } = store.get().references[id]!;
-        if (scene !== undefined) await illustrate(id, scene);
+        if (scene !== undefined) illustrate(id, scene);
         follow();
         if (scene !== undefined && scene in store.get().cells) following.haltIfCutShort(scene);
       });

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { cellOf } from "../../test/examples/lesson.ts";
 import { openLesson } from "../../test/open-lesson.ts";
 import { passedAnswer } from "./accepted.ts";
+import { currentCheck } from "./named-scene.ts";
 import { shownOutput } from "./shown-output.ts";
 
 const at = (line) => ({ position: { line, column: 1 } });
@@ -126,4 +127,92 @@ test("every chain marks the answer as a node's memory", async () => {
     figure: ["double"],
     later: ["double"],
   });
+});
+
+/** Keeps the scene's next run in the sandbox until the test lets it go on, or until it is stopped. */
+function holdScene({ sandbox }) {
+  const { rerun, stop } = sandbox;
+  let release;
+  const held = new Promise((resolve) => (release = resolve));
+  sandbox.rerun = async (request) => {
+    sandbox.rerun = rerun;
+    const error = await held;
+    sandbox.stop = stop;
+    return error ? { cell: "figure", outputs: [], events: 0, error } : rerun(request);
+  };
+  sandbox.stop = () => release({ kind: "stopped", cell: "figure", line: null, message: "Stopped." });
+  return release;
+}
+
+async function checkUntilScene(source) {
+  const page = await open();
+  const release = holdScene(page);
+  const holding = page.sandbox.rerun;
+  page.session.edit("double", source);
+  page.session.check("double");
+  while (page.sandbox.rerun === holding) await page.turns(1);
+  return { ...page, release };
+}
+
+test("the scene is current in every state that has a new verdict", async () => {
+  const page = await open();
+  const seen = new Set();
+  page.session.store.subscribe(() => {
+    if (currentCheck(page.state(), "figure") !== null)
+      seen.add(`${page.value("figure")} ${shownOutput(page.state(), "figure").isCurrent}`);
+  });
+  await page.check(answer(3));
+  await page.check(answer(2));
+  expect([...seen]).toEqual(["30 true", "20 true"]);
+});
+
+test("a check gets a new worker, and its scene the shared one that has rehearsed it", async () => {
+  const page = await open({ usedBy: [] });
+  const steps = [];
+  page.sandbox.prepare = (_, forecast) => forecast?.rehearsal && steps.push(["rehearsal"]);
+  for (const way of ["run", "rerun"]) {
+    const send = page.sandbox[way];
+    page.sandbox[way] = (request, options) => {
+      steps.push([way, request.chain.at(-1).id, options.keepsResident]);
+      return send(request);
+    };
+  }
+  page.session.open("double");
+  while (steps.length === 0) await page.turns(1);
+  await page.check(answer(3));
+  expect(steps).toEqual([["rehearsal"], ["run", "double/test", true], ["rerun", "figure", undefined]]);
+});
+
+test("Stop during the scene's run gives the verdict at once, and the scene rests", async () => {
+  const page = await checkUntilScene(answer(2));
+  expect(page.resultOf("double/test")).toBeNull();
+  page.session.stopRun("double/test");
+  await page.rest();
+  expect(passedAnswer(page.state(), "double")).toBe(answer(2));
+  expect(page.resultOf("figure").error.kind).toBe("stopped");
+});
+
+test("a second Check during the scene's run takes the place of the first", async () => {
+  const page = await checkUntilScene(answer(2));
+  await page.check(answer(3));
+  expect(page.value("figure")).toBe("30");
+  expect(currentCheck(page.state(), "figure").result.error).toBeNull();
+  expect(page.state().done).toEqual({});
+});
+
+test("a scene whose shared worker crashes runs again in a new one", async () => {
+  const page = await checkUntilScene(answer(2));
+  page.release({ kind: "crashed", cell: "figure", line: null, message: "Out of memory." });
+  await page.rest();
+  expect(page.value("figure")).toBe("20");
+});
+
+test("an edit during a check keeps its verdict, and does not run", async () => {
+  const page = await open();
+  page.session.edit("double", answer(2));
+  page.session.check("double");
+  page.session.edit("double", answer(5));
+  await page.rest();
+  expect(passedAnswer(page.state(), "double")).toBe(answer(2));
+  expect(page.value("figure")).toBeUndefined();
 });

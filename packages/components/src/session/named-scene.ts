@@ -26,9 +26,15 @@ export function currentCheck(state: LessonState, scene: string): EndedRun | null
   const exercise = exerciseOfScene(state, scene);
   const run = exercise === undefined ? undefined : state.cells[testId(exercise)]?.run;
   if (exercise === undefined || run?.phase !== "ended") return null;
-  const { source } = state.cells[exercise]!;
-  return run.chain.some((cell) => cell.id === exercise && cell.source === source) ? run : null;
+  return hasCurrentAnswer(state, exercise, run.chain) ? run : null;
 }
+
+/** Whether a chain has the answer that is on the screen. */
+export const hasCurrentAnswer = (
+  state: LessonState,
+  exercise: string,
+  chain: readonly CellSource[],
+): boolean => chain.some(({ id, source }) => id === exercise && source === state.cells[exercise]!.source);
 
 /** Whether a scene is the next cell after its exercise. There may be text between them. */
 export function followsItsExercise(state: LessonState, cells: readonly CellSource[], scene: string): boolean {

@@ -32,6 +32,11 @@ export type RunOptions = {
   readonly sharesWorker?: boolean;
   /** The cell shares that worker, and the page draws it together with its neighbors. */
   readonly isOneOfMany?: boolean;
+  /**
+   * A cell that shows what a check has judged. If it is due after the check, it runs as part of the same job, in the shared
+   * worker, and both end together. Stop then ends only its run.
+   */
+  readonly figure?: { readonly id: string; isDue(check: Ending): boolean };
 };
 
 /** The code that runs need, loaded at the first run. */
@@ -181,6 +186,7 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
     job: RunJob<Tools>,
     way: "run" | "rerun",
     signal: AbortSignal,
+    keepsResident = false,
   ): Promise<Ending> {
     const loaded = await loadUnless(signal, job.sources);
     if (signal.aborted) return { result: stoppedResult(id), chain: job.own };
@@ -192,7 +198,7 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
         if (!signal.aborted) store.dispatch({ type: "progressed", cell: id, ...news });
       });
       const seeded = { ...request, ...seeds.forRun(id) };
-      const options = { ...progress, ...limits.of(request) };
+      const options = { ...progress, ...limits.of(request), ...(keepsResident && { keepsResident }) };
       const result = await send(id, signal, () => sandbox[way](seeded, options, entryPoints));
       limits.learn(request, result);
       progress.end();
@@ -211,7 +217,7 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
 
   async function run(
     id: string,
-    { isOneOfMany = false, sharesWorker = isOneOfMany }: RunOptions = {},
+    { isOneOfMany = false, sharesWorker = isOneOfMany, figure }: RunOptions = {},
   ): Promise<void> {
     const job = jobs.run(id); // the code as it is now, even if the reader goes on typing while the job waits
     if (job === null) return;
@@ -224,14 +230,26 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
       const attempt = (way: "run" | "rerun") => {
         const delayMs = isOneOfMany && way === "rerun" ? untilNextDrawing() : isCheck ? 0 : shortRunMs;
         if (!signal.aborted) store.dispatch({ type: "started", cell: id }, delayMs);
-        return perform(id, job, way, signal);
+        return perform(id, job, way, signal, figure !== undefined);
       };
       const shared = sharesWorker && !isCheck ? await attempt("rerun") : null;
-      // An earlier cell may have filled the memory of a shared worker, or kept it busy with promises.
-      if (shared === null || shared.result.error?.kind === "crashed") end(id, await attempt("run"), signal);
-      else if (isOneOfMany) end(id, shared, signal, signal.aborted ? 0 : untilNextDrawing());
+      if (shared === null || hasCrashed(shared)) {
+        const ending = await attempt("run");
+        if (figure?.isDue(ending)) await draw(figure.id, signal);
+        end(id, ending, signal);
+      } else if (isOneOfMany) end(id, shared, signal, signal.aborted ? 0 : untilNextDrawing());
       else end(id, shared, signal);
     });
+  }
+
+  /** Runs the figure of a check. Only the check is shown as running. */
+  async function draw(id: string, signal: AbortSignal): Promise<void> {
+    const job = jobs.run(id);
+    if (job === null) return;
+    const shared = await perform(id, job, "rerun", signal);
+    const ending = hasCrashed(shared) ? await perform(id, job, "run", signal) : shared;
+    // If the reader has asked for a run of this cell in the meantime, it still waits.
+    if (!isSeen(id)) end(id, ending, signal);
   }
 
   async function rerun(id: string, superseded: AbortSignal): Promise<void> {
@@ -306,6 +324,9 @@ export function createRunner<Tools>(jobs: Jobs<Tools>, store: Store, parts: Runn
     },
   };
 }
+
+/** An earlier cell may have filled the memory of a shared worker, or kept it busy with promises. */
+const hasCrashed = ({ result }: Ending) => result.error?.kind === "crashed";
 
 const isRunOf = (id: string) => (job: QueuedJob) => job.id === id && job.kind !== "question";
 

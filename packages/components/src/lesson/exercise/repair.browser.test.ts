@@ -55,6 +55,24 @@ test("Check judges an answer and runs its scene, which draws the failure once", 
   await told("✓ B hears the news.");
 });
 
+test("the scene is current when the verdict appears", async () => {
+  const { page, check } = await open(["copies", "story"]);
+  const atVerdict = page.waitForFunction(() => {
+    if (document.querySelector(".lc-verdict-line.lc-passed") === null) return null;
+    return { ...document.querySelector<HTMLElement>("#cell-story .lc-output")!.dataset };
+  });
+  await page.evaluate(() => {
+    const run = runChain;
+    const nextFrame = () => new Promise(requestAnimationFrame);
+    globalThis.runChain = async (request) => {
+      await nextFrame().then(nextFrame); // the page is drawn between any two runs
+      return run(request);
+    };
+  });
+  await check("copies", 2);
+  expect(await (await atVerdict).jsonValue()).toMatchObject({ old: "false", waiting: "false" });
+});
+
 test("a scene hides the verdict of older code until it has run the answer, also after a reload", async () => {
   const { page, cell, told } = await open(["copies", "story"]);
   const opacity = () =>
