@@ -68,6 +68,12 @@ judgeScene(simulateServices({ app: { "POST /visit": () => visit() }, office, doo
     expect(words[0]).toMatch(/Ann enters late.*Delay .* from app to door.* 10 s/);
   });
 
+  test("are in the sentence itself, because clues may be folded or left out", () => {
+    const [{ says, account }] = evaluate(visit(""), door(long)).outputs.at(-1).shown.data.findings;
+    expect(says).toMatch(/^Ann enters late.*Delay .* from app to door.* for 10 s/);
+    expect(account.headline).toBe(says);
+  });
+
   test("let a right answer give up", () =>
     expect(judged(visit("?ticket=${ticket}"), door(long)).passes).toEqual([true, true]));
 

@@ -13,6 +13,7 @@ import { stagingOf } from "../scene/staging.ts";
 import { duration } from "../words/duration.ts";
 import { brief } from "../words/visible.ts";
 import type { Breach } from "./attack.ts";
+import { goalFor } from "./round-rules.ts";
 import { limitReachedBy, limitWords } from "./run-limits.ts";
 import { describeMoves } from "./script-moves.ts";
 import { pendingIn } from "./settle.ts";
@@ -29,11 +30,19 @@ export function failureOf(runs: readonly Run[], breach: Breach, check: Check, me
   const played = runAfter(seeded, turns, meter);
   const execution = wholeExecutionOf(played);
   const { says: complaint, reason = check.id, advice } = wordsOf(breach, check, played, execution);
-  // A bad call is the likely cause, so it comes first. Clues may be folded or left out.
-  const says = [refusalIn(execution), complaint].filter(Boolean).join(" ");
+  const moves = moveWords(breach, execution);
+  const longestMs = hasDelay(breach) ? goalFor(scene)?.faults?.longestDelayMs : undefined;
+  // A bad call is the likely cause, so it comes first. Clues may be folded or left out, and no menu can repeat a long delay.
+  const says = [refusalIn(execution), complaint, longestMs && moves].filter(Boolean).join(" ");
   const limit = limitReachedBy(execution);
   const hasOwnEnd = played.exception === null && limit === undefined;
-  const clues = [playWords(breach, execution), ...(hasOwnEnd ? endWords(played, execution) : [])]
+  const clues = [
+    longestMs === undefined
+      ? moves
+      : `The opponent may delay a message for up to ${duration(longestMs * 1_000)}.`,
+    choiceSeed !== undefined && seedWords(choiceSeed),
+    ...(hasOwnEnd ? endWords(played, execution) : []),
+  ]
     .filter(Boolean)
     .join(" ");
   // The picture of a failure is not a game, but its checks still judge the faults that a reader adds.
@@ -64,15 +73,14 @@ function wordsOf(breach: Breach, { place }: Check, run: Run, execution: Executio
   return { says: ["The goal cannot judge this play.", ...mistakes].join(" "), reason: "mistake" };
 }
 
-function playWords({ script, turns, choiceSeed }: Breach, execution: Execution): string {
+function moveWords({ script, turns }: Breach, execution: Execution): string {
   const moves = script.length === 0 ? [] : describeMoves(script, stagingOf(execution), turns);
-  return [
-    moves.length > 0 && `The opponent's ${moves.length === 1 ? "move" : "moves"}: ${moves.join("; ")}.`,
-    choiceSeed !== undefined && seedWords(choiceSeed),
-  ]
-    .filter(Boolean)
-    .join(" ");
+  if (moves.length === 0) return "";
+  return `The opponent's ${moves.length === 1 ? "move" : "moves"}: ${moves.join("; ")}.`;
 }
+
+const hasDelay = ({ turns }: Breach): boolean =>
+  turns.some(({ edits }) => edits.some(({ edit }) => edit.kind === "delay"));
 
 const seedWords = (choiceSeed: number): string =>
   isLoadedSeed(choiceSeed)
