@@ -19,6 +19,7 @@ import {
 } from "../waits/reader.ts";
 import { checksInPage } from "./labs.ts";
 import { profile, rest, totalCpuMs } from "./profile.ts";
+import { printSlowestVerdicts, verdicts } from "./verdicts.ts";
 
 declare const stopwatch: typeof Stopwatch;
 
@@ -32,9 +33,10 @@ const cases = [
   ),
   caseOf("typing in cap", undisturbed(desktop), typing),
   caseOf("first attack in cap", undisturbed(phone), firstAttack),
+  ...verdicts,
 ];
 
-export const stalls: Part = (context) => compareSites("figure in ms", cases, context);
+export const stalls: Part = (context) => compareSites("figure in ms", cases, context, printSlowestVerdicts);
 
 async function firstTouch(reader: Reader, slug: string): Promise<Figures> {
   const { page } = reader;

@@ -15,8 +15,16 @@ export type Case = {
   measure(browser: Browser, site: Site): Promise<Figures>;
 };
 
-/** `heading` is that of the column with the names of the figures. */
-export async function compareSites(heading: string, all: readonly Case[], context: Context): Promise<void> {
+/** The medians of the figures, by the name of the site and the title of the case. */
+export type Medians = ReadonlyMap<string, ReadonlyMap<string, Figures>>;
+
+/** `heading` is that of the column with the names of the figures. `summarize` prints more below the table. */
+export async function compareSites(
+  heading: string,
+  all: readonly Case[],
+  context: Context,
+  summarize?: (medians: Medians) => void,
+): Promise<void> {
   const { rounds, isSelected, earlier } = context;
   const cases = all.filter(({ title }) => isSelected(title));
   if (cases.length === 0) return;
@@ -25,6 +33,7 @@ export async function compareSites(heading: string, all: readonly Case[], contex
   const browser = await launchChromium();
   const rows: (string | number)[][] = [];
   const failures: string[] = [];
+  const medians = new Map(sites.map(({ name }) => [name, new Map<string, Figures>()]));
   for (const { title, isSize, measure } of cases) {
     const samples = sites.map((): Figures[] => []);
     const failed = new Set<Site>();
@@ -43,12 +52,22 @@ export async function compareSites(heading: string, all: readonly Case[], contex
       }
     if (failed.has(sites[0]!)) failures.push(title); // nobody can repair an earlier commit
     rows.push(...rowsOf(title, samples));
+    for (const [side, { name }] of sites.entries()) medians.get(name)!.set(title, mediansOf(samples[side]!));
   }
   await browser.close();
   const head = sites.flatMap(({ name }) => [name, "range"]);
   printTable(["", heading, ...head, ...(earlier ? [`${earlier.name} / now`] : [])], rows);
+  summarize?.(medians);
   if (failures.length > 0) throw new Error(`These cases failed: ${failures.join("; ")}.`);
 }
+
+const mediansOf = (samples: readonly Figures[]): Figures =>
+  Object.fromEntries(
+    Object.keys(samples[0] ?? {}).map((name) => [
+      name,
+      median(samples.flatMap((sample) => sample[name] ?? [])),
+    ]),
+  );
 
 /** The first samples belong to the working tree. */
 function rowsOf(title: string, samples: readonly (readonly Figures[])[]) {

@@ -22,12 +22,12 @@ const nextAction = () =>
       addEventListener(type, ({ timeStamp }) => resolve(timeStamp), { capture: true, once: true });
   });
 
-const nextMutation = () =>
+const nextMutation = (more?: MutationObserverInit) =>
   new Promise<void>((resolve) =>
     new MutationObserver((_, observer) => {
       observer.disconnect();
       resolve();
-    }).observe(document.body, { subtree: true, childList: true, characterData: true }),
+    }).observe(document.body, { subtree: true, childList: true, characterData: true, ...more }),
   );
 
 const drawingsIn = (part: Element) =>
@@ -79,6 +79,18 @@ export const stopwatch = {
     time(
       () => scene.querySelector("[aria-busy=false] [data-do=reset]") !== null && drawingsIn(scene) !== before,
     );
+  },
+  /** An exercise gets its first verdict. If it passes, the scene in this cell is up to date too, and lacks no picture. */
+  expectVerdict(exercise: Element, scene: string) {
+    const isShown = () => {
+      if (!exercise.querySelector(".lc-verdict-box > [role=status]")?.textContent) return false;
+      if (exercise.querySelector(".lc-verdict-line.lc-passed") === null) return true;
+      return isComplete(document.querySelector(`[data-output-of="${scene}"]`)!);
+    };
+    waitMs = nextAction().then(async (startMs) => {
+      while (!isShown()) await nextMutation({ attributeFilter: ["data-old", "data-waiting"] });
+      return (await painted(() => true)) - startMs;
+    });
   },
   /** An element gets a new text. A long wait would cost much CPU time if it were looked at in every frame. */
   expectText(selector: string) {
