@@ -156,8 +156,8 @@ const tickets: Record<string, Ticket> = {
     exercise: "search",
     head: "search(kind: string) {",
     answer: "Arc, Halo, Luna",
-    complaint: "With 1000 chairs in the catalog, Ann waits 5.9 s, while the shop fetches 1014 products.",
-    red: ["✗ 5.9 s for 3 lamps"],
+    complaint: "With 1000 chairs in the catalog, Ann waits 6 s, while the shop fetches 1014 products.",
+    red: ["✗ 6 s for 3 lamps"],
     hinted: [['"http://catalog/products"', "`http://catalog/products?kind=${kind}`"]],
     right: {
       "a list in place of a text": [
@@ -340,6 +340,13 @@ const tickets: Record<string, Ticket> = {
           ["sleep(100)", "sleep(5000)"],
         ],
       ],
+      "a pause of two seconds, whose miss is rounded upward": [
+        /^On another day: .* she hears of it 2\.2 s later\.$/,
+        [
+          [transferUrl, waitingUrl],
+          ["sleep(100)", "sleep(2000)"],
+        ],
+      ],
       "gives up after five long polls": [
         later,
         [
@@ -461,6 +468,18 @@ test.each<[string, string, Edit | string, string]>([
     "buy",
     fileOf("buy", "wrong-keeps-money.ts"),
     "The bank has taken $20, and Ann gets no lamp.",
+  ],
+  [
+    "restarts the shop after it has promised a parcel for later",
+    "redeem",
+    [
+      [afterSignature, spend],
+      [
+        'await fetch("http://stock/parcels", parcel)',
+        'setTimeout(() => fetch("http://stock/parcels", parcel), 1000)',
+      ],
+    ],
+    "When the shop restarts: Ann's voucher is good for one lamp, and 0 lamps went to Elm Street.",
   ],
 ])("Check %s", (_, exercise, edit, verdict) => {
   const { error, outputs } = resultAfter(exercise, edit, {}, { isCheck: true });
