@@ -1,4 +1,4 @@
-/** @like wrong-asks-one */
+/** Two replicas had the new address before this read began. Does it wait for two answers, and pick the higher version? */
 const W = 2;
 const R = 2;
 

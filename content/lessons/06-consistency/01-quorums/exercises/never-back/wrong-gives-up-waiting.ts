@@ -1,0 +1,21 @@
+/** A message can take longer than any timeout. May a read return the new address before two replicas have it? */
+const W = 2;
+const R = 2;
+
+// Ann calls write({ version: 1, address: "9 New Lane" }).
+async function write(copy: Copy) {
+  const put = { method: "PUT", body: JSON.stringify(copy) };
+  const calls = replicas.map((url) => fetch(url, put));
+  await first(W, calls);
+}
+
+async function read() {
+  const calls = replicas.map((url) => fetch(url));
+  let newest = { version: -1, address: "" };
+  for (const answer of await first(R, calls)) {
+    const copy = await answer.json();
+    if (copy.version > newest.version) newest = copy;
+  }
+  await Promise.race([write(newest), new Promise((done) => setTimeout(done, 60_000))]);
+  return newest.address;
+}
