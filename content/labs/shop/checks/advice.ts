@@ -7,6 +7,7 @@ import {
   type Day,
   firstTryOf,
   isCatalog,
+  isDoubleClick,
   slowestCallMs,
   totalAt,
 } from "./day.ts";
@@ -125,10 +126,13 @@ export function adviceOnSecondTry(
   work: readonly Call[],
 ): string | null {
   const first = firstTryOf(day, visit);
-  if (first?.expects === "receipt" && status === 409 && first.total !== totalAt(visit.items, visit.atMs))
+  if (first === undefined || visit.expects !== "receipt") return null;
+  if (isDoubleClick(first, visit))
+    return "Both requests need the receipt, even if one is still in progress. The bank's key makes it safe to handle both.";
+  if (status === 409 && first.total !== totalAt(visit.items, visit.atMs))
     return "The price changed after the sale. How can the shop recognize a paid order before it compares the totals?";
   const skipped = day.outage?.hosts.find((host) => work.every(({ to }) => to !== host));
-  if (first?.expects === "error" && skipped)
+  if (first.expects === "error" && skipped)
     return `The shop doesn't call ${hostName(skipped)} again, although it is reachable now. Does the shop still remember the earlier failure?`;
   return null;
 }

@@ -1,8 +1,8 @@
 /** The complaints of the bank, the stock and the accountant. */
 import { adviceOn, whyNotForSale } from "./advice.ts";
-import { type Call, chargesIn, type Complaint, isRepeatOf, waitMsIn } from "./calls.ts";
+import { type Call, chargesIn, type Complaint, isAbout, isRepeatOf, waitMsIn } from "./calls.ts";
 import { type Day, isCatalog, isPaidAt, slowestCallMs } from "./day.ts";
-import { counted, dollars, duration, quoted } from "./words.ts";
+import { counted, dollars, duration, hostName, quoted } from "./words.ts";
 
 export function* wrongCharges(day: Day, calls: readonly Call[]): Generator<Complaint> {
   const charges = chargesIn(calls);
@@ -30,28 +30,44 @@ export function* wrongCharges(day: Day, calls: readonly Call[]): Generator<Compl
 function adviceOnKeys(...charges: Call[]): string {
   const keys = charges.map(({ headers }) => headers["idempotency-key"]);
   return keys.every(Boolean)
-    ? "The two calls have different keys, so the bank sees two purchases. What stays the same whenever an order is repeated?"
+    ? `The two calls have different keys, ${keys.map(quoted).join(" and ")}, so the bank sees two purchases. What stays the same whenever an order is repeated?`
     : "The bank recognizes a repeat only if both calls have the header Idempotency-Key.";
 }
 
+/** Each request to the shop may have one call under way, so the two calls of a double click are no retry. */
 export function* earlyRetries(calls: readonly Call[]): Generator<Complaint> {
   const toBank = calls.filter(({ to }) => to === "bank");
-  for (const call of toBank) {
-    const { reply } = call;
-    const retry = toBank.find((other) => isRepeatOf(call, other));
-    if (!reply?.arrived || !retry?.arrived) continue;
-    const { event } = retry.arrived;
-    if (retry.sent.ms < Math.min(reply.arrived.ms, call.sent.ms + slowestCallMs)) {
-      const says = `The shop calls the bank again after only ${duration(retry.sent.ms - call.sent.ms)}, while the answer to the same call is still to come.`;
-      const advice = `A healthy call may take ${slowestCallMs} ms, so wait that long before you repeat it.`;
-      yield { reason: "impatient", says, advice, event };
-    } else if (reply.status === 429 && retry.arrived.ms < reply.sent.ms + waitMsIn(reply)) {
-      const pause = duration(Math.max(0, retry.sent.ms - reply.arrived.ms));
-      const says = `The bank asked for a pause of ${duration(waitMsIn(reply))}, but the shop calls again after ${pause}.`;
-      const advice = "Await the time in Retry-After, which counts seconds.";
-      yield { reason: "early retry", says, advice, event };
-    }
+  for (const [place, retry] of toBank.entries()) {
+    const complaints = toBank
+      .slice(0, place)
+      .filter((call) => isRepeatOf(call, retry))
+      .flatMap((call) => tooEarly(call, retry) ?? []);
+    if (complaints.length === 0) continue;
+    const requests = calls.filter(
+      (call) =>
+        call.to === "shop" && call.arrived && call.arrived.ms <= retry.sent.ms && isAbout(call, retry),
+    );
+    if (complaints.length >= requests.length) yield complaints.at(-1)!;
   }
+}
+
+function tooEarly({ sent, reply }: Call, retry: Call): Complaint | null {
+  if (!reply?.arrived || !retry.arrived) return null;
+  const { event } = retry.arrived;
+  if (retry.sent.ms < Math.min(reply.arrived.ms, sent.ms + slowestCallMs)) {
+    const says = `The shop calls the bank again after only ${duration(retry.sent.ms - sent.ms)}, while the answer to the same call is still to come.`;
+    const advice = `A healthy call may take ${slowestCallMs} ms, so wait that long before you repeat it.`;
+    return { reason: "impatient", says, advice, event };
+  }
+  if (reply.status !== 429 || retry.arrived.ms >= reply.sent.ms + waitMsIn(reply)) return null;
+  const pause = duration(Math.max(0, retry.sent.ms - reply.arrived.ms));
+  const says = `The bank asked for a pause of ${duration(waitMsIn(reply))}, but the shop calls again after ${pause}.`;
+  return {
+    reason: "early retry",
+    says,
+    advice: "Await the time in Retry-After, which counts seconds.",
+    event,
+  };
 }
 
 export function* wrongShipments(day: Day, calls: readonly Call[]): Generator<Complaint> {
@@ -71,24 +87,32 @@ export function* wrongShipments(day: Day, calls: readonly Call[]): Generator<Com
   }
 }
 
-function notShipped(day: Day, { fields, sent, arrived, reply }: Call, calls: readonly Call[]): Complaint {
-  const nextMs = day.visits.find(({ atMs }) => atMs > sent.ms)?.atMs ?? Infinity;
-  const work = calls.filter(({ from, sent: { ms } }) => from === "shop" && ms >= sent.ms && ms < nextMs);
+function notShipped(day: Day, notice: Call, calls: readonly Call[]): Complaint {
+  const { fields, sent, arrived, reply } = notice;
+  const requests = calls.filter(({ to }) => to === "shop");
+  const work = calls
+    .filter((call) => call.from === "shop" && call.sent.ms >= sent.ms)
+    .filter((call) => isAbout(notice, call) || !requests.some((other) => isAbout(other, call)));
   const { event } = reply?.sent ?? work.at(-1)?.sent ?? arrived ?? sent;
   const paid = `The bank has the money for ${quoted(fields.order)} and says so`;
-  const lastTry = work.findLast(({ to }) => to === "stock");
-  if (day.outage && lastTry && !lastTry.arrived)
+  const lastTry = work.findLast(({ to }) => to === "stock" || to === "bank");
+  if (day.outage && lastTry && !lastTry.reply?.arrived)
     return {
       reason: "not shipped",
       says: `${paid}, but a minute after the partition, the order still hasn't shipped.`,
-      advice:
-        "The shop called the stock only while it was cut off. The bank won't send its notice again, and no customer is waiting, so keep trying.",
+      advice: `The shop called ${hostName(lastTry.to)} about it only while it was cut off. The bank won't send its notice again, and no customer is waiting, so keep trying.`,
       event: Math.max(event, lastTry.sent.event),
     };
+  const isCrowded = requests.some(
+    (other) => other !== notice && Math.abs(other.sent.ms - sent.ms) < slowestCallMs,
+  );
+  const rule = isCrowded
+    ? "Another notice came at almost the same time. Each real one must still lead to POST /shipments."
+    : "A real payment must still lead to POST /shipments.";
   return {
     reason: "not shipped",
     says: `${paid}, but the order doesn't ship.`,
-    advice: adviceOn(day, work) ?? "A real payment must still lead to POST /shipments.",
+    advice: adviceOn(day, work) ?? rule,
     event,
   };
 }

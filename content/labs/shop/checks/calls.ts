@@ -66,6 +66,10 @@ export const isRepeatOf = (first: Call, other: Call) =>
   other.request === first.request &&
   other.text === first.text;
 
+/** Whether the call names the order or the payment of this request to the shop. */
+export const isAbout = ({ fields: { order, payment } }: Call, { fields, request }: Call) =>
+  (order !== undefined && fields.order === order) || request === `GET /payments/${payment}`;
+
 export const waitMsIn = ({ headers }: Reply) => 1_000 * Number(headers["retry-after"]);
 
 /** A broken rule of the business. The reason names the rule, and the scene ends at the event. */

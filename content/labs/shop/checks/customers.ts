@@ -7,6 +7,7 @@ import {
   type Checkout,
   type Day,
   firstTryOf,
+  isDoubleClick,
   patienceMs,
   priceAt,
   slowestCallMs,
@@ -93,6 +94,7 @@ function subjectOf(day: Day, visit: Cart | Checkout, calls: readonly Call[]): st
   if (visit.kind === "cart") return who;
   const first = firstTryOf(day, visit);
   if (first?.expects === "error") return `After the partition, ${who} sends the same order again, but`;
+  if (first && isDoubleClick(first, visit)) return `${who} sends the same order twice within a second, but`;
   const charge = chargesIn(calls).find(({ fields }) => fields.order === visit.order);
   if (charge === undefined) return who;
   return `${who} pays ${dollars(charge.fields.amount)}${first ? " and sends the same order again" : ""}, but`;

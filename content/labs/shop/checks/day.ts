@@ -3,15 +3,19 @@ export type Day = {
   readonly products: readonly Product[];
   /** In the order of time. */
   readonly visits: readonly Visit[];
-  readonly losses?: readonly Loss[];
+  readonly losses?: readonly Hop[];
+  /** These messages take 300 ms, so their calls are still healthy. */
+  readonly delays?: readonly Hop[];
+  /** Every round trip takes almost as long as a healthy call may. */
+  readonly isSlow?: boolean;
   readonly payments?: readonly Payment[];
   /** At each move, the catalog's old host stops, and the directory names the new one. */
   readonly moves?: readonly { readonly atMs: number; readonly host: string }[];
-  readonly outage?: { readonly hosts: readonly string[]; readonly atMs: number; readonly forMs: number };
+  readonly outage?: Outage;
   readonly badCard?: string;
   /** How long the bank works on a charge. */
   readonly bankMs?: number;
-  /** The bank answers its first calls with 429, and asks for these waits. */
+  /** The bank answers its first calls with 429, and asks for these waits. At a 0, it serves one call. */
   readonly waitSeconds?: readonly number[];
   /** The size of a product's reviews, with their photos. */
   readonly reviewBytes?: number;
@@ -30,7 +34,16 @@ export type Product = {
   readonly isSoldOut?: boolean;
 };
 
-export type Loss = { readonly from: string; readonly to: string; readonly nth: number };
+type Outage = {
+  readonly hosts: readonly string[];
+  readonly atMs: number;
+  readonly forMs: number;
+  /** The shop's calls still arrive. */
+  readonly losesOnlyAnswers?: boolean;
+};
+
+/** The `nth` message from one node to another. */
+export type Hop = { readonly from: string; readonly to: string; readonly nth: number };
 
 /** A bank transfer. It is open until the money arrives, which may be never. */
 export type Payment = { readonly id: string; readonly order: string; readonly paidAtMs?: number };
@@ -56,6 +69,8 @@ type Notice = Arrival & { readonly kind: "notice"; readonly payment: string; rea
 
 export const patienceMs = 5_000;
 export const slowestCallMs = 400;
+/** Just over an hour. */
+export const muchLaterMs = 3_700_000;
 export const firstCatalog = "catalog1";
 
 export const isCatalog = (host: string) => host.startsWith("catalog");
@@ -73,6 +88,12 @@ export const firstTryOf = ({ visits }: Day, visit: Visit) =>
   visits
     .filter((each) => each.kind === "checkout")
     .find(({ order, atMs }) => visit.kind === "checkout" && order === visit.order && atMs < visit.atMs);
+
+export const isDoubleClick = (first: Visit, second: Visit) => second.atMs - first.atMs < 1_000;
+
+/** The times of visits that keep coming. */
+export const steadily = (count: number, fromMs: number, gapMs: number) =>
+  Array.from({ length: count }, (_, place) => fromMs + gapMs * place);
 
 export const priceAt = ({ cents, change }: Product, ms: number) =>
   change && change.atMs <= ms ? change.cents : cents;

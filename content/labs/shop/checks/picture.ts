@@ -2,7 +2,7 @@
 import type { ServiceState } from "lightcone/services";
 import type { PictureOptions, SceneEvent, StateView } from "lightcone/simulation";
 import type { Message } from "./calls.ts";
-import { type Day, firstCatalog, isCatalog, isPaidAt, peopleOf } from "./day.ts";
+import { type Day, firstCatalog, isCatalog, peopleOf } from "./day.ts";
 import {
   counted,
   dollars,
@@ -27,7 +27,7 @@ export const pictureOf = (day: Day, opening: string): PictureOptions<ServiceStat
     if (event.node === "shop") return day.mostCatalogCalls === undefined ? atShop(event) : undefined;
     if (event.sent[0]?.message.type === "Call") return visit(event, event.sent[0].message);
     if (peopleOf(day).includes(event.node)) return atCustomer(event);
-    return isCatalog(event.node) ? atCatalog(event, day) : atService(event, day);
+    return isCatalog(event.node) ? atCatalog(event, day) : atService(event);
   },
 });
 
@@ -176,13 +176,13 @@ function atCatalog(event: Event, day: Day): string | undefined {
       : undefined;
   }
   const { price, version } = fieldsIn(sent[0]?.message.body);
-  if (price === undefined) return atService(event, day);
+  if (price === undefined) return atService(event);
   if (version !== 1) return `The catalog answers in version ${version}: the price is ${quoted(price)}.`;
   // A large cart would have a step for each product.
   return products.length > 3 ? undefined : `The catalog answers: ${price} cents.`;
 }
 
-function atService({ node, sent: [answer], state, timeMs }: Event, { payments }: Day): string | undefined {
+function atService({ node, sent: [answer], state }: Event): string | undefined {
   if (answer === undefined) return undefined;
   const { status, body, headers } = answer.message as Message;
   const fields = fieldsIn(body);
@@ -195,11 +195,7 @@ function atService({ node, sent: [answer], state, timeMs }: Event, { payments }:
   if (fields.status)
     return `The bank answers that this payment is for ${fields.order}, and is ${fields.status}.`;
   if (fields.reserved) return "The stock confirms the reservation.";
-  if (fields.shipped) {
-    const isUnpaid = payments?.every(
-      (payment) => payment.order !== fields.shipped || !isPaidAt(payment, timeMs),
-    );
-    return `The parcel for ${fields.shipped} is on its way${isUnpaid ? ", but no transfer has paid for it" : ""}.`;
-  }
+  if (fields.shipped)
+    return `The parcel for ${fields.shipped} is on its way${state.isUnpaid ? ", but no transfer has paid for it" : ""}.`;
   return fields.host ? `The directory answers: ${fields.host}.` : undefined;
 }

@@ -51,14 +51,16 @@ function catalog(day: Day, { self, report }: ServiceContext) {
   };
 }
 
-function stock({ products }: Day, { report }: ServiceContext) {
+function stock({ products, payments }: Day, { report }: ServiceContext) {
+  const now = stopwatch();
   const reserved = new Set<string>();
   const shipped = new Set<string>();
   return async (request: Request) => {
     const { order, items } = fieldsIn(await request.text());
     if (typeof order !== "string") return refuse(400, "send JSON with an order");
     if (routeOf(request) === "POST /shipments") {
-      report({ shipped: shipped.add(order).size });
+      const isUnpaid = payments?.every((payment) => payment.order !== order || !isPaidAt(payment, now()));
+      report({ shipped: shipped.add(order).size, isUnpaid: isUnpaid === true });
       return Response.json({ shipped: order });
     }
     if (routeOf(request) !== "POST /reservations" || !Array.isArray(items))
@@ -95,9 +97,10 @@ function bank(day: Day, { self, report }: ServiceContext) {
   }
 
   return (request: Request) => {
-    const seconds = now() < busyUntil ? Math.ceil((busyUntil - now()) / 1_000) : waits.shift();
-    if (seconds !== undefined) {
-      busyUntil = now() + 1_000 * seconds;
+    const ms = now();
+    if (ms >= busyUntil) busyUntil = ms + 1_000 * (waits.shift() ?? 0);
+    if (ms < busyUntil) {
+      const seconds = Math.ceil(Math.round(busyUntil - ms) / 1_000);
       return refuse(429, "too many requests", { "retry-after": String(seconds) });
     }
     if (routeOf(request) === "POST /charges") return charge(request);

@@ -5,6 +5,7 @@ import {
   asynchronous,
   crash,
   crashStop,
+  delay,
   drop,
   executionOf,
   links,
@@ -26,26 +27,31 @@ export type Answer = { readonly shop: () => ReturnType<Service> };
 
 type Situation = {
   readonly sentence: string;
-  /** The first caption of its scene. */
+  /** The first caption of its scene, whichever day that shows. */
   readonly opening: string;
   readonly seeds?: number;
-  /** All seeds must have the same people. */
-  readonly day: (planner: Planner) => Day;
+  /** All seeds and cases must have the same people. */
+  readonly day: Plan;
+  /** Further days, with one seed each: requests overlap or keep coming, much time passes, or the fault has another moment. */
+  readonly cases?: readonly Plan[];
 };
+
+type Plan = (planner: Planner) => Day;
 
 export const shopChecks = (answer: Answer, situations: Readonly<Record<string, Situation>>): Checks =>
   Object.fromEntries(
     Object.entries(situations).map(([id, situation]) => [id, checkOf(answer, id, situation)]),
   );
 
-function checkOf(answer: Answer, id: string, { sentence, opening, seeds = 4, day }: Situation) {
-  const dayOf = (seed: number) => day(plannerFor(seed));
+function checkOf(answer: Answer, id: string, { sentence, opening, seeds = 4, day, cases = [] }: Situation) {
+  const plans = [...Array.from({ length: seeds }, () => day), ...cases];
+  const dayOf = (seed: number) => plans.at((seed - 1) % plans.length)!(plannerFor(seed));
   const checks = serviceChecks(protocolOf(answer, dayOf(1), opening), {
     workload: null,
     progress: false,
     shrink: false,
     seeds: 0,
-    scenarios: { [id]: { sentence, seeds } },
+    scenarios: { [id]: { sentence, seeds: plans.length } },
     vary(seed) {
       const today = dayOf(seed);
       const options = optionsOf(today);
@@ -64,7 +70,8 @@ export const protocolOf = ({ shop }: Answer, day: Day, opening: string) =>
     {
       name: "shop",
       crashes: "both",
-      startDate: "2025-01-15",
+      // Midnight falls between the first try of an order and its repeats.
+      startDate: "2025-01-15T23:59:59.400Z",
       view: viewOf(day),
       picture: pictureOf(day, opening),
     },
@@ -74,7 +81,8 @@ export const protocolOf = ({ shop }: Answer, day: Day, opening: string) =>
 const afterHoursMs = 12_000;
 
 export function optionsOf(day: Day) {
-  const { visits, losses = [], moves = [], outage } = day;
+  const { visits, losses = [], delays = [], moves = [], isSlow } = day;
+  const timeMs = day.endMs ?? visits.at(-1)!.atMs + afterHoursMs;
   const catalogs = catalogHosts(day);
   return {
     nodes: ["shop", ...catalogs, "stock", "bank", "directory", ...peopleOf(day)],
@@ -83,7 +91,7 @@ export function optionsOf(day: Day) {
       clocks: perfectClocks,
       failures: crashStop({ f: catalogs.length }),
       links: links({
-        latency: uniform({ betweenMs: [32, 38] }),
+        latency: uniform({ betweenMs: isSlow ? [180, 186] : [32, 38] }),
         loss: 0,
         bandwidth: { bytesPerMs: 50, queueBytes: 10_000_000 },
       }),
@@ -91,12 +99,19 @@ export function optionsOf(day: Day) {
     faults: [
       ...losses.map(({ from, to, nth }) => drop(from, to, { nth })),
       ...moves.map(({ atMs }, place) => crash(catalogs[place]!, { atMs })),
-      ...(outage
-        ? [partition({ groups: [["shop"], outage.hosts] }, { atMs: outage.atMs, forMs: outage.forMs })]
-        : []),
+      ...delays.map(({ from, to, nth }) => delay(from, to, { nth, forMs: 300 })),
+      ...partitionsOf(day),
     ],
-    until: { timeMs: day.endMs ?? visits.at(-1)!.atMs + afterHoursMs, events: 20_000 },
+    // On a long day, a shop's own timers need more events.
+    until: { timeMs, events: 20_000 + Math.ceil(timeMs / 20) },
   };
+}
+
+function partitionsOf({ outage }: Day) {
+  if (outage === undefined) return [];
+  const { hosts, atMs, forMs, losesOnlyAnswers } = outage;
+  const cut = losesOnlyAnswers ? { from: hosts, to: ["shop"] } : { groups: [["shop"], hosts] };
+  return [partition(cut, { atMs, forMs })];
 }
 
 function firstComplaint(day: Day, run: Run) {

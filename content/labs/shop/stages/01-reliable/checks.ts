@@ -1,4 +1,16 @@
+import { muchLaterMs, steadily } from "../../checks/day.ts";
 import { type Answer, shopChecks } from "../../checks/shop.ts";
+
+const hops = ["bank", "stock", "catalog1"].flatMap((host) => [
+  { from: "shop", to: host, nth: 1 },
+  { from: host, to: "shop", nth: 1 },
+]);
+
+/** Every way to lose two of an order's messages. */
+const twoLosses = hops.flatMap((first, place) => [
+  [first, { ...first, nth: 2 }],
+  ...hops.slice(place + 1).map((second) => [first, second]),
+]);
 
 export const checks = (answer: Answer) =>
   shopChecks(answer, {
@@ -16,7 +28,7 @@ export const checks = (answer: Answer) =>
     },
     "ordinary-day": {
       sentence: "carts, orders, refusals and transfers work while the bank is slow",
-      opening: "The bank takes its time today.",
+      opening: "Answers take their time today.",
       seeds: 2,
       day({ between, products, payment, cart, checkout, notice }) {
         const items = products(2);
@@ -35,10 +47,28 @@ export const checks = (answer: Answer) =>
           ],
         };
       },
+      cases: [
+        ({ products, payment, cart, checkout, notice }) => {
+          const items = products(2);
+          const transfer = payment({ paidAtMs: 0 });
+          return {
+            products: items,
+            payments: [transfer],
+            isSlow: true,
+            badCard: "Bob",
+            visits: [
+              cart("Ann", 100, items),
+              checkout("Bob", 150, items.slice(1), { expects: "declined" }),
+              checkout("Ann", 200, items),
+              notice("bank", 250, transfer),
+            ],
+          };
+        },
+      ],
     },
     "same-cart": {
       sentence: "each order of the same goods is paid for",
-      opening: "Ann and Bob like the same lamp. Ann likes it so much that she buys a second one.",
+      opening: "Ann and Bob like the same lamp so much that two won't be enough.",
       seeds: 2,
       day({ products, checkout }) {
         const items = products(1);
@@ -47,31 +77,53 @@ export const checks = (answer: Answer) =>
           visits: [checkout("Ann", 100, items), checkout("Bob", 120, items), checkout("Ann", 2_000, items)],
         };
       },
+      cases: [
+        ({ products, checkout }) => {
+          const items = products(1);
+          const visits = steadily(30, 100, 40).map((atMs, place) =>
+            checkout(place % 3 === 2 ? "Bob" : "Ann", atMs, items),
+          );
+          return { products: items, visits };
+        },
+      ],
     },
     "same-order": {
       sentence: "an order that is sent twice is paid for once",
       opening: "Ann will reload the page, so her browser sends the same order twice.",
-      seeds: 2,
-      day({ between, products, checkout }) {
+      seeds: 4,
+      day({ between, inTurn, products, checkout }) {
         const items = products(1);
         const order = checkout("Ann", 100, items);
-        return { products: items, visits: [order, { ...order, atMs: between(2_000, 4_000) }] };
+        const gapMs = inTurn([between(2_000, 4_000), 10, between(100, 200), muchLaterMs]);
+        return { products: items, visits: [order, { ...order, atMs: order.atMs + gapMs }] };
       },
+      cases: [
+        ({ products, checkout }) => {
+          const items = products(1);
+          const order = checkout("Ann", 100, items);
+          return {
+            products: items,
+            visits: [order, { ...order, atMs: 450 }],
+            losses: [{ from: "bank", to: "shop", nth: 1 }],
+          };
+        },
+        ({ products, checkout }) => {
+          const items = products(1);
+          const order = checkout("Ann", 100, items);
+          return {
+            products: items,
+            visits: [order, checkout("Ann", 1_500, items), { ...order, atMs: 3_000 }],
+          };
+        },
+      ],
     },
     "two-losses": {
       sentence: "an order survives two lost messages, whichever service they belong to",
-      opening: "The network is about to lose a request and an answer.",
-      seeds: 9,
+      opening: "The network is about to lose two messages.",
+      seeds: twoLosses.length,
       day({ inTurn, products, checkout }) {
         const items = products(1);
-        const hosts = ["bank", "stock", "catalog1"];
-        const losses = hosts.flatMap((to) =>
-          hosts.map((from) => [
-            { from: "shop", to, nth: 1 },
-            { from, to: "shop", nth: 1 },
-          ]),
-        );
-        return { products: items, visits: [checkout("Ann", 100, items)], losses: inTurn(losses) };
+        return { products: items, visits: [checkout("Ann", 100, items)], losses: inTurn(twoLosses) };
       },
     },
     "silent-service": {

@@ -1,3 +1,4 @@
+import { steadily } from "../../checks/day.ts";
 import { type Answer, shopChecks } from "../../checks/shop.ts";
 
 export const checks = (answer: Answer) =>
@@ -12,7 +13,7 @@ export const checks = (answer: Answer) =>
     },
     "twelve-items": {
       sentence: "with twelve items, a cart takes at most 500 ms, and a checkout 800 ms",
-      opening: "Ann and Bob have twelve items each. Two of Ann's are the same lamp.",
+      opening: "Ann and Bob have twelve items each.",
       day({ products, cart, checkout }) {
         const goods = products(23);
         const viewed = [...goods.slice(0, 11), goods[0]!];
@@ -24,6 +25,18 @@ export const checks = (answer: Answer) =>
           ],
         };
       },
+      cases: [
+        ({ products, cart, checkout }) => {
+          const goods = products(72);
+          const visits = steadily(6, 100, 120).map((atMs, place) => {
+            const items = goods.slice(12 * place, 12 * (place + 1));
+            return place % 3 === 0
+              ? cart("Ann", atMs, items, { withinMs: 500 })
+              : checkout("Bob", atMs, items, { withinMs: 800 });
+          });
+          return { products: goods, visits };
+        },
+      ],
     },
     "sold-out": {
       sentence: "a sold-out order costs nothing",
@@ -33,5 +46,15 @@ export const checks = (answer: Answer) =>
         const items = [product({ isSoldOut: true }), product()];
         return { products: items, visits: [checkout("Bob", 100, items, { expects: "sold out" })] };
       },
+      cases: [
+        ({ product, checkout }) => {
+          const items = [product({ isSoldOut: true })];
+          return {
+            products: items,
+            visits: [checkout("Bob", 100, items, { expects: "sold out" })],
+            losses: [{ from: "stock", to: "shop", nth: 1 }],
+          };
+        },
+      ],
     },
   });

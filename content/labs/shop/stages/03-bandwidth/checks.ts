@@ -17,12 +17,12 @@ export const checks = (answer: Answer) =>
     "more-reviews": {
       sentence: "big carts and checkouts stay fast as the reviews grow",
       opening: "Ann and Bob have twelve items each, and people keep writing reviews.",
-      day({ between, products, cart, checkout }) {
+      day({ between, inTurn, products, cart, checkout }) {
         const goods = products(23);
         const viewed = [...goods.slice(0, 11), goods[0]!];
         return {
           products: goods,
-          reviewBytes: between(5_000, 9_000),
+          reviewBytes: between(5_000, 9_000) * inTurn([1, 1, 1, 20]),
           visits: [
             cart("Ann", 100, viewed, { withinMs: 500 }),
             checkout("Bob", 3_000, goods.slice(11), { withinMs: 800 }),

@@ -1,3 +1,4 @@
+import { steadily } from "../../checks/day.ts";
 import { type Answer, shopChecks } from "../../checks/shop.ts";
 
 export const checks = (answer: Answer) =>
@@ -15,6 +16,13 @@ export const checks = (answer: Answer) =>
         const visits = [notice("bank", bankMs, real), notice("Mallory", malloryMs, payment())];
         return { products: [], payments: [real], visits: visits.sort((a, b) => a.atMs - b.atMs) };
       },
+      cases: [
+        ({ payment, notice }) => {
+          const real = payment({ paidAtMs: 0 });
+          const flood = steadily(20, 100, 20).map((atMs) => notice("Mallory", atMs, payment()));
+          return { products: [], payments: [real], visits: [...flood, notice("bank", 490, real)] };
+        },
+      ],
     },
     "open-payment": {
       sentence: "an order ships only once its money has arrived",
@@ -28,11 +36,23 @@ export const checks = (answer: Answer) =>
           visits: [notice("Mallory", 100, late), notice("bank", paidAtMs, late)],
         };
       },
+      cases: [
+        // The answer "open" is still on its way when the money arrives.
+        ({ payment, notice }) => {
+          const late = payment({ paidAtMs: 200 });
+          return {
+            products: [],
+            payments: [late],
+            delays: [{ from: "bank", to: "shop", nth: 1 }],
+            visits: [notice("Mallory", 100, late), notice("bank", 200, late)],
+          };
+        },
+      ],
     },
     "another-order": {
       sentence: "a payment ships only its own order",
       opening: "Mallory has paid for one order. She would like that payment to cover another.",
-      day({ id, payment, notice }) {
+      day({ id, inTurn, payment, notice }) {
         const real = payment({ paidAtMs: 0 });
         const forged = { ...real, order: id("order-") };
         return {
@@ -40,7 +60,7 @@ export const checks = (answer: Answer) =>
           payments: [real],
           visits: [
             notice("Mallory", 100, forged),
-            notice("bank", 1_000, real),
+            notice("bank", inTurn([1_000, 120]), real),
             notice("Mallory", 2_000, forged),
           ],
         };
@@ -49,14 +69,19 @@ export const checks = (answer: Answer) =>
     "lost-question": {
       sentence: "a paid order ships although a message is lost",
       opening: "A customer has paid. The network still loses messages.",
-      seeds: 2,
       day({ inTurn, payment, notice }) {
         const real = payment({ paidAtMs: 0 });
         return {
           products: [],
           payments: [real],
           visits: [notice("bank", 100, real)],
-          losses: [{ from: "shop", to: inTurn(["bank", "stock"]), nth: 1 }],
+          losses: inTurn([
+            [{ from: "shop", to: "bank", nth: 1 }],
+            [{ from: "shop", to: "stock", nth: 1 }],
+            // The bank's first message is its notice.
+            [2, 3].map((nth) => ({ from: "bank", to: "shop", nth })),
+            [1, 2].map((nth) => ({ from: "shop", to: "stock", nth })),
+          ]),
         };
       },
     },

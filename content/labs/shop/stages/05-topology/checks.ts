@@ -1,3 +1,4 @@
+import { muchLaterMs, steadily } from "../../checks/day.ts";
 import { type Answer, shopChecks } from "../../checks/shop.ts";
 
 export const checks = (answer: Answer) =>
@@ -13,6 +14,18 @@ export const checks = (answer: Answer) =>
           visits: [cart("Ann", 100, items), checkout("Ann", 1_000, items)],
         };
       },
+      cases: [
+        // This seed is odd, so the old host refuses at once, which leaves time for a loss.
+        ({ id, products, checkout }) => {
+          const items = products(1);
+          return {
+            products: items,
+            moves: [{ atMs: 900, host: id("catalog") }],
+            losses: [{ from: "directory", to: "shop", nth: 1 }],
+            visits: [checkout("Ann", 1_000, items)],
+          };
+        },
+      ],
     },
     "two-moves": {
       sentence: "carts and orders of several items follow the catalog through two moves",
@@ -29,5 +42,26 @@ export const checks = (answer: Answer) =>
           visits: [cart("Ann", 1_000, items), checkout("Bob", laterMs + 10, items)],
         };
       },
+      cases: [
+        ({ id, products, checkout }) => {
+          const items = products(2);
+          return {
+            products: items,
+            moves: [50, muchLaterMs].map((atMs) => ({ atMs, host: id("catalog") })),
+            visits: [checkout("Ann", 100, items), checkout("Bob", muchLaterMs + 10, items)],
+          };
+        },
+        ({ id, products, checkout }) => {
+          const items = products(2);
+          return {
+            products: items,
+            moves: [900, 11_000].map((atMs) => ({ atMs, host: id("catalog") })),
+            visits: [
+              ...steadily(12, 1_000, 450).map((atMs) => checkout("Ann", atMs, items)),
+              checkout("Bob", 11_010, items),
+            ],
+          };
+        },
+      ],
     },
   });

@@ -12,15 +12,35 @@ export const checks = (answer: Answer) =>
         const withinMs = 1_000 + 1_000 * waitSeconds.reduce((sum, seconds) => sum + seconds);
         return { products: items, waitSeconds, visits: [checkout("Ann", 100, items, { withinMs })] };
       },
+      cases: [
+        ({ products, checkout }) => {
+          const items = products(1);
+          const order = checkout("Ann", 100, items, { withinMs: 3_000 });
+          return {
+            products: items,
+            waitSeconds: [2],
+            visits: [order, { ...order, atMs: 150 }, checkout("Ann", 1_200, items, { withinMs: 3_000 })],
+          };
+        },
+        ({ products, checkout }) => {
+          const items = products(1);
+          return {
+            products: items,
+            waitSeconds: [2, 0, 3],
+            visits: [100, 6_000].map((atMs) => checkout("Ann", atMs, items, { withinMs: 4_000 })),
+          };
+        },
+      ],
     },
     "long-pause": {
       sentence: "a customer gets an error in time if the pauses are too long",
       opening: "The bank is very busy today.",
+      seeds: 5,
       day({ between, inTurn, products, checkout }) {
         const items = products(1);
         return {
           products: items,
-          waitSeconds: inTurn([[between(5, 10)], [3, 3], [5], [2, 3]]),
+          waitSeconds: inTurn([[between(5, 10)], [3, 3], [5], [2, 3], [3_600]]),
           visits: [checkout("Ann", 100, items, { expects: "error" })],
         };
       },

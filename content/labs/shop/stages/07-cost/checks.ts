@@ -1,3 +1,4 @@
+import { steadily } from "../../checks/day.ts";
 import { type Answer, shopChecks } from "../../checks/shop.ts";
 
 export const checks = (answer: Answer) =>
@@ -21,8 +22,8 @@ export const checks = (answer: Answer) =>
       seeds: 2,
       day({ between, products, cart }) {
         const items = products(3);
-        const visits = Array.from({ length: 50 }, (_, place) =>
-          cart("Bob", 100 + 290 * place, items.toSpliced(between(0, 2), between(0, 2))),
+        const visits = steadily(50, 100, 290).map((atMs) =>
+          cart("Bob", atMs, items.toSpliced(between(0, 2), between(0, 2))),
         );
         return { products: items, mostCatalogCalls: 10, visits };
       },
@@ -38,6 +39,25 @@ export const checks = (answer: Answer) =>
         ]);
         return { products: items, visits: times.map((atMs) => cart("Ann", atMs, items)) };
       },
+      cases: [
+        ({ repriced, product, cart }) => {
+          const items = [repriced(400), product()];
+          const lamp = items.slice(0, 1);
+          return {
+            products: items,
+            visits: [
+              cart("Ann", 100, lamp),
+              cart("Ann", 9_000, items),
+              cart("Ann", 10_900, lamp),
+              cart("Ann", 11_500, items),
+            ],
+          };
+        },
+        ({ between, repriced, cart }) => {
+          const items = [repriced(between(11_000, 13_000))];
+          return { products: items, visits: steadily(28, 100, 900).map((atMs) => cart("Ann", atMs, items)) };
+        },
+      ],
     },
     "current-checkout": {
       sentence: "a checkout refuses the old price, and accepts the new one",
@@ -53,5 +73,20 @@ export const checks = (answer: Answer) =>
           ],
         };
       },
+      cases: [
+        // The answer with the old price is still on its way when Ann orders.
+        ({ repriced, cart, checkout }) => {
+          const lamp = repriced(300);
+          return {
+            products: [lamp],
+            delays: [{ from: "catalog1", to: "shop", nth: 1 }],
+            visits: [
+              cart("Ann", 100, [lamp]),
+              checkout("Ann", 310, [lamp], { total: lamp.cents, expects: "wrong total" }),
+              checkout("Ann", 2_000, [lamp]),
+            ],
+          };
+        },
+      ],
     },
   });

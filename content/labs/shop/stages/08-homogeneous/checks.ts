@@ -28,6 +28,15 @@ export const checks = (answer: Answer) =>
           visits: [cart("Ann", 100, items), cart("Ann", 1_000, items), checkout("Ann", 2_000, items)],
         };
       },
+      cases: [
+        ({ between, product, cart, checkout }) => {
+          const items = Array.from({ length: 12 }, (_, place) => {
+            const cents = between(1, 9 * 10 ** Math.min(place, 9));
+            return product(place % 2 === 0 ? { cents } : inDollars(cents));
+          });
+          return { products: items, visits: [cart("Ann", 100, items), checkout("Ann", 150, items)] };
+        },
+      ],
     },
     "unknown-version": {
       sentence: "an unknown version is refused, and other products still sell",

@@ -1,6 +1,8 @@
+import { muchLaterMs, steadily } from "../../checks/day.ts";
 import { type Answer, shopChecks } from "../../checks/shop.ts";
 
 const outage = { hosts: ["catalog1", "stock", "directory"], atMs: 1_000, forMs: 30_000 };
+const endMs = outage.atMs + outage.forMs + 60_000;
 
 export const checks = (answer: Answer) =>
   shopChecks(answer, {
@@ -19,6 +21,27 @@ export const checks = (answer: Answer) =>
           ],
         };
       },
+      cases: [
+        ({ repriced, cart }) => {
+          const items = [repriced(400)];
+          return {
+            products: items,
+            outage: { ...outage, atMs: 10_000 },
+            visits: [cart("Ann", 100, items), cart("Ann", 10_900, items, { expects: "last known total" })],
+          };
+        },
+        ({ repriced, cart }) => {
+          const items = [repriced(muchLaterMs + 1_000)];
+          return {
+            products: items,
+            outage: { ...outage, atMs: muchLaterMs },
+            visits: [
+              cart("Ann", 100, items),
+              cart("Ann", muchLaterMs + 13_000, items, { expects: "last known total" }),
+            ],
+          };
+        },
+      ],
     },
     "mixed-ages": {
       sentence: "a cart with an old and a recent price misleads nobody",
@@ -90,9 +113,9 @@ export const checks = (answer: Answer) =>
       sentence: "carts stay honest throughout the partition, and business resumes after it",
       opening: "The cable will be cut, and repaired thirty seconds later. Ann really wants that lamp.",
       seeds: 2,
-      day({ repriced, cart, checkout }) {
+      day({ inTurn, repriced, cart, checkout }) {
         const items = [repriced(2_000)];
-        const during = [13_000, 19_000, 25_000].map((atMs) =>
+        const during = inTurn([[13_000, 19_000, 25_000], steadily(19, 13_000, 1_500)]).map((atMs) =>
           cart("Ann", atMs, items, { expects: "last known total" }),
         );
         return {
@@ -109,7 +132,7 @@ export const checks = (answer: Answer) =>
     },
     "paid-transfer": {
       sentence: "an order that is paid during the partition ships after it",
-      opening: "The stock is about to be cut off, just before a customer's transfer arrives.",
+      opening: "The cable is about to be cut, just as money arrives by transfer.",
       seeds: 2,
       day({ inTurn, payment, notice }) {
         const real = payment({ paidAtMs: 2_000 });
@@ -118,9 +141,32 @@ export const checks = (answer: Answer) =>
           payments: [real],
           outage: { ...outage, hosts: inTurn([["stock"], outage.hosts]) },
           visits: [notice("bank", 2_000, real)],
-          endMs: outage.atMs + outage.forMs + 60_000,
+          endMs,
         };
       },
+      cases: [
+        // The cable is cut just after the notices have arrived.
+        ({ payment, notice }) => {
+          const payments = Array.from({ length: 3 }, () => payment({ paidAtMs: 900 }));
+          return {
+            products: [],
+            payments,
+            outage: { ...outage, hosts: ["bank"] },
+            visits: payments.map((real) => notice("bank", 940, real)),
+            endMs,
+          };
+        },
+        ({ payment, notice }) => {
+          const payments = steadily(12, 2_000, 2_500).map((paidAtMs) => payment({ paidAtMs }));
+          return {
+            products: [],
+            payments,
+            outage,
+            visits: payments.map((real) => notice("bank", real.paidAtMs!, real)),
+            endMs,
+          };
+        },
+      ],
     },
     "paid-order-again": {
       sentence:
@@ -136,6 +182,28 @@ export const checks = (answer: Answer) =>
           visits: [paid, { ...paid, atMs: inTurn([3_000, 14_000]) }, outdated, { ...outdated, atMs: 26_000 }],
         };
       },
+      cases: [
+        ({ repriced, checkout }) => {
+          const lamp = repriced(2_000);
+          const paid = checkout("Ann", 100, [lamp]);
+          const others = steadily(12, 3_000, 500).map((atMs) => checkout("Bob", atMs, [lamp]));
+          return { products: [lamp], visits: [paid, ...others, { ...paid, atMs: muchLaterMs }] };
+        },
+        // The bank takes the money, but the shop never hears of it.
+        ({ repriced, checkout }) => {
+          const lamp = repriced(2_000);
+          const paid = checkout("Ann", 100, [lamp]);
+          return {
+            products: [lamp],
+            outage: { ...outage, hosts: ["bank"], atMs: 50, losesOnlyAnswers: true },
+            visits: [
+              { ...paid, expects: "error" },
+              { ...paid, atMs: 43_000 },
+              checkout("Bob", 45_000, [lamp]),
+            ],
+          };
+        },
+      ],
     },
     "failed-order-again": {
       sentence: "an order that got “try again later” succeeds after the partition",
