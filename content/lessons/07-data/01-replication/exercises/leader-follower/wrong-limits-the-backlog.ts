@@ -1,9 +1,9 @@
-/** A cut can outlast any number of tries. */
+/** @like wrong-counts-any-ack */
 import { defineProtocol, effects } from "lightcone";
 
 function leaderFollower(waitsFor = 1) {
   type Message = { type: "Copy"; id: string; value: string } | { type: "Ack"; id: string };
-  const { send, broadcast, reply, setTimer } = effects<Message, "wait">();
+  const { send, broadcast, reply } = effects<Message>();
 
   function confirm(id: string, acks: string[]) {
     const count = acks.filter((ack) => ack === id).length;
@@ -11,7 +11,7 @@ function leaderFollower(waitsFor = 1) {
     return [];
   }
 
-  return defineProtocol<{ log: string[]; acks: string[] }, Message, "wait">({
+  return defineProtocol<{ log: string[]; acks: string[] }, Message>({
     name: "leader and followers",
     init: () => [{ log: [], acks: [] }],
     onRequest({ log, acks }, { id, operation }, { peers }) {
@@ -22,16 +22,8 @@ function leaderFollower(waitsFor = 1) {
       const { value } = operation;
       const next = { log: [...log, value], acks };
       const copies = broadcast(peers, { type: "Copy", id, value });
-      return [next, ...copies, setTimer("wait", { afterMs: 50 }, `${id} ${value} 1`), ...confirm(id, acks)];
-    },
-    onTimer: {
-      wait(state, { key, peers }) {
-        const [id = "", value = "", tries] = key.split(" ");
-        if (state.acks.includes(id)) return [state];
-        if (tries === "100") return [state, reply(id, "done")];
-        const again = setTimer("wait", { afterMs: 50 }, `${id} ${value} ${Number(tries) + 1}`);
-        return [state, ...broadcast(peers, { type: "Copy", id, value }), again];
-      },
+      if (log.length - acks.length > 5) return [next, ...copies, reply(id, "done")];
+      return [next, ...copies, ...confirm(id, acks)];
     },
     onMessage: {
       Copy({ log, acks }, { id, value }, { from }) {

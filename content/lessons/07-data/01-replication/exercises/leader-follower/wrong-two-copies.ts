@@ -1,7 +1,7 @@
-/** There is only one follower, so no order is ever confirmed. */
+/** @like wrong-confirms-after-a-timeout */
 import { defineProtocol, effects } from "lightcone";
 
-function leaderFollower(waitsFor = 2) {
+function leaderFollower(waitsFor = 0) {
   type Message = { type: "Copy"; id: string; value: string } | { type: "Ack"; id: string };
   const { send, broadcast, reply } = effects<Message>();
 
@@ -22,7 +22,7 @@ function leaderFollower(waitsFor = 2) {
       const { value } = operation;
       const next = { log: [...log, value], acks };
       const copies = broadcast(peers, { type: "Copy", id, value });
-      return [next, ...copies, ...confirm(id, acks)];
+      return [next, ...copies, ...copies, ...confirm(id, acks)];
     },
     onMessage: {
       Copy({ log, acks }, { id, value }, { from }) {

@@ -1,8 +1,11 @@
-/** B takes a second book for a repeated copy. */
 import { defineProtocol, effects } from "lightcone";
 
-function leaderFollower(waitsFor = 1) {
-  type Message = { type: "Copy"; id: string; value: string } | { type: "Ack"; id: string };
+// The game at the top uses this default.
+// Which number keeps confirmed orders safe there?
+function leaderFollower(waitsFor = 0) {
+  type Message =
+    | { type: "Copy"; id: string; value: string }
+    | { type: "Ack"; id: string };
   const { send, broadcast, reply } = effects<Message>();
 
   function confirm(id: string, acks: string[]) {
@@ -26,7 +29,7 @@ function leaderFollower(waitsFor = 1) {
     },
     onMessage: {
       Copy({ log, acks }, { id, value }, { from }) {
-        const next = { log: [...new Set([...log, value])], acks };
+        const next = { log: [...log, value], acks };
         return [next, send(from, { type: "Ack", id })];
       },
       Ack({ log, acks }, { id }) {

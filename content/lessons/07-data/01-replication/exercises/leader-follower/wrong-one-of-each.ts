@@ -1,9 +1,9 @@
-/** A cut can outlast any timeout. */
+/** The link lost nothing. Does B store every order, even if Ann has ordered the same thing before? */
 import { defineProtocol, effects } from "lightcone";
 
 function leaderFollower(waitsFor = 1) {
   type Message = { type: "Copy"; id: string; value: string } | { type: "Ack"; id: string };
-  const { send, broadcast, reply, setTimer } = effects<Message, "wait">();
+  const { send, broadcast, reply } = effects<Message>();
 
   function confirm(id: string, acks: string[]) {
     const count = acks.filter((ack) => ack === id).length;
@@ -11,7 +11,7 @@ function leaderFollower(waitsFor = 1) {
     return [];
   }
 
-  return defineProtocol<{ log: string[]; acks: string[] }, Message, "wait">({
+  return defineProtocol<{ log: string[]; acks: string[] }, Message>({
     name: "leader and followers",
     init: () => [{ log: [], acks: [] }],
     onRequest({ log, acks }, { id, operation }, { peers }) {
@@ -22,14 +22,11 @@ function leaderFollower(waitsFor = 1) {
       const { value } = operation;
       const next = { log: [...log, value], acks };
       const copies = broadcast(peers, { type: "Copy", id, value });
-      return [next, ...copies, setTimer("wait", { afterMs: 5_000 }, id), ...confirm(id, acks)];
-    },
-    onTimer: {
-      wait: (state, { key }) => [state, reply(key, "done")],
+      return [next, ...copies, ...confirm(id, acks)];
     },
     onMessage: {
       Copy({ log, acks }, { id, value }, { from }) {
-        const next = { log: [...log, value], acks };
+        const next = { log: [...new Set([...log, value])], acks };
         return [next, send(from, { type: "Ack", id })];
       },
       Ack({ log, acks }, { id }) {

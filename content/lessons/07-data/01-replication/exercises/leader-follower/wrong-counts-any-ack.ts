@@ -1,4 +1,4 @@
-/** A stops waiting just when B is furthest behind. */
+/** The acknowledgment of one order says nothing about another. What does A know about the lost one? */
 import { defineProtocol, effects } from "lightcone";
 
 function leaderFollower(waitsFor = 1) {
@@ -6,8 +6,8 @@ function leaderFollower(waitsFor = 1) {
   const { send, broadcast, reply } = effects<Message>();
 
   function confirm(id: string, acks: string[]) {
-    const count = acks.filter((ack) => ack === id).length;
-    if (count === waitsFor) return [reply(id, "done")];
+    const count = acks.length;
+    if (count >= waitsFor) return [reply(id, "done")];
     return [];
   }
 
@@ -22,7 +22,6 @@ function leaderFollower(waitsFor = 1) {
       const { value } = operation;
       const next = { log: [...log, value], acks };
       const copies = broadcast(peers, { type: "Copy", id, value });
-      if (log.length - acks.length > 5) return [next, ...copies, reply(id, "done")];
       return [next, ...copies, ...confirm(id, acks)];
     },
     onMessage: {

@@ -1,9 +1,9 @@
-/** A cut loses both copies. */
+/** A cut can outlast any timeout, and lose any number of copies. How can A know that B has the order? */
 import { defineProtocol, effects } from "lightcone";
 
-function leaderFollower(waitsFor = 0) {
+function leaderFollower(waitsFor = 1) {
   type Message = { type: "Copy"; id: string; value: string } | { type: "Ack"; id: string };
-  const { send, broadcast, reply } = effects<Message>();
+  const { send, broadcast, reply, setTimer } = effects<Message, "wait">();
 
   function confirm(id: string, acks: string[]) {
     const count = acks.filter((ack) => ack === id).length;
@@ -11,7 +11,7 @@ function leaderFollower(waitsFor = 0) {
     return [];
   }
 
-  return defineProtocol<{ log: string[]; acks: string[] }, Message>({
+  return defineProtocol<{ log: string[]; acks: string[] }, Message, "wait">({
     name: "leader and followers",
     init: () => [{ log: [], acks: [] }],
     onRequest({ log, acks }, { id, operation }, { peers }) {
@@ -22,7 +22,10 @@ function leaderFollower(waitsFor = 0) {
       const { value } = operation;
       const next = { log: [...log, value], acks };
       const copies = broadcast(peers, { type: "Copy", id, value });
-      return [next, ...copies, ...copies, ...confirm(id, acks)];
+      return [next, ...copies, setTimer("wait", { afterMs: 5_000 }, id), ...confirm(id, acks)];
+    },
+    onTimer: {
+      wait: (state, { key }) => [state, reply(key, "done")],
     },
     onMessage: {
       Copy({ log, acks }, { id, value }, { from }) {
