@@ -194,9 +194,9 @@ const judgment = judgeScene(simulateServices({ app: { start: () => void begin() 
 }));
 JSON.stringify({ passes: judgment.findings.map(({ passes }) => passes), latestMs })`;
   const post = (path) => `fetch("http://store/${path}", { method: "POST" })`;
-  function after(code) {
+  function after(code, judge = scene) {
     const answer = `function begin() { setInterval(() => fetch("http://store/"), 15_000); ${code} }`;
-    return JSON.parse(JSON.parse(evaluate(answer, scene).outputs[0].text));
+    return JSON.parse(JSON.parse(evaluate(answer, judge).outputs[0].text));
   }
 
   test("ends the run some minutes after the last change", () => {
@@ -204,6 +204,17 @@ JSON.stringify({ passes: judgment.findings.map(({ passes }) => passes), latestMs
     expect(passes).toEqual([true, true]);
     expect(latestMs).toBeGreaterThan(180_000);
     expect(latestMs).toBeLessThan(600_000);
+  });
+
+  test("does not run for as long again after a late request", () => {
+    const late = scene.replace(
+      "store })",
+      'store }, { requests: [{ client: "Ann", at: "store", operation: "GET /", atMs: 3_600_000 }] })',
+    );
+    const { passes, latestMs } = after(post("done"), late);
+    expect(passes).toEqual([true, true]);
+    expect(latestMs).toBeGreaterThan(3_780_000);
+    expect(latestMs).toBeLessThan(4_200_000);
   });
 
   test("does not hide the harm of a longer timer", () =>

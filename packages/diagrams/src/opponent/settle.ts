@@ -34,7 +34,9 @@ export function settle(
     if (pending.length === 0 || (!hasClocks && onlyRepeats(execution, pending, last))) break;
     if (endsWhenSteady && isSteady(execution, pending, turns)) break;
     const next = Math.min(...pending.map(({ at }) => at));
-    const until = Math.max(next + horizonOf(table.start), 2 * last.until - last.now.micros);
+    // A request may come at midnight, and an endless timer need not run for a second day.
+    const start = Math.max(last.now.micros, endsWhenSteady ? latestRequestAt(execution) : 0);
+    const until = Math.max(next + horizonOf(table.start), 2 * last.until - start);
     if (until > Number.MAX_SAFE_INTEGER) break;
     const longer = table.after([...turns.slice(0, -1), { ...last, until }]);
     if (isCut(longer.execution)) break;
@@ -42,6 +44,9 @@ export function settle(
   }
   return position;
 }
+
+const latestRequestAt = ({ envelopes, nodes, clients }: Execution): number =>
+  envelopes.findLast(({ from }) => from >= nodes.length - clients)?.sentAt ?? 0;
 
 /** A win by the outcome may not last. */
 function isDecided(position: Position): boolean {
