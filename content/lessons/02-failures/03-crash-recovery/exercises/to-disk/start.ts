@@ -1,9 +1,8 @@
-/** After a restart, the winner could help to elect a second leader of its term. */
 import type { Voter } from "lightcone/protocols/stable-storage";
 
 // A node knows the number of the election,
 // whom it has voted for, and who has voted for it.
 // Only the fields that you return survive a restart.
 function toDisk({ term, votedFor, votes }: Voter): Partial<Voter> {
-  return votes.length >= 2 ? { term } : { term, votedFor };
+  return {};
 }

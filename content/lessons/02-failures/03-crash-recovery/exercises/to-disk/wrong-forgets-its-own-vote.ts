@@ -1,4 +1,4 @@
-/** A candidate's vote for itself is a promise too. */
+/** A candidate's vote for itself is a promise too, even after it has won. */
 import type { Voter } from "lightcone/protocols/stable-storage";
 
 // A node knows the number of the election,
