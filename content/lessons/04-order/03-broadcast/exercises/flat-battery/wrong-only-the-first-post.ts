@@ -1,12 +1,10 @@
-/** Ann's loop may begin with Cem. */
+/** Later posts need forwarding too. */
 import { effects } from "lightcone";
 
 const { broadcast } = effects<Invitation>();
 
-const onPost: Receiver = (screen, post) => {
+const onPost: Receiver = (screen, post, peers) => {
   if (screen.includes(post.text)) return [screen];
   const shown = [...screen, post.text];
-  return [shown, ...broadcast(["Cem"], post)];
+  return [shown, ...broadcast(screen.length === 0 ? peers : [], post)];
 };
-
-playAgainst(onPost);

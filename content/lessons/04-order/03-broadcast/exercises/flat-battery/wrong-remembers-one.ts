@@ -1,4 +1,4 @@
-/** A copy of an older post can arrive after a newer post. */
+/** @like wrong-endless */
 import { effects } from "lightcone";
 
 const { broadcast } = effects<Invitation>();
@@ -8,5 +8,3 @@ const onPost: Receiver = (screen, post, peers) => {
   const shown = [...screen, post.text];
   return [shown, ...broadcast(peers, post)];
 };
-
-playAgainst(onPost);

@@ -1,12 +1,15 @@
-/** A dead phone cannot repeat the post. */
 import { effects } from "lightcone";
 
 const { broadcast } = effects<Invitation>();
 
-const onPost: Receiver = (screen, post) => {
+const onPost: Receiver = (screen, post, peers) => {
   if (screen.includes(post.text)) return [screen];
   const shown = [...screen, post.text];
-  return [shown, ...broadcast(["Ann"], post)];
+  return [
+    shown,
+    ...broadcast(
+      peers.filter((peer) => peer !== "Ann"),
+      post,
+    ),
+  ];
 };
-
-playAgainst(onPost);

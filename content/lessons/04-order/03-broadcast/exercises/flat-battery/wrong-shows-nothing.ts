@@ -1,4 +1,2 @@
 /** The screens agree, but only because they stay empty. */
 const onPost: Receiver = (screen) => [screen];
-
-playAgainst(onPost);

@@ -5,13 +5,5 @@ const { broadcast } = effects<Invitation>();
 const onPost: Receiver = (screen, post, peers) => {
   if (screen.includes(post.text)) return [screen];
   const shown = [...screen, post.text];
-  return [
-    shown,
-    ...broadcast(
-      peers.filter((peer) => peer !== "Ann"),
-      post,
-    ),
-  ];
+  return [shown, ...broadcast(peers, post)];
 };
-
-playAgainst(onPost);

@@ -1,12 +1,11 @@
-/** Later posts need forwarding too. */
 import { effects } from "lightcone";
 
 const { broadcast } = effects<Invitation>();
 
 const onPost: Receiver = (screen, post, peers) => {
   if (screen.includes(post.text)) return [screen];
+  // The phone shows the post, and sends it to nobody.
+  // `peers` lists the other two phones.
   const shown = [...screen, post.text];
-  return [shown, ...broadcast(screen.length === 0 ? peers : [], post)];
+  return [shown, ...broadcast([], post)];
 };
-
-playAgainst(onPost);

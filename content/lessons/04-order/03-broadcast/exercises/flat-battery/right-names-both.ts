@@ -1,0 +1,9 @@
+import { effects } from "lightcone";
+
+const { broadcast } = effects<Invitation>();
+
+const onPost: Receiver = (screen, post) => {
+  if (screen.includes(post.text)) return [screen];
+  const shown = [...screen, post.text];
+  return [shown, ...broadcast(["Bob", "Cem"], post)];
+};
