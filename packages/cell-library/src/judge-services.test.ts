@@ -136,6 +136,11 @@ judgeScene(simulateServices({ shop: { "POST /pay": () => pay() }, bank }, { requ
     expect(judged(pay(key), bank).words[0]).toMatch(/another number of charges.*chose extreme ones/),
   );
 
+  test("a failure keeps its run, so that the reader can add faults to it", () => {
+    const { findings } = evaluate(pay("Math.floor(Math.random() * 1_000)"), bank).outputs.at(-1).shown.data;
+    expect(findings[0]).toMatchObject({ passes: false, reason: null, shows: { hasRun: true } });
+  });
+
   test("a draw that cannot be loaded gets many seeds", () =>
     expect(judged(pay("crypto.getRandomValues(new Uint8Array(1))[0] % 16"), bank).words[0]).toMatch(
       /the seed \d+ /,

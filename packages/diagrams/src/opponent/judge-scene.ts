@@ -10,7 +10,7 @@ import {
   untested,
 } from "@lightcone/checkers/findings";
 import { executionOf, type Meter, Mistake, Run } from "@lightcone/simulation";
-import { listChecks } from "@lightcone/simulation/parts";
+import { listChecks, originOf, withOrigin } from "@lightcone/simulation/parts";
 import { messageType } from "../words/message.ts";
 import { attackChecks, type ChecksAttack } from "./attack-checks.ts";
 import { failureOf } from "./breach-failure.ts";
@@ -32,7 +32,7 @@ export function judgeScene(run: Run, meter: Meter): Judgment {
       : unbroken(attacked);
     const finding = findingOf(id, sentence, outcome);
     // The id replaces a missing reason only for matching. The page then offers feedback as a guess.
-    return finding.reason === id ? { ...finding, reason: null } : finding;
+    return finding.reason === id ? withOrigin({ ...finding, reason: null }, originOf(finding)) : finding;
   });
   return judgmentOf(findings);
 }
