@@ -1,7 +1,7 @@
-/** Two likes at one data center look the same. */
-likeGame<string[]>({
+/** @like wrong-maximum */
+const likeCounter: LikeCounter<string[]> = {
   empty: [],
   like: (mine, self) => [...mine, self],
   merge: (mine, received) => [...new Set([...mine, ...received])],
   count: (mine) => mine.length,
-});
+};

@@ -1,4 +1,4 @@
-likeGame<Record<string, number>>({
+const likeCounter: LikeCounter<Record<string, number>> = {
   empty: { A: 0, B: 0 },
   like: (mine, self) => ({ ...mine, [self]: mine[self]! + 1 }),
   merge: (mine, received) => ({
@@ -6,4 +6,4 @@ likeGame<Record<string, number>>({
     B: Math.max(mine.B!, received.B!),
   }),
   count: (mine) => mine.A! + mine.B!,
-});
+};

@@ -1,7 +1,7 @@
-/** The eleventh like pushes out the first. */
-likeGame<string[]>({
+/** @like wrong-maximum */
+const likeCounter: LikeCounter<string[]> = {
   empty: [],
   like: (mine, self) => [...mine, `${self} ${mine.length}`],
   merge: (mine, received) => [...new Set([...mine, ...received])].slice(-10),
   count: (mine) => mine.length,
-});
+};

@@ -1,6 +1,6 @@
-likeGame<Counts>({
+const likeCounter: LikeCounter<Counts> = {
   empty: {},
   like: countOne,
   merge: mergeCounts,
   count: total,
-});
+};

@@ -1,8 +1,8 @@
-/** The hundredth like at A spills into B's digits. */
-likeGame({
+/** @like wrong-one-for-each-copy */
+const likeCounter: LikeCounter<number> = {
   empty: 0,
   like: (mine, self) => mine + (self === "A" ? 1 : 100),
   merge: (mine, received) =>
     Math.max(mine % 100, received % 100) + 100 * Math.floor(Math.max(mine, received) / 100),
   count: (mine) => (mine % 100) + Math.floor(mine / 100),
-});
+};
