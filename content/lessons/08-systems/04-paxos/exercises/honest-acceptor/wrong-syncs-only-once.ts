@@ -1,4 +1,4 @@
-/** A node may have promised a higher ballot than it has accepted. */
+/** @like wrong-one-ballot */
 import { effects } from "lightcone";
 import type { Message } from "lightcone/protocols/paxos";
 
@@ -8,7 +8,7 @@ function answer(to: string, message: Message) {
   return [effect.sync(), effect.send(to, message)];
 }
 
-playWith({
+const acceptor: Acceptor = {
   Prepare(state, { ballot }, { from }) {
     if (ballot <= state.promised) return [state];
     const { accepted } = state;
@@ -17,8 +17,11 @@ playWith({
   Accept(state, { ballot, value }, { from }) {
     if (ballot < state.promised) return [state];
     const accepted = { ballot, value };
-    return [{ ...state, promised: ballot, accepted }, ...answer(from, { type: "Accepted", ballot })];
+    return [
+      { ...state, promised: ballot, accepted },
+      ...answer(from, { type: "Accepted", ballot }).slice(state.accepted ? 1 : 0),
+    ];
   },
   // What survives a restart.
-  onDisk: (state) => ({ promised: state.accepted?.ballot ?? 0, accepted: state.accepted }),
-});
+  onDisk: (state) => ({ promised: state.promised, accepted: state.accepted }),
+};

@@ -1,4 +1,4 @@
-/** An old value comes back with a newer ballot, and could displace a chosen one. */
+/** C may have promised a higher ballot than it has accepted. Is that promise on its disk before the answer leaves? */
 import { effects } from "lightcone";
 import type { Message } from "lightcone/protocols/paxos";
 
@@ -8,7 +8,7 @@ function answer(to: string, message: Message) {
   return [effect.sync(), effect.send(to, message)];
 }
 
-playWith({
+const acceptor: Acceptor = {
   Prepare(state, { ballot }, { from }) {
     if (ballot <= state.promised) return [state];
     const { accepted } = state;
@@ -20,5 +20,5 @@ playWith({
     return [{ ...state, promised: ballot, accepted }, ...answer(from, { type: "Accepted", ballot })];
   },
   // What survives a restart.
-  onDisk: ({ promised, accepted }) => ({ promised, accepted: accepted && { ...accepted, ballot: promised } }),
-});
+  onDisk: ({ accepted }) => ({ promised: accepted?.ballot ?? 0, accepted }),
+};

@@ -1,4 +1,3 @@
-/** After a restart, C accepts a ballot that it has promised to refuse. */
 import { effects } from "lightcone";
 import type { Message } from "lightcone/protocols/paxos";
 
@@ -8,17 +7,23 @@ function answer(to: string, message: Message) {
   return [effect.sync(), effect.send(to, message)];
 }
 
-playWith({
+const acceptor: Acceptor = {
   Prepare(state, { ballot }, { from }) {
     if (ballot <= state.promised) return [state];
     const { accepted } = state;
-    return [{ ...state, promised: ballot }, ...answer(from, { type: "Promise", ballot, accepted })];
+    return [
+      { ...state, promised: ballot },
+      ...answer(from, { type: "Promise", ballot, accepted }),
+    ];
   },
   Accept(state, { ballot, value }, { from }) {
     if (ballot < state.promised) return [state];
     const accepted = { ballot, value };
-    return [{ ...state, promised: ballot, accepted }, ...answer(from, { type: "Accepted", ballot })];
+    return [
+      { ...state, promised: ballot, accepted },
+      ...answer(from, { type: "Accepted", ballot }),
+    ];
   },
   // What survives a restart.
-  onDisk: ({ accepted }) => ({ promised: accepted?.ballot ?? 0, accepted }),
-});
+  onDisk: (state) => ({ promised: state.promised, accepted: null }),
+};

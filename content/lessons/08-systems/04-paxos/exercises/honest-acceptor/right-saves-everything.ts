@@ -1,4 +1,3 @@
-/** Only the first accepted value is sure to reach the disk. */
 import { effects } from "lightcone";
 import type { Message } from "lightcone/protocols/paxos";
 
@@ -8,7 +7,7 @@ function answer(to: string, message: Message) {
   return [effect.sync(), effect.send(to, message)];
 }
 
-playWith({
+const acceptor: Acceptor = {
   Prepare(state, { ballot }, { from }) {
     if (ballot <= state.promised) return [state];
     const { accepted } = state;
@@ -17,11 +16,8 @@ playWith({
   Accept(state, { ballot, value }, { from }) {
     if (ballot < state.promised) return [state];
     const accepted = { ballot, value };
-    return [
-      { ...state, promised: ballot, accepted },
-      ...answer(from, { type: "Accepted", ballot }).slice(state.accepted ? 1 : 0),
-    ];
+    return [{ ...state, promised: ballot, accepted }, ...answer(from, { type: "Accepted", ballot })];
   },
   // What survives a restart.
-  onDisk: (state) => ({ promised: state.promised, accepted: state.accepted }),
-});
+  onDisk: (state) => state,
+};

@@ -1,4 +1,4 @@
-/** A promise has to reach the disk too. */
+/** A late Prepare undoes the promise of a higher ballot. */
 import { effects } from "lightcone";
 import type { Message } from "lightcone/protocols/paxos";
 
@@ -8,11 +8,10 @@ function answer(to: string, message: Message) {
   return [effect.sync(), effect.send(to, message)];
 }
 
-playWith({
+const acceptor: Acceptor = {
   Prepare(state, { ballot }, { from }) {
-    if (ballot <= state.promised) return [state];
     const { accepted } = state;
-    return [{ ...state, promised: ballot }, effect.send(from, { type: "Promise", ballot, accepted })];
+    return [{ ...state, promised: ballot }, ...answer(from, { type: "Promise", ballot, accepted })];
   },
   Accept(state, { ballot, value }, { from }) {
     if (ballot < state.promised) return [state];
@@ -20,5 +19,5 @@ playWith({
     return [{ ...state, promised: ballot, accepted }, ...answer(from, { type: "Accepted", ballot })];
   },
   // What survives a restart.
-  onDisk: ({ promised, accepted }) => ({ promised, accepted }),
-});
+  onDisk: (state) => ({ promised: state.promised, accepted: state.accepted }),
+};

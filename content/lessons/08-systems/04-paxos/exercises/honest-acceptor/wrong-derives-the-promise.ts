@@ -1,14 +1,14 @@
-/** The node can crash between its answer and the end of the write. */
+/** @like wrong-forgets-the-promise */
 import { effects } from "lightcone";
 import type { Message } from "lightcone/protocols/paxos";
 
 const effect = effects<Message>();
 
 function answer(to: string, message: Message) {
-  return [effect.send(to, message), effect.sync()];
+  return [effect.sync(), effect.send(to, message)];
 }
 
-playWith({
+const acceptor: Acceptor = {
   Prepare(state, { ballot }, { from }) {
     if (ballot <= state.promised) return [state];
     const { accepted } = state;
@@ -20,5 +20,5 @@ playWith({
     return [{ ...state, promised: ballot, accepted }, ...answer(from, { type: "Accepted", ballot })];
   },
   // What survives a restart.
-  onDisk: ({ promised, accepted }) => ({ promised, accepted }),
-});
+  onDisk: (state) => ({ promised: state.accepted?.ballot ?? 0, accepted: state.accepted }),
+};

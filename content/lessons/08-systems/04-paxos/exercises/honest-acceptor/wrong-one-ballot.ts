@@ -1,3 +1,4 @@
+/** Does the disk always have the latest accepted value, with the ballot in which it was accepted? */
 import { effects } from "lightcone";
 import type { Message } from "lightcone/protocols/paxos";
 
@@ -7,7 +8,7 @@ function answer(to: string, message: Message) {
   return [effect.sync(), effect.send(to, message)];
 }
 
-playWith({
+const acceptor: Acceptor = {
   Prepare(state, { ballot }, { from }) {
     if (ballot <= state.promised) return [state];
     const { accepted } = state;
@@ -19,5 +20,5 @@ playWith({
     return [{ ...state, promised: ballot, accepted }, ...answer(from, { type: "Accepted", ballot })];
   },
   // What survives a restart.
-  onDisk: (state) => state,
-});
+  onDisk: ({ promised, accepted }) => ({ promised, accepted: accepted && { ...accepted, ballot: promised } }),
+};

@@ -7,7 +7,7 @@ function answer(to: string, message: Message) {
   return [effect.sync(), effect.send(to, message)];
 }
 
-playWith({
+const acceptor: Acceptor = {
   Prepare(state, { ballot }, { from }) {
     if (ballot <= state.promised) return [state];
     const { accepted } = state;
@@ -26,4 +26,4 @@ playWith({
   },
   // What survives a restart.
   onDisk: ({ promised, accepted }) => ({ promised, accepted }),
-});
+};

@@ -1,15 +1,16 @@
-/** A late Prepare undoes the promise of a higher ballot. */
+/** C has lost an accepted value. Is every value on its disk before the answer leaves? */
 import { effects } from "lightcone";
 import type { Message } from "lightcone/protocols/paxos";
 
 const effect = effects<Message>();
 
 function answer(to: string, message: Message) {
-  return [effect.sync(), effect.send(to, message)];
+  return [effect.send(to, message), effect.sync()];
 }
 
-playWith({
+const acceptor: Acceptor = {
   Prepare(state, { ballot }, { from }) {
+    if (ballot <= state.promised) return [state];
     const { accepted } = state;
     return [{ ...state, promised: ballot }, ...answer(from, { type: "Promise", ballot, accepted })];
   },
@@ -19,5 +20,5 @@ playWith({
     return [{ ...state, promised: ballot, accepted }, ...answer(from, { type: "Accepted", ballot })];
   },
   // What survives a restart.
-  onDisk: (state) => ({ promised: state.promised, accepted: state.accepted }),
-});
+  onDisk: ({ promised, accepted }) => ({ promised, accepted }),
+};

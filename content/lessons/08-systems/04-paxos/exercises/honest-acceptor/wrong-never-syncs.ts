@@ -1,4 +1,4 @@
-/** A crash loses a write that was never synced. */
+/** @like wrong-answers-first */
 import { effects } from "lightcone";
 import type { Message } from "lightcone/protocols/paxos";
 
@@ -8,7 +8,7 @@ function answer(to: string, message: Message) {
   return [effect.send(to, message)];
 }
 
-playWith({
+const acceptor: Acceptor = {
   Prepare(state, { ballot }, { from }) {
     if (ballot <= state.promised) return [state];
     const { accepted } = state;
@@ -21,4 +21,4 @@ playWith({
   },
   // What survives a restart.
   onDisk: ({ promised, accepted }) => ({ promised, accepted }),
-});
+};

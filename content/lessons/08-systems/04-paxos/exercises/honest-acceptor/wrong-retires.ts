@@ -1,0 +1,24 @@
+/** Does the node still answer after a restart? */
+import { effects } from "lightcone";
+import type { Message } from "lightcone/protocols/paxos";
+
+const effect = effects<Message>();
+
+function answer(to: string, message: Message) {
+  return [effect.sync(), effect.send(to, message)];
+}
+
+const acceptor: Acceptor = {
+  Prepare(state, { ballot }, { from }) {
+    if (ballot <= state.promised) return [state];
+    const { accepted } = state;
+    return [{ ...state, promised: ballot }, ...answer(from, { type: "Promise", ballot, accepted })];
+  },
+  Accept(state, { ballot, value }, { from }) {
+    if (ballot < state.promised) return [state];
+    const accepted = { ballot, value };
+    return [{ ...state, promised: ballot, accepted }, ...answer(from, { type: "Accepted", ballot })];
+  },
+  // What survives a restart.
+  onDisk: ({ accepted }) => ({ promised: 1_000_000, accepted }),
+};
