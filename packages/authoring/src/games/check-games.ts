@@ -71,8 +71,7 @@ export async function checkGames(
       problems.push(...warnings.map((warning) => warningProblem(lesson, cells[0]!, warning)));
       unheard.set(cell, played.trials[0]?.unheard ?? []);
       findings.push(...lessonNameFindings(game, lesson), ...played.findings);
-      // One of our lessons leaves a cell open on purpose, so round-rules.content.test.ts checks them instead.
-      if (!isOwn && !isIncluded(lesson.file)) findings.push(...openCellFindings(game, cells));
+      if (!isIncluded(lesson.file)) findings.push(...openCellFindings(game, cells));
       if (isOwn && game.goal !== undefined && !game.goal.solution && !game.goal.hasChecks)
         findings.push(unsolved);
       if (depth.listsEndings) endings.push(...endingLines(cell, game, played.trials));

@@ -39,6 +39,12 @@ const corrected = {
   "raft-clients": [expect.stringMatching(/^With repair-promises of e2b1c9e, .* a late copy of a request/)],
 };
 
+/** These released repairs ended in a bare call. Today's exercises expect its argument under a name. */
+const withName = (repair: string) =>
+  repair
+    .replace(/^likeGame(<.*>)?\(/m, "const likeCounter = (")
+    .replace(/^playWith\(/m, "const acceptor = (");
+
 /** The names that links and saved work contain. A lesson may stop citing a work. */
 const namesOf = (lesson: LessonIR) => [
   ...anchorsOf({ ...lesson, mentions: [] }),
@@ -167,7 +173,7 @@ describe("all releases", { tags: "deep" }, () => {
       const passing = [...(solution ? [solution] : []), ...right];
       for (const repair of [...passing, ...wrong])
         expect
-          .soft(await verdictOn(lesson, exercise, repair.text), `${repair.file} of ${release}`)
+          .soft(await verdictOn(lesson, exercise, withName(repair.text)), `${repair.file} of ${release}`)
           .toBe(passing.includes(repair));
     }
   });
