@@ -17,11 +17,11 @@ import { counted, dollars, duration, hostName, kilobytes, productName, quoted } 
 export const adviceOn = (day: Day, work: readonly Call[]): string | null =>
   badRequest(work) ??
   oldHost(day, work) ??
-  largeAnswers(work) ??
+  largeAnswers(day, work) ??
   rateLimit(work) ??
   onlyDirectory(work) ??
   silence(work) ??
-  repeats(work);
+  repeats(day, work);
 
 export function adviceOnWaiting(day: Day, work: readonly Call[]): string {
   const unanswered = work.filter(({ reply }) => !reply?.arrived);
@@ -50,9 +50,9 @@ function oldHost(day: Day, work: readonly Call[]): string | null {
     : `${fact} A dead host may refuse calls or stay silent: does the shop get to ask the directory in both cases?`;
 }
 
-function largeAnswers(work: readonly Call[]): string | null {
+function largeAnswers({ hasWideLinks }: Day, work: readonly Call[]): string | null {
   const bytes = work.reduce((sum, { reply }) => sum + (reply?.text.length ?? 0), 0);
-  if (bytes < 4_000) return null;
+  if (hasWideLinks || bytes < 4_000) return null;
   return `The shop has asked for ${kilobytes(bytes)}, over a link that carries 50 kB per second. Print a record: which of its fields are large?`;
 }
 
@@ -77,11 +77,17 @@ function silence(work: readonly Call[]): string | null {
     : `The shop stops calling ${hostName(last.to)} after ${counted(attempts, "attempt")}. Each lost message costs one.`;
 }
 
-function repeats(work: readonly Call[]): string | null {
+/** A product that is listed several times explains as many equal calls. */
+function repeats({ visits }: Day, work: readonly Call[]): string | null {
+  const listed = visits.flatMap((visit) => (visit.kind === "notice" ? [] : visit.items));
+  const isExplained = ({ request }: Call) =>
+    work.filter((call) => call.request === request).length <=
+    listed.filter(({ id }) => request.split("?")[0] === `GET /items/${id}`).length;
   const call = work.find(
     (first) =>
       first.reply?.arrived &&
       first.reply.status === 200 &&
+      !isExplained(first) &&
       work.some((other) => other.sent.ms > first.sent.ms && isRepeatOf(first, other)),
   );
   if (call === undefined) return null;
@@ -111,7 +117,7 @@ export function adviceOnTotal({ kind, items, atMs, expects }: Cart | Checkout, t
     return `The catalog sent ${quoted(other.record)}. Only the version says which unit a price has.`;
   if (other) return "Each record has its own version, and only the version says which unit a price has.";
   if (total !== totalAt(items, 0))
-    return "Does the shop wait for every price, and count each item once, in cents?";
+    return "Does the shop wait for every price, and count each item as often as it is listed, in cents?";
   if (kind === "checkout") return "A checkout needs the current price.";
   return expects === "last known total"
     ? "The shop can't know the new price, but it knows that its own is old. Why isn't the cart marked as stale?"

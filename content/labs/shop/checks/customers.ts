@@ -191,10 +191,13 @@ function wrongReceipt(
   const reserved = calls
     .filter(({ to, reply }) => to === "stock" && reply?.fields.reserved === order)
     .flatMap(({ fields }) => fields.items);
-  if (items.every(({ id }) => reserved.includes(id))) return null;
+  const ordered = items.map(({ id }) => id);
+  if (ordered.every((id) => countOf(id, reserved) >= countOf(id, ordered))) return null;
   return {
     reason: "not reserved",
     says: `${who} gets a receipt for goods that the stock hasn't reserved.`,
-    advice: "Wait for the reservation before you charge.",
+    advice: "Reserve each item as often as it is listed, and wait for the reservation before you charge.",
   };
 }
+
+const countOf = (id: string, ids: readonly unknown[]) => ids.filter((each) => each === id).length;

@@ -8,6 +8,8 @@ export type Day = {
   readonly delays?: readonly Hop[];
   /** Every round trip takes almost as long as a healthy call may. */
   readonly isSlow?: boolean;
+  /** The links are so wide that a crowd waits only for the shop. */
+  readonly hasWideLinks?: boolean;
   readonly payments?: readonly Payment[];
   /** At each move, the catalog's old host stops, and the directory names the new one. */
   readonly moves?: readonly { readonly atMs: number; readonly host: string }[];
@@ -94,6 +96,17 @@ export const isDoubleClick = (first: Visit, second: Visit) => second.atMs - firs
 /** The times of visits that keep coming. */
 export const steadily = (count: number, fromMs: number, gapMs: number) =>
   Array.from({ length: count }, (_, place) => fromMs + gapMs * place);
+
+/** The times of twenty visits at once. */
+export const crowdAt = (atMs: number) => steadily(20, atMs, 1);
+
+/** Costs a call at most two attempts, because each attempt waits as long as a healthy call may take. */
+export const briefOutage = (host: string, atMs: number): Outage => ({
+  hosts: [host],
+  atMs,
+  forMs: 2 * slowestCallMs - 80,
+  losesOnlyAnswers: true,
+});
 
 export const priceAt = ({ cents, change }: Product, ms: number) =>
   change && change.atMs <= ms ? change.cents : cents;

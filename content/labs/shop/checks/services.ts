@@ -33,7 +33,8 @@ function catalog(day: Day, { self, report }: ServiceContext) {
   }
   return (request: Request) => {
     if (mostCatalogCalls !== undefined) report(({ billed = 0 }) => ({ billed: billed + 1 }));
-    const product = products.find(({ id }) => routeOf(request) === `GET /items/${id}`);
+    const route = routeOf(request);
+    const product = products.find(({ id }) => route === `GET /items/${id}`);
     if (product === undefined) return refuse(404, "use GET /items/ID with the id of one product");
     const record = {
       version: 1,

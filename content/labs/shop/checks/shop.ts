@@ -81,7 +81,7 @@ export const protocolOf = ({ shop }: Answer, day: Day, opening: string) =>
 const afterHoursMs = 12_000;
 
 export function optionsOf(day: Day) {
-  const { visits, losses = [], delays = [], moves = [], isSlow } = day;
+  const { visits, losses = [], delays = [], moves = [], isSlow, hasWideLinks } = day;
   const timeMs = day.endMs ?? visits.at(-1)!.atMs + afterHoursMs;
   const catalogs = catalogHosts(day);
   return {
@@ -93,7 +93,7 @@ export function optionsOf(day: Day) {
       links: links({
         latency: uniform({ betweenMs: isSlow ? [180, 186] : [32, 38] }),
         loss: 0,
-        bandwidth: { bytesPerMs: 50, queueBytes: 10_000_000 },
+        bandwidth: { bytesPerMs: hasWideLinks ? 5_000 : 50, queueBytes: 10_000_000 },
       }),
     }),
     faults: [

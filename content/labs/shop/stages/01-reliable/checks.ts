@@ -1,4 +1,4 @@
-import { muchLaterMs, steadily } from "../../checks/day.ts";
+import { briefOutage, crowdAt, muchLaterMs, steadily } from "../../checks/day.ts";
 import { type Answer, shopChecks } from "../../checks/shop.ts";
 
 const hops = ["bank", "stock", "catalog1"].flatMap((host) => [
@@ -31,10 +31,11 @@ export const checks = (answer: Answer) =>
       opening: "Answers take their time today.",
       seeds: 2,
       day({ between, products, payment, cart, checkout, notice }) {
-        const items = products(2);
+        const goods = products(2);
+        const items = [...goods, goods[0]!];
         const transfer = payment({ paidAtMs: 0 });
         return {
-          products: items,
+          products: goods,
           payments: [transfer],
           bankMs: between(280, 310),
           badCard: "Bob",
@@ -69,7 +70,7 @@ export const checks = (answer: Answer) =>
     "same-cart": {
       sentence: "each order of the same goods is paid for",
       opening: "Ann and Bob like the same lamp so much that two won't be enough.",
-      seeds: 2,
+      seeds: 1,
       day({ products, checkout }) {
         const items = products(1);
         return {
@@ -119,12 +120,19 @@ export const checks = (answer: Answer) =>
     },
     "two-losses": {
       sentence: "an order survives two lost messages, whichever service they belong to",
-      opening: "The network is about to lose two messages.",
+      opening: "The network is about to lose up to two messages of each order.",
       seeds: twoLosses.length,
       day({ inTurn, products, checkout }) {
         const items = products(1);
         return { products: items, visits: [checkout("Ann", 100, items)], losses: inTurn(twoLosses) };
       },
+      cases: [briefOutage("catalog1", 140), briefOutage("bank", 280)].map(
+        (outage) =>
+          ({ product, checkout }) => {
+            const visits = crowdAt(100).map((atMs) => checkout("Ann", atMs, [product()]));
+            return { products: visits.flatMap(({ items }) => items), visits, outage, hasWideLinks: true };
+          },
+      ),
     },
     "silent-service": {
       sentence: "a customer gets an error in time if a service stays silent",

@@ -1,4 +1,4 @@
-import { steadily } from "../../checks/day.ts";
+import { crowdAt } from "../../checks/day.ts";
 import { type Answer, shopChecks } from "../../checks/shop.ts";
 
 export const checks = (answer: Answer) =>
@@ -6,6 +6,7 @@ export const checks = (answer: Answer) =>
     "big-cart": {
       sentence: "a cart of eight new products takes at most 500 ms",
       opening: "Bob has picked eight things. Nothing is broken today, but the catalog is a round trip away.",
+      seeds: 2,
       day({ products, cart }) {
         const items = products(8);
         return { products: items, visits: [cart("Bob", 100, items, { withinMs: 500 })] };
@@ -14,6 +15,7 @@ export const checks = (answer: Answer) =>
     "twelve-items": {
       sentence: "with twelve items, a cart takes at most 500 ms, and a checkout 800 ms",
       opening: "Ann and Bob have twelve items each.",
+      seeds: 2,
       day({ products, cart, checkout }) {
         const goods = products(23);
         const viewed = [...goods.slice(0, 11), goods[0]!];
@@ -27,14 +29,13 @@ export const checks = (answer: Answer) =>
       },
       cases: [
         ({ products, cart, checkout }) => {
-          const goods = products(72);
-          const visits = steadily(6, 100, 120).map((atMs, place) => {
-            const items = goods.slice(12 * place, 12 * (place + 1));
-            return place % 3 === 0
+          const visits = crowdAt(100).map((atMs, place) => {
+            const items = products(12);
+            return place % 2 === 1
               ? cart("Ann", atMs, items, { withinMs: 500 })
               : checkout("Bob", atMs, items, { withinMs: 800 });
           });
-          return { products: goods, visits };
+          return { products: visits.flatMap(({ items }) => items), visits, hasWideLinks: true };
         },
       ],
     },

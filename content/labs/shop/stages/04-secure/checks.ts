@@ -1,4 +1,4 @@
-import { steadily } from "../../checks/day.ts";
+import { briefOutage, crowdAt, steadily } from "../../checks/day.ts";
 import { type Answer, shopChecks } from "../../checks/shop.ts";
 
 export const checks = (answer: Answer) =>
@@ -84,5 +84,17 @@ export const checks = (answer: Answer) =>
           ]),
         };
       },
+      cases: [
+        ({ payment, notice }) => {
+          const payments = crowdAt(100).map((paidAtMs) => payment({ paidAtMs }));
+          return {
+            products: [],
+            payments,
+            hasWideLinks: true,
+            outage: briefOutage("stock", 210),
+            visits: payments.map((real) => notice("bank", real.paidAtMs!, real)),
+          };
+        },
+      ],
     },
   });

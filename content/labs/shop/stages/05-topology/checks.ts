@@ -1,4 +1,4 @@
-import { muchLaterMs, steadily } from "../../checks/day.ts";
+import { crowdAt, muchLaterMs, steadily } from "../../checks/day.ts";
 import { type Answer, shopChecks } from "../../checks/shop.ts";
 
 export const checks = (answer: Answer) =>
@@ -6,6 +6,7 @@ export const checks = (answer: Answer) =>
     move: {
       sentence: "the first order after a move succeeds",
       opening: "The catalog is about to move to a new machine, while Ann makes up her mind.",
+      seeds: 2,
       day({ id, products, cart, checkout }) {
         const items = products(1);
         return {
@@ -23,6 +24,15 @@ export const checks = (answer: Answer) =>
             moves: [{ atMs: 900, host: id("catalog") }],
             losses: [{ from: "directory", to: "shop", nth: 1 }],
             visits: [checkout("Ann", 1_000, items)],
+          };
+        },
+        ({ id, products, cart, checkout }) => {
+          const items = products(1);
+          return {
+            products: items,
+            hasWideLinks: true,
+            moves: [{ atMs: 900, host: id("catalog") }],
+            visits: [cart("Ann", 100, items), ...crowdAt(1_000).map((atMs) => checkout("Ann", atMs, items))],
           };
         },
       ],

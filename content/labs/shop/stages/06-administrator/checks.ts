@@ -1,3 +1,4 @@
+import { crowdAt } from "../../checks/day.ts";
 import { type Answer, shopChecks } from "../../checks/shop.ts";
 
 export const checks = (answer: Answer) =>
@@ -16,10 +17,14 @@ export const checks = (answer: Answer) =>
         ({ products, checkout }) => {
           const items = products(1);
           const order = checkout("Ann", 100, items, { withinMs: 3_000 });
+          const others = [...crowdAt(150).slice(3), 1_200].map((atMs) =>
+            checkout("Ann", atMs, items, { withinMs: 3_000 }),
+          );
           return {
             products: items,
+            hasWideLinks: true,
             waitSeconds: [2],
-            visits: [order, { ...order, atMs: 150 }, checkout("Ann", 1_200, items, { withinMs: 3_000 })],
+            visits: [order, { ...order, atMs: 150 }, ...others],
           };
         },
         ({ products, checkout }) => {

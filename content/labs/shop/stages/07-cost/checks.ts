@@ -49,7 +49,7 @@ export const checks = (answer: Answer) =>
               cart("Ann", 100, lamp),
               cart("Ann", 9_000, items),
               cart("Ann", 10_900, lamp),
-              cart("Ann", 11_500, items),
+              cart("Ann", 11_500, [...items, ...lamp]),
             ],
           };
         },

@@ -30,11 +30,12 @@ export const checks = (answer: Answer) =>
       },
       cases: [
         ({ between, product, cart, checkout }) => {
-          const items = Array.from({ length: 12 }, (_, place) => {
-            const cents = between(1, 9 * 10 ** Math.min(place, 9));
+          const goods = Array.from({ length: 10 }, (_, place) => {
+            const cents = between(1, 9 * 10 ** place);
             return product(place % 2 === 0 ? { cents } : inDollars(cents));
           });
-          return { products: items, visits: [cart("Ann", 100, items), checkout("Ann", 150, items)] };
+          const items = [...goods, ...goods.slice(2, 4)];
+          return { products: goods, visits: [cart("Ann", 100, items), checkout("Ann", 150, items)] };
         },
       ],
     },

@@ -1,4 +1,4 @@
-import { muchLaterMs, steadily } from "../../checks/day.ts";
+import { crowdAt, muchLaterMs, steadily } from "../../checks/day.ts";
 import { type Answer, shopChecks } from "../../checks/shop.ts";
 
 const outage = { hosts: ["catalog1", "stock", "directory"], atMs: 1_000, forMs: 30_000 };
@@ -24,10 +24,13 @@ export const checks = (answer: Answer) =>
       cases: [
         ({ repriced, cart }) => {
           const items = [repriced(400)];
+          const crowd = crowdAt(10_900).map((atMs) =>
+            cart("Ann", atMs, items, { expects: "last known total" }),
+          );
           return {
             products: items,
             outage: { ...outage, atMs: 10_000 },
-            visits: [cart("Ann", 100, items), cart("Ann", 10_900, items, { expects: "last known total" })],
+            visits: [cart("Ann", 100, items), ...crowd],
           };
         },
         ({ repriced, cart }) => {
@@ -37,7 +40,7 @@ export const checks = (answer: Answer) =>
             outage: { ...outage, atMs: muchLaterMs },
             visits: [
               cart("Ann", 100, items),
-              cart("Ann", muchLaterMs + 13_000, items, { expects: "last known total" }),
+              cart("Ann", muchLaterMs + 13_000, [...items, ...items], { expects: "last known total" }),
             ],
           };
         },
