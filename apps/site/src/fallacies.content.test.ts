@@ -169,7 +169,7 @@ const tickets: Record<string, Ticket> = {
       "always lamps": [later, [['/products"', '/products?kind=lamp"']]],
       "a hundred of a kind": [later, [['/products"', '/products?limit=100&kind=" + kind']]],
       "remembers each search": [
-        /^When a new lamp arrives: .* Nova is missing\.$/,
+        /^When lamps come and go: .* Nova is missing\.$/,
         [
           remembering("const known = {};"),
           ['/products"', '/products?kind=" + kind'],
