@@ -7,7 +7,7 @@ import type { Turn } from "../scene/story/change.ts";
 import { isCut } from "../space-time/end-of-run.ts";
 import { timerEnds } from "../space-time/timer-ends.ts";
 import { notation } from "./notation.ts";
-import { isSteady } from "./steady.ts";
+import { expectedSteadyAt, isSteady } from "./steady.ts";
 import type { Table } from "./table.ts";
 
 export type Patience = {
@@ -36,7 +36,9 @@ export function settle(
     const next = Math.min(...pending.map(({ at }) => at));
     // A request may come at midnight, and an endless timer need not run for a second day.
     const start = Math.max(last.now.micros, endsWhenSteady ? latestRequestAt(execution) : 0);
-    const until = Math.max(next + horizonOf(table.start), 2 * last.until - start);
+    // Each extension simulates from the beginning, so one that suffices is cheaper than several.
+    const aim = endsWhenSteady ? expectedSteadyAt(execution, start) : 0;
+    const until = Math.max(next + horizonOf(table.start), 2 * last.until - start, aim);
     if (until > Number.MAX_SAFE_INTEGER) break;
     const longer = table.after([...turns.slice(0, -1), { ...last, until }]);
     if (isCut(longer.execution)) break;

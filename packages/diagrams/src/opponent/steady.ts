@@ -18,6 +18,13 @@ export function isSteady(execution: Execution, pending: readonly Wait[], turns: 
   return pending.every(({ since, at }) => 2 * (at - since) <= time);
 }
 
+/** When a run will probably be steady, if it keeps the pace that it has had since `start`. */
+export function expectedSteadyAt({ events, endedAt }: Execution, start: number): number {
+  const count = events.length - events.findLastIndex(({ at }) => at <= start);
+  const timePerEvent = (endedAt - start) / count;
+  return endedAt + Math.ceil(Math.min(QUIET.time, QUIET.events * timePerEvent));
+}
+
 /** Whether a check could notice the event. */
 function isNews(
   { nodes, clients, states }: Execution,
