@@ -24,7 +24,7 @@ export function refutationProblem(
     const words = untested.some(({ reason }) => reason === "unfinished search")
       ? {
           message: `the game \`${scene.id}\` is too large: the opponent cannot finish its search against ${file}`,
-          hint: "Allow fewer `moves` or `faults` in the goal. Each move makes the search about ten times as costly.",
+          hint: "Allow fewer `moves` or `faults` in the goal, or leave a long case unattacked. Each move makes the search about ten times as costly.",
         }
       : {
           message: `the scene \`${scene.id}\` has no move or request that tests ${file}`,
