@@ -82,6 +82,14 @@ judgeScene(simulateServices({ app: { "POST /visit": () => visit() }, office, doo
     expect(judged(answer, door(long)).passes).toEqual([false, true]);
   });
 
+  test("name no limit that the delay of a menu exceeds", () => {
+    const answer =
+      'const visit = () => pause(1_400).then(() => fetch("http://door/entries", { method: "POST" }));';
+    const [words] = judged(answer, door(`{ ${link}, longestDelayMs: 1_200 }`)).words;
+    expect(words).toMatch(/Ann enters late.*Delay .* from app to door/);
+    expect(words).not.toContain("up to");
+  });
+
   test("stay within the limit", () =>
     expect(judged(visit(""), door(`{ ${link}, longestDelayMs: 1_200 }`)).passes).toEqual([true, true]));
 

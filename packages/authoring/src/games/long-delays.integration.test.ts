@@ -75,9 +75,16 @@ test("a wrong answer that a long delay would refute gets that advice alone", asy
 
 const attacks = 'repair: { text: "", moves: { Slow: { delay: "Call", forMs: 500 } }, attacks: [["Slow"]] }';
 
+const withLongTimer = `async function visit() {
+  setTimeout(() => {}, 30_000);
+  await fetch("http://door/entries", { method: "POST", body: "1500" });
+}
+`;
+
 test.each([
   ["the goal has it", goal(", faults: { delay: true, longestDelayMs: 10_000 }"), wrong],
   ["the solution would fail", short, { "a/exercises/visit/solution.ts": careless }],
+  ["the delays of the menus are longer", short, { "a/exercises/visit/solution.ts": withLongTimer }],
   ["an attack lists a delay", goal(`, faults: { delay: true }, ${attacks}`), {}],
 ])("there is no advice if %s", { tags: "deep" }, async (_, options, files) => {
   const run = doorCourse(options, files);

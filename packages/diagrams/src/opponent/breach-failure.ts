@@ -31,7 +31,7 @@ export function failureOf(runs: readonly Run[], breach: Breach, check: Check, me
   const execution = wholeExecutionOf(played);
   const { says: complaint, reason = check.id, advice } = wordsOf(breach, check, played, execution);
   const moves = moveWords(breach, execution);
-  const longestMs = hasDelay(breach) ? goalFor(scene)?.faults?.longestDelayMs : undefined;
+  const longestMs = longestDelayFor(breach, scene);
   // A bad call is the likely cause, so it comes first. Clues may be folded or left out, and no menu can repeat a long delay.
   const says = [refusalIn(execution), complaint, longestMs && moves].filter(Boolean).join(" ");
   const limit = limitReachedBy(execution);
@@ -79,8 +79,15 @@ function moveWords({ script, turns }: Breach, execution: Execution): string {
   return `The opponent's ${moves.length === 1 ? "move" : "moves"}: ${moves.join("; ")}.`;
 }
 
-const hasDelay = ({ turns }: Breach): boolean =>
-  turns.some(({ edits }) => edits.some(({ edit }) => edit.kind === "delay"));
+/** The goal's `longestDelayMs`, if the play has delays and they are within it. Those of a menu or a button can be longer. */
+function longestDelayFor({ turns }: Breach, scene: Run): number | undefined {
+  const longestMs = goalFor(scene)?.faults?.longestDelayMs;
+  const delays = turns
+    .flatMap(({ edits }) => edits.map(({ edit }) => edit))
+    .filter((edit) => edit.kind === "delay");
+  if (longestMs === undefined || delays.length === 0) return undefined;
+  return delays.every(({ forMs }) => forMs <= longestMs) ? longestMs : undefined;
+}
 
 const seedWords = (choiceSeed: number): string =>
   isLoadedSeed(choiceSeed)

@@ -1,10 +1,12 @@
 /** Tells `lightcone check` what `longestDelayMs` would change in a scene that allows delays without it. */
 import type { Goal, Meter, Run } from "@lightcone/simulation";
 import { allowedBy, casesOf } from "@lightcone/simulation/parts";
-import { writtenCases } from "./written-cases.ts";
+import { lateMs } from "../game/menus.ts";
 import { taskIn } from "./judge-scene.ts";
 import { attackWithLongDelays } from "./long-delays.ts";
 import { roundRulesOf } from "./round-rules.ts";
+import { tableFor } from "./table.ts";
+import { writtenCases } from "./written-cases.ts";
 
 export type LongDelaysQuestion = { readonly kind: "longDelays"; readonly longestDelayMs: number };
 
@@ -30,7 +32,7 @@ export function answerLongDelays(
     ...writtenCases(scene).map(({ name, run }) => (run.protocol.picture?.goal ? name : undefined)),
   ];
   return [scene, ...casesOf(scene)].flatMap((run, place) => {
-    if (!lacksLongDelays(run)) return [];
+    if (!lacksLongDelays(run) || !exceedsMenus(longestDelayMs, run)) return [];
     const given = run.protocol.picture!.goal!;
     const goal = typeof given === "string" ? { text: given } : given;
     const faults = { ...(goal.faults ?? defaultFaults(run)), longestDelayMs };
@@ -49,6 +51,13 @@ function lacksLongDelays(run: Run): boolean {
   if (listed.some(({ kind }) => kind === "delay")) return false;
   const { delay = false, longestDelayMs }: Faults = goal.faults ?? { delay: true };
   return longestDelayMs === undefined && (delay === true || (delay !== false && delay.length > 0));
+}
+
+/** In a run with long timers, the delays of the menus are long already. */
+function exceedsMenus(delayMs: number, run: Run): boolean {
+  const { staging, execution } = tableFor(run).start;
+  if (execution.envelopes.length === 0) return true;
+  return execution.envelopes.some((_, envelope) => lateMs(staging, envelope) < delayMs);
 }
 
 function defaultFaults({ options }: Run): Faults {
