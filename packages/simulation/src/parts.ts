@@ -43,7 +43,7 @@ export { neighborsUnder } from "./model/topology.ts";
 export { missingAssumptions } from "./protocol/assumptions.ts";
 export { checkProtocol } from "./protocol/define-protocol.ts";
 export { type AnyProtocol, type Tagged } from "./protocol/protocol.ts";
-export { isLoadedSeed, loadedSeeds } from "./engine/live/loaded-dice.ts";
+export { hasLoadedDraw, loadedSeeds } from "./engine/live/loaded-dice.ts";
 export { asLive, isLive, resumedAtIn, type Surroundings, surroundingsOf } from "./protocol/live.ts";
 export type { ConnectionEnd } from "./engine/live/connections.ts";
 export { type LiveRun, liveRun, type NodeReports } from "./engine/live/live-run.ts";

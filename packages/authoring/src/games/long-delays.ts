@@ -15,7 +15,7 @@ export async function longDelayWarnings(scene: Scene): Promise<Problem[]> {
   if (trial === undefined) return [];
   const message = `the opponent tries only short delays on the answers to \`${scene.exercise.id}\``;
   const details = [
-    "So an answer that a late message breaks can pass. Your solution survives delays of 10 s.",
+    "So an answer that a late message breaks can pass. No delay of up to 10 s was found to break your solution.",
   ];
   return [{ ...adviceOn(scene, trial, message), details, severity: "warning" }];
 }

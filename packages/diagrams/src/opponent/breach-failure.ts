@@ -4,8 +4,8 @@ import { Failure } from "@lightcone/checkers/findings";
 import { type Execution, type Meter, replay, type Run } from "@lightcone/simulation";
 import {
   type CheckFailure,
+  hasLoadedDraw,
   isIdleTimer,
-  isLoadedSeed,
   unansweredIn,
   untilException,
 } from "@lightcone/simulation/parts";
@@ -40,7 +40,7 @@ export function failureOf(runs: readonly Run[], breach: Breach, check: Check, me
     longestMs === undefined
       ? moves
       : `The opponent may delay a message for up to ${duration(longestMs * 1_000)}.`,
-    choiceSeed !== undefined && seedWords(choiceSeed),
+    choiceSeed !== undefined && seedWords(choiceSeed, played),
     ...(hasOwnEnd ? endWords(played, execution) : []),
   ]
     .filter(Boolean)
@@ -89,8 +89,8 @@ function longestDelayFor({ turns }: Breach, scene: Run): number | undefined {
   return delays.every(({ forMs }) => forMs <= longestMs) ? longestMs : undefined;
 }
 
-const seedWords = (choiceSeed: number): string =>
-  isLoadedSeed(choiceSeed)
+const seedWords = (choiceSeed: number, { trace }: Run): string =>
+  hasLoadedDraw(choiceSeed, trace.draws.loadable)
     ? "The code draws random numbers, and the opponent chose extreme ones, which are rare but possible."
     : `The code draws random numbers, and this run has the seed ${choiceSeed} for them.`;
 

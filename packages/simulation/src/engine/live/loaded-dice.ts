@@ -16,14 +16,19 @@ export const isLoadedSeed = (choiceSeed: number): boolean =>
 
 const seedFor = (group: number, pattern: number): number => group * PATTERNS.length + pattern + 0.5;
 
+const groupOf = (choiceSeed: number): number => Math.floor(choiceSeed / PATTERNS.length);
+
 /** Null if this draw of the run, counted from 0, is an ordinary one. */
 export function endOfDraw(choiceSeed: number, draw: number): End | null {
   if (!isLoadedSeed(choiceSeed)) return null;
-  const style = Math.floor(choiceSeed);
-  if (Math.floor(draw / DRAWS_PER_GROUP) !== Math.floor(style / PATTERNS.length)) return null;
-  const ends = PATTERNS[style % PATTERNS.length]!;
+  if (Math.floor(draw / DRAWS_PER_GROUP) !== groupOf(choiceSeed)) return null;
+  const ends = PATTERNS[Math.floor(choiceSeed) % PATTERNS.length]!;
   return ends[draw % ends.length]!;
 }
+
+/** Whether a run with this many draws has come to a loaded one. */
+export const hasLoadedDraw = (choiceSeed: number, draws: number): boolean =>
+  isLoadedSeed(choiceSeed) && draws > groupOf(choiceSeed) * DRAWS_PER_GROUP;
 
 /** The seeds that are worth trying in a run with this many draws. They load its first two groups and its last one. */
 export function loadedSeeds(draws: number): number[] {
