@@ -88,5 +88,6 @@ function filesInFolder(path: string, module: string, files: readonly string[]): 
   const folder = posix.join(path, "/");
   const owner = layerOf(folder);
   if (owner === null || owner.name === layerOf(module)?.name) return [];
-  return files.filter((file) => file.startsWith(folder) && !/\.test\.|\/README\.md$|\.css$/.test(file));
+  const isIgnored = (file: string) => /\.test\.|^content\/test\/|\/README\.md$|\.css$/.test(file);
+  return files.filter((file) => file.startsWith(folder) && !isIgnored(file));
 }
