@@ -93,7 +93,7 @@ function subjectOf(day: Day, visit: Cart | Checkout, calls: readonly Call[]): st
   const { who } = visit;
   if (visit.kind === "cart") return who;
   const first = firstTryOf(day, visit);
-  if (first?.expects === "error") return `After the partition, ${who} sends the same order again, but`;
+  if (first?.expects === "error") return `After an error, ${who} sends the same order again, but`;
   if (first && isDoubleClick(first, visit)) return `${who} sends the same order twice within a second, but`;
   const charge = chargesIn(calls).find(({ fields }) => fields.order === visit.order);
   if (charge === undefined) return who;

@@ -26,6 +26,8 @@ export function plannerFor(seed: number) {
     between,
     id,
     product,
+    /** How a host behaves after a move. `crashes: "both"` stops a process for odd seeds, and a machine for even ones. */
+    oldHost: seed % 2 === 0 ? ("silent" as const) : ("refuses" as const),
     /** Successive seeds take the choices in turn. */
     inTurn: <Choice>(choices: readonly Choice[]) => choices.at((seed - 1) % choices.length)!,
     products: (count: number) => Array.from({ length: count }, () => product()),

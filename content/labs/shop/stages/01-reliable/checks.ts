@@ -1,7 +1,9 @@
 import { briefOutage, crowdAt, muchLaterMs, steadily } from "../../checks/day.ts";
 import { type Answer, shopChecks } from "../../checks/shop.ts";
 
-const hops = ["bank", "stock", "catalog1"].flatMap((host) => [
+const hosts = ["bank", "stock", "catalog1"];
+
+const hops = hosts.flatMap((host) => [
   { from: "shop", to: host, nth: 1 },
   { from: host, to: "shop", nth: 1 },
 ]);
@@ -69,7 +71,7 @@ export const checks = (answer: Answer) =>
     },
     "same-cart": {
       sentence: "each order of the same goods is paid for",
-      opening: "Ann and Bob like the same lamp so much that two won't be enough.",
+      opening: "Ann and Bob want the same lamp, and Ann will come back for more.",
       seeds: 1,
       day({ products, checkout }) {
         const items = products(1);
@@ -135,16 +137,25 @@ export const checks = (answer: Answer) =>
       ),
     },
     "silent-service": {
-      sentence: "a customer gets an error in time if a service stays silent",
-      opening: "One service can't be reached, however often the shop tries.",
-      seeds: 2,
+      sentence: "a customer gets an error in time if a service stays silent, and can try again later",
+      opening: "One service can't be reached for a while, however often the shop tries.",
+      seeds: hosts.length,
       day({ inTurn, products, checkout }) {
         const items = products(1);
         return {
           products: items,
           visits: [checkout("Ann", 100, items, { expects: "error" })],
-          outage: { hosts: [inTurn(["catalog1", "bank"])], atMs: 50, forMs: 8_000 },
+          outage: { hosts: [inTurn(["catalog1", "bank", "stock"])], atMs: 50, forMs: 8_000 },
         };
       },
+      cases: hosts.map((host) => ({ products, checkout }) => {
+        const items = products(1);
+        const order = checkout("Ann", 20_000, items);
+        return {
+          products: items,
+          visits: [{ ...order, atMs: 100, expects: "error" }, order],
+          outage: { hosts: [host], atMs: 50, forMs: 8_000 },
+        };
+      }),
     },
   });

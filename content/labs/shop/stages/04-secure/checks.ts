@@ -22,6 +22,15 @@ export const checks = (answer: Answer) =>
           const flood = steadily(20, 100, 20).map((atMs) => notice("Mallory", atMs, payment()));
           return { products: [], payments: [real], visits: [...flood, notice("bank", 490, real)] };
         },
+        ({ payment, notice }) => {
+          const real = payment({ paidAtMs: 0 });
+          return {
+            products: [],
+            payments: [real],
+            outage: { hosts: ["bank"], atMs: 50, forMs: 8_000 },
+            visits: [notice("Mallory", 100, payment()), notice("bank", 20_000, real)],
+          };
+        },
       ],
     },
     "open-payment": {

@@ -16,13 +16,13 @@ export const checks = (answer: Answer) =>
         };
       },
       cases: [
-        // This seed is odd, so the old host refuses at once, which leaves time for a loss.
-        ({ id, products, checkout }) => {
+        // Only a host that refuses at once leaves time for a loss.
+        ({ id, oldHost, products, checkout }) => {
           const items = products(1);
           return {
             products: items,
             moves: [{ atMs: 900, host: id("catalog") }],
-            losses: [{ from: "directory", to: "shop", nth: 1 }],
+            losses: oldHost === "refuses" ? [{ from: "directory", to: "shop", nth: 1 }] : [],
             visits: [checkout("Ann", 1_000, items)],
           };
         },

@@ -49,6 +49,17 @@ export const checks = (answer: Answer) =>
           visits: [checkout("Ann", 100, items, { expects: "error" })],
         };
       },
+      cases: [
+        ({ products, checkout }) => {
+          const items = products(1);
+          const order = checkout("Ann", 20_000, items);
+          return {
+            products: items,
+            waitSeconds: [6],
+            visits: [{ ...order, atMs: 100, expects: "error" }, order],
+          };
+        },
+      ],
     },
     "pause-and-loss": {
       sentence: "a customer pays once if the receipt is lost after a pause",
