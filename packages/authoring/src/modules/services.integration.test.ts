@@ -47,5 +47,5 @@ test("with a backend in modules, check accepts jitter, and names the seed that r
   expect(await built.main(["record"], context), printed).toBe(0);
   await built.main(["check"], context);
   expect(printed).toContain("✗ likes  1 problem");
-  expect(printed).toMatch(/right-waits.ts.*It loses to \["\w+ likes".*`choiceSeed: \d+`/s);
+  expect(printed).toMatch(/right-waits.ts.*It loses to \["\w+ likes".*`choiceSeed: 0\.5`/s);
 });
