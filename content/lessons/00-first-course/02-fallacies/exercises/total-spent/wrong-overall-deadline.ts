@@ -1,4 +1,4 @@
-/** @like wrong-one-large-page */
+/** @like wrong-joins-a-running-load */
 async function totalSpent() {
   const signal = AbortSignal.timeout(10_000);
   let total = 0;
