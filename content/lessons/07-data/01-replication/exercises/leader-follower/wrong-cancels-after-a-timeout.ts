@@ -1,0 +1,51 @@
+/** @like wrong-confirms-after-a-timeout */
+import { defineProtocol, effects } from "lightcone";
+
+function leaderFollower(waitsFor = 1) {
+  type Message =
+    | { type: "Copy"; id: string; value: string }
+    | { type: "Ack"; id: string }
+    | { type: "Cancel"; id: string };
+  const { send, broadcast, reply, setTimer } = effects<Message, "wait">();
+
+  function confirm(id: string, acks: string[]) {
+    const count = acks.filter((ack) => ack === id).length;
+    if (count === waitsFor) return [reply(id, "done")];
+    return [];
+  }
+
+  return defineProtocol<{ log: string[]; acks: string[] }, Message, "wait">({
+    name: "leader and followers",
+    init: () => [{ log: [], acks: [] }],
+    onRequest({ log, acks }, { id, operation }, { peers }) {
+      if (operation.f === "read") {
+        const newest = log.at(-1) ?? "nothing";
+        return [{ log, acks }, reply(id, newest)];
+      }
+      const { value } = operation;
+      const next = { log: [...log, value], acks };
+      const copies = broadcast(peers, { type: "Copy", id, value });
+      return [next, ...copies, setTimer("wait", { afterMs: 1_000 }, id), ...confirm(id, acks)];
+    },
+    onTimer: {
+      wait(state, { key, peers }) {
+        if (state.acks.includes(key)) return [state];
+        return [state, ...broadcast(peers, { type: "Cancel", id: key })];
+      },
+    },
+    onMessage: {
+      Copy({ log, acks }, { id, value }, { from }) {
+        const next = { log: [...log, value], acks: [...acks, id] };
+        return [next, send(from, { type: "Ack", id })];
+      },
+      Cancel({ log, acks }, { id }) {
+        const kept = log.filter((_, place) => acks[place] !== id);
+        return [{ log: kept, acks: acks.filter((ack) => ack !== id) }];
+      },
+      Ack({ log, acks }, { id }) {
+        const next = { log, acks: [...acks, id] };
+        return [next, ...confirm(id, next.acks)];
+      },
+    },
+  });
+}
