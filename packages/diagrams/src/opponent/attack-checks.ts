@@ -141,12 +141,22 @@ class Search {
   }
 
   private get isOver(): boolean {
-    return this.breaches.every(Boolean) || this.spent > this.spentAtBreach + EFFORT.afterBreach;
+    return this.breaches.every(Boolean) || this.isOutOfPatience;
+  }
+
+  private get isOutOfPatience(): boolean {
+    return this.spent > this.spentAtBreach + EFFORT.afterBreach;
+  }
+
+  /** The reader knows the scene's own run, so it is still attacked while a check has failed only in a case. */
+  private isOverFor(place: number): boolean {
+    if (place > 0) return this.isOver;
+    return this.breaches.every((breach) => breach && breach.case === undefined) || this.isOutOfPatience;
   }
 
   private attack(place: number, round: Round, effort: number): Survival {
     const limit = round.spent + effort;
-    const mustStop = () => this.isOver || round.spent > limit;
+    const mustStop = () => this.isOverFor(place) || round.spent > limit;
     if (round.hasTrials && mustStop()) return round.survival(false, effort);
     for (const defeat of round.trials()) {
       this.note(place, defeat);

@@ -116,6 +116,16 @@ describe("the mark", () => {
     expect(resultsOf(run)).toEqual([true, "Somebody gets nothing. Try again."]);
   });
 
+  test("an attack on the scene's own run comes before a case that fails every check without a move", () => {
+    const broken = day(shop(), order("Ann")).drawn({
+      checks: {
+        "nothing is shipped twice": () => "In the case.",
+        served: { ...checks.served, check: () => false },
+      },
+    });
+    expect(resultsOf(game(newKeys, { cases: { Broken: broken } }))[0]).toBe("B ships 2 parcels.");
+  });
+
   test("the picture of a failure words its fields as the scene does, and does not blame the last answer", () => {
     const [{ shows, account }] = judgeScene(game(newKeys), meter).findings;
     const focused = focusedOn({ ...account, isChosen: true }, stagingOf(shows.data));
