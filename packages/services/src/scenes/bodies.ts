@@ -6,8 +6,6 @@ import { byteLengthOf } from "../web/utf8.ts";
 
 export function parsedBody(text: string): unknown {
   if (text === "") return undefined;
-  // A failed parse makes an exception with a stack, which costs more than a whole event.
-  if (!/^\s*(?:[-\d"[{]|true|false|null)/.test(text)) return text;
   try {
     return JSON.parse(text);
   } catch {
