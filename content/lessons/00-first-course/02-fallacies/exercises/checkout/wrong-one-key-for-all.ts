@@ -1,4 +1,4 @@
-/** Each order needs a charge of its own. Does a call with this order reach the bank, and does its key differ from those of all other orders? */
+/** Each order needs a charge of its own. Does a call with this order reach the bank, and does its key differ from those of all other orders? Short random keys can be equal. */
 async function checkout(order: string) {
   for (let attempt = 1; attempt <= 3; attempt++) {
     try {

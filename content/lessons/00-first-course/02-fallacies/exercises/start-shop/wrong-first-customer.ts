@@ -1,4 +1,4 @@
-/** Only the catalog knows where the lamps are now, and only that machine knows how many there are. When did the shop last ask each of them? */
+/** Only the catalog knows where the lamps are now, and only the machine that has them can count them. Which address has the shop used for this customer, and how old was it? */
 async function startShop() {
   let host: string | undefined;
 
