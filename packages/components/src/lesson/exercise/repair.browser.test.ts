@@ -22,7 +22,8 @@ async function open(blocks: readonly string[], device = phone) {
     cell,
     async check(id: string, copies: number | string) {
       await cell(id).write(answerWith(copies, id));
-      await cell(id).button("Check").click();
+      // A scene above the editor changes its height just after an edit, and could move the button away during a click.
+      await cell(id).button("Check").press("Enter");
     },
     told: (text: string) => page.locator(".lc-scene-caption [aria-live]", { hasText: text }).waitFor(),
   };
