@@ -1,4 +1,4 @@
-/** One copy can bring the news of thousands of likes. Can yours hold them all, and does your merge count them? */
+/** @like wrong-sum */
 const likeCounter: LikeCounter<number> = {
   empty: 0,
   like: (mine) => mine + 1,

@@ -1,4 +1,4 @@
-/** @like wrong-one-for-each-copy */
+/** One copy can bring the news of thousands of likes. Can yours hold them all, and does your merge count them? */
 const likeCounter: LikeCounter<number> = {
   empty: 0,
   like: (mine, self) => mine + (self === "A" ? 1 : 100),
