@@ -17,6 +17,7 @@ import { useNotesWindows } from "./use-notes-windows.ts";
 import "./slides.css";
 import "./slide-text.css";
 import "./slide-cells.css";
+import "./slide-scenes.css";
 import "./slide-notes.css";
 
 type Props = { readonly data: Lesson };
