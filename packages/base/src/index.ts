@@ -1,11 +1,13 @@
 /** Small functions that every layer may import. They are bundled into their users, and have no public entry point. */
 export { counted, plainCount, plural } from "./counts.ts";
 export { cutText } from "./cut-text.ts";
+export { decodedPaths } from "./decoded-paths.ts";
 export { escapeHtml } from "./escape-html.ts";
 export { escapeId } from "./escape-id.ts";
 export { fixedShuffle } from "./fixed-shuffle.ts";
 export { groupBy } from "./group-by.ts";
 export { groupDigits } from "./group-digits.ts";
+export { isolated } from "./isolated.ts";
 export { labelParts, type LabelPart } from "./label-parts.ts";
 export { listed } from "./listed.ts";
 export { closesFence, findFencedBlocks, mapMarkdown, openingMarker } from "./markdown/fences.ts";
