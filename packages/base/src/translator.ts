@@ -1,4 +1,5 @@
 /** Fills in messages. Code imports the English ones of its area, and gets any others as data. */
+import { isolated } from "./isolated.ts";
 import {
   type DateFormat,
   dateIn,
@@ -82,13 +83,16 @@ export function translator<Of extends Area>(
   const mark = (key?: string) =>
     hasOwn(key) ? { lang: translation!.lang, dir: translation!.dir } : englishMark;
 
+  // Sentences about runs contain names and quotations of any direction.
+  const prepared = (value: Value<never>) => (isComposed ? isolatedValue(value) : value);
+
   // The values follow the language of the message, so an English one never gets a German list.
   function parts(key: string, values: Readonly<Record<string, Value<never>>> = {}) {
     const { lang } = mark(key);
     const form = formOf(hasOwn(key) ? own![key]! : english[key]!, lang, values["count"] as Count);
     return (isMissing(key) ? asMissing(form, translation!.lang) : form)
       .split(/\{(\w+)\}/)
-      .flatMap((piece, place) => (place % 2 === 0 ? piece : written(values[piece]!, lang)))
+      .flatMap((piece, place) => (place % 2 === 0 ? piece : written(prepared(values[piece]!), lang)))
       .filter((piece) => piece !== "");
   }
 
@@ -115,6 +119,11 @@ export function languageMarkOf(
 function formOf(message: Message, lang: string, count: Count): string {
   if (typeof message === "string") return message;
   return message[pluralFormIn(lang, typeof count === "number" ? count : count.grouped)] ?? message.other;
+}
+
+function isolatedValue(value: Value<never>): Value<never> {
+  if (Array.isArray(value)) return value.map((item) => (typeof item === "string" ? isolated(item) : item));
+  return typeof value === "string" ? isolated(value) : value;
 }
 
 function written(value: Value<never>, lang: string): unknown {

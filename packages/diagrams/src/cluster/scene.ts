@@ -6,7 +6,7 @@ import { latestBy } from "../space-time/moment.ts";
 import { type RoleLabel, roleLabelOf } from "../state/role-label.ts";
 import { viewAt } from "../state/view-at.ts";
 import { messageType, nodeName } from "../words/message.ts";
-import { brief } from "../words/visible.ts";
+import { readable } from "../words/visible.ts";
 import type { Instant } from "./clock.ts";
 import { type Condition, conditionAt } from "./condition.ts";
 import { type Countdown, countdownsAt } from "./countdowns.ts";
@@ -103,7 +103,7 @@ function flightsAt({ execution, timetable }: Layout, { micros, event }: Instant,
         ? end.share * Math.max(0, Math.min(1, (micros - sentAt) / (end.micros - sentAt || 1)))
         : heldShare({ sentAt, releasedAt, arrivesAt: end.micros }, micros);
     const worded = execution.appearance?.labels?.[sent.message];
-    const label = worded ? brief(worded, 28) : messageType(execution.messages[sent.message]!);
+    const label = worded ? readable(worded, 28) : messageType(execution.messages[sent.message]!);
     return { envelope, from, to, label, share, isLost, canDrop: !isLost && !isCopy && fate !== "lost" };
   });
 }

@@ -4,7 +4,7 @@ import type { Evidence, Operation } from "@lightcone/histories";
 import type { Execution, Value } from "@lightcone/simulation";
 import { operationWords, resultWords } from "../scene/part-words.ts";
 import { inspect, isList, isRecord } from "../words/inspect.ts";
-import { brief } from "../words/visible.ts";
+import { brief, readable } from "../words/visible.ts";
 import { english } from "../words/wording.ts";
 
 export type VerdictWording = Translator<typeof verdictMessages>;
@@ -93,7 +93,7 @@ function labelsOf(
   });
   const labelOf = (envelope: (typeof own)[number] | undefined) => {
     const label = envelope && appearance?.labels?.[envelope.message];
-    return label ? brief(label, 60) : undefined;
+    return label ? readable(label, 60) : undefined;
   };
   return {
     request: labelOf(own.find(({ from }) => nodes[from] === client)),

@@ -1,7 +1,7 @@
 import { listedIn } from "@lightcone/base";
 import type { Execution } from "@lightcone/simulation";
 import { messageLabels } from "../words/message.ts";
-import { brief } from "../words/visible.ts";
+import { readable } from "../words/visible.ts";
 import { english, type Wording } from "../words/wording.ts";
 
 /** The label of a message, followed by shorter ones in case there is no room, and the messages that it names. */
@@ -53,7 +53,7 @@ export function labelTexts(
 /** An author's label, and as its short form the words before the first number or parenthesis. */
 function wordedLabels(label: string): readonly string[] {
   const name = label.split(/\(| \d/, 1)[0]!.trim() || label;
-  return [...new Set([brief(label, 40), brief(name, 24)])];
+  return [...new Set([readable(label, 40), readable(name, 24)])];
 }
 
 /** The labels for several messages of one type: `ACK(1001, …) to ACK(3001, …)`, `3 × ACK`. */

@@ -1,3 +1,4 @@
+import { isolated } from "@lightcone/base";
 import type { Point } from "../space-time/drawing.ts";
 import { element, type SvgElement } from "./element.ts";
 
@@ -6,5 +7,5 @@ export function textElement(
   at: Point,
   attributes: Readonly<Record<string, string>>,
 ): SvgElement {
-  return element("text", { ...attributes, x: at.x, y: at.y }, [text]);
+  return element("text", { ...attributes, x: at.x, y: at.y }, [isolated(text)]);
 }

@@ -3,7 +3,7 @@ import type { Execution, ExecutionEvent } from "@lightcone/simulation";
 import { messageAt, nodeName } from "./message.ts";
 import { changeWords, sentence } from "./sentence.ts";
 import { broken, cause, timersSet } from "./step-words.ts";
-import { brief } from "./visible.ts";
+import { readable } from "./visible.ts";
 
 type EventDetails = {
   /** "B received", which the message follows, or "B crashed". */
@@ -41,5 +41,5 @@ function actionOf(execution: Execution, step: ExecutionEvent, isClient: boolean)
 export function describeMessage(execution: Execution, message: number): string {
   const label = execution.appearance?.labels?.[message];
   if (!label) return messageAt(execution, message);
-  return label.includes("“") ? brief(label, 40) : `“${brief(label, 40)}”`;
+  return label.includes("“") ? readable(label, 40) : `“${readable(label, 40)}”`;
 }

@@ -1,11 +1,12 @@
 /** The messages of scenes in one language. */
 import {
   isEnglish,
+  isolated,
   listedIn,
   sceneMessages,
   type Translation,
-  translator,
   type Translator,
+  translator,
 } from "@lightcone/base";
 
 export type Wording = Translator<typeof sceneMessages>;
@@ -26,7 +27,7 @@ export const isTranslated = (t: Wording): boolean => !isEnglish(t.mark().lang);
 
 /** "A, B and C", or "7 nodes" if they are more than `most`. */
 export const namesOrCount = (names: readonly string[], most: number, t: Wording): string =>
-  names.length > most ? t("nodes", { count: names.length }) : listedIn(t.mark().lang, names);
+  names.length > most ? t("nodes", { count: names.length }) : listedIn(t.mark().lang, names.map(isolated));
 
 /** Of several things with one name, the first has no number. */
 export const numbered = (name: string, number: number, t: Wording): string =>

@@ -1,3 +1,4 @@
+import { isolated, decodedPaths } from "@lightcone/base";
 import { duration, stoppedSentence, type Execution } from "@lightcone/diagrams/executions";
 
 export type FaultsProps = {
@@ -72,5 +73,5 @@ function labeled(
   const type = String((Object(messages[message]) as { type?: unknown }).type);
   if (!label || label.startsWith(type)) return words;
   const rest = words.startsWith(`${type} `) ? words.slice(type.length) : `: ${words}`;
-  return `“${label.slice(0, 40)}”${rest}`;
+  return `“${isolated(decodedPaths(label).slice(0, 40))}”${rest}`;
 }

@@ -1,5 +1,5 @@
 /** The row of a game: a hint, a search or its verdict, and the invitation to the second round. In that round, it comes before the picture. */
-import { exerciseMessages, languageMarkOf, playerMessages } from "@lightcone/base";
+import { exerciseMessages, isolated, languageMarkOf, playerMessages } from "@lightcone/base";
 import type { DOMAttributes } from "react";
 import { cellAnchor, exerciseAnchor } from "../../ui/page/anchors.ts";
 import { useNotebook } from "../../ui/page/context.ts";
@@ -152,7 +152,7 @@ function Sentences({ headline, tone, text = "", isReport, seedNote, t }: Verdict
       {isNotLoaded({ message: text }) ? (
         <NotLoadedText />
       ) : (
-        <span {...(isReport ? { lang: "en" } : languageMarkOf(t, text))}>{text.slice(0, 600)}</span>
+        <span {...(isReport ? { lang: "en" } : languageMarkOf(t, text))}>{isolated(text.slice(0, 600))}</span>
       )}
       {seedNote !== undefined && <span {...languageMarkOf(t, seedNote)}> {seedNote}</span>}
     </p>

@@ -1,5 +1,5 @@
 /** Formulas in texts that the server has not seen, such as a notebook or a caption that a cell computes. They may be a stranger's. */
-import { cellMessages, labelParts } from "@lightcone/base";
+import { cellMessages, isolated, labelParts } from "@lightcone/base";
 import type Katex from "katex";
 import { type ReactNode, useLayoutEffect, useRef } from "react";
 import { isBounded, takeRoom } from "./formula-limits.ts";
@@ -10,7 +10,8 @@ import { keepLoading, onDemand } from "../../session/loading/loader.ts";
 const longestCaption = 2_000;
 
 /** A caption or a label with its formulas and code. Without these it stays a string, and nothing is loaded. */
-export function withFormulas(text: string): ReactNode {
+export function withFormulas(label: string): ReactNode {
+  const text = isolated(label);
   if (text.length > longestCaption) return text;
   const parts = labelParts(text);
   if (parts.every(({ kind }) => kind === "text")) return parts.map(({ value }) => value).join("");

@@ -1,3 +1,4 @@
+import { isolated } from "@lightcone/base";
 import { type Quote, withCellNames } from "../../session/cell-name.ts";
 import { cellAnchor } from "./anchors.ts";
 import { useNamedCells } from "./named-cells.ts";
@@ -7,15 +8,17 @@ type Props = { readonly text: string; readonly here?: string; readonly quote?: Q
 
 /** A message with its code between backticks set as code, and with links to the cells that it names. */
 export const WithLinks = ({ text, ...where }: Props) =>
-  text.split(/`([^`\n]+)`/).map((part, place) =>
-    place % 2 === 1 ? (
-      <code translate="no" key={place}>
-        {part}
-      </code>
-    ) : (
-      <CellLinks key={place} text={part} {...where} />
-    ),
-  );
+  isolated(text)
+    .split(/`([^`\n]+)`/)
+    .map((part, place) =>
+      place % 2 === 1 ? (
+        <code translate="no" key={place}>
+          {part}
+        </code>
+      ) : (
+        <CellLinks key={place} text={part} {...where} />
+      ),
+    );
 
 function CellLinks({ text: message, here, quote }: Props) {
   return withCellNames(message, useNamedCells(here), here, quote).map(({ text, cell }, place) =>

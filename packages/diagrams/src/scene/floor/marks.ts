@@ -1,7 +1,8 @@
 /** The boxes, texts and lines from which all views of a scene are drawn. Lengths are pixels. */
+import { isolated } from "@lightcone/base";
 import type { Point } from "../../space-time/drawing.ts";
 import { tenth } from "../../space-time/frame.ts";
-import { shortened, textWidth, typeSize, wrap } from "../../space-time/type-size.ts";
+import { FILLED_SHARE, shortened, textWidth, typeSize, wrap } from "../../space-time/type-size.ts";
 import { element, type SvgElement } from "../../svg/element.ts";
 
 export type Box = { readonly x: number; readonly y: number; readonly width: number; readonly height: number };
@@ -31,7 +32,7 @@ export const sizes = { small: 12.5, plain: 15, large: 19 } as const;
 export type Size = keyof typeof sizes;
 
 /** `textWidth` is generous enough for any font. Here, text goes in boxes that should look filled. */
-const scaleOf = (size: Size) => (0.86 * sizes[size]) / typeSize.name;
+const scaleOf = (size: Size) => (FILLED_SHARE * sizes[size]) / typeSize.name;
 
 export const widthOf = (text: string, size: Size): number => textWidth(text, "name") * scaleOf(size);
 
@@ -42,20 +43,23 @@ export const fitted = (text: string, width: number, size: Size): string =>
   shortened(text, (width + ROUNDING) / scaleOf(size), "name");
 
 /** A text on lines of this width. If it needs more lines, the last one is shortened. */
-export function wrapped(text: string, width: number, size: Size, most = 2): string[] {
-  const lines = wrap(text, width / scaleOf(size), "name");
-  const kept = lines.length <= most ? lines : [...lines.slice(0, most - 1), lines.slice(most - 1).join(" ")];
-  return kept.map((line) => fitted(line, width, size));
+export const wrapped = (text: string, width: number, size: Size, most = 2): string[] =>
+  linesOf(text, width, size, most).map((line) => fitted(line, width, size));
+
+/** Several lines all have the direction of the whole text, even if one of them has only Latin words. */
+function linesOf(text: string, width: number, size: Size, most: number): readonly string[] {
+  if (widthOf(text, size) + ROUNDING <= width) return [text];
+  return wrap(isolated(text), width / scaleOf(size), "name", most);
 }
 
 /** Whether a text fits on these lines without being shortened. */
 export const fitsOn = (lines: number, text: string, width: number, size: Size = "small"): boolean =>
-  wrapped(text, width, size, lines).join(" ") === text;
+  linesOf(text, width, size, lines).every((line) => fitted(line, width, size) === line);
 
 /** A text with its middle, or with the class `lc-sc-left` its beginning, at a point. */
 export const write = (text: string, { x, y }: Point, size: Size, look = ""): SvgElement =>
   element("text", { class: `lc-sc-${size} ${look}`.trim(), x: tenth(x), y: tenth(y + 0.34 * sizes[size]) }, [
-    text,
+    isolated(text),
   ]);
 
 /** Lines of text around a point. */

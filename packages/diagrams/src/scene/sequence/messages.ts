@@ -5,7 +5,7 @@ import { httpText } from "@lightcone/simulation/parts";
 import { counts } from "../../game/menus.ts";
 import { isOffLink } from "../../game/struck.ts";
 import { messageLabels, messageType } from "../../words/message.ts";
-import { brief } from "../../words/visible.ts";
+import { readable } from "../../words/visible.ts";
 import { labelsOf } from "../labels.ts";
 import type { Staging } from "../staging.ts";
 
@@ -19,19 +19,21 @@ export function arrowLabel(staging: Staging, envelope: number): string {
   const { envelopes, messages } = staging.execution;
   const { message } = envelopes[envelope]!;
   const worded = wordedLabels(staging)[message];
-  if (isGame(staging)) return worded ? brief(worded, 60) : messageType(messages[message]!);
-  return worded ? withBody(brief(worded, 60), messages[message]!) : messageLabels(messages[message]!)[0]!;
+  if (isGame(staging)) return worded ? readable(worded, 60) : messageType(messages[message]!);
+  return worded ? withBody(worded, messages[message]!) : messageLabels(messages[message]!)[0]!;
 }
 
 const LONGEST_BODY = 24;
 
 /** The usual label of a service's message has only its request line or its status. A short body is often the point. */
-function withBody(label: string, message: Value): string {
+function withBody(worded: string, message: Value): string {
+  const label = readable(worded, 60);
   if (httpText(message) === null) return label;
   const { request, status, body } = message as { request?: string; status?: number; body?: Value };
   if (typeof body !== "string" || body === "" || body.length > LONGEST_BODY) return label;
-  const isUsual = label === request || new RegExp(`^${status} [A-Z][A-Za-z ]*$`).test(label);
-  return isUsual ? `${label}: ${brief(body, LONGEST_BODY)}` : label;
+  const isUsual =
+    (worded === request && !label.endsWith("…")) || new RegExp(`^${status} [A-Z][A-Za-z ]*$`).test(label);
+  return isUsual ? `${label}: ${readable(body, LONGEST_BODY)}` : label;
 }
 
 /** Whether the rules of a game may let the reader lose or delay a message. */
