@@ -1,6 +1,9 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Page } from "@playwright/test";
 import { expect } from "./course.ts";
 import { lessons, test } from "./real-course.ts";
-import { eachSlide, projector } from "./slides.ts";
+import { eachSlide, measure, projector } from "./slides.ts";
 
 test.use({ viewport: projector });
 
@@ -16,4 +19,101 @@ for (const { slug } of lessons)
       expect.soft(text, `${id} is empty`).not.toBe("");
       expect.soft(isBare, `${id} is only a heading`).toBe(false);
     }
+  });
+
+const repairsIn = (folder: string) => [
+  ...readFileSync(join(folder, "lesson.mdx"), "utf8").matchAll(/<Exercise id="([^"]+)".* scene="([^"]+)"/g),
+];
+
+const goTo = (page: Page, id: string) =>
+  page.evaluate((slide) => void (location.hash = `#slide=${slide}`), id);
+
+const slideNumber = async (page: Page) =>
+  parseInt(await page.locator(".lc-slide-bar [role=status]").innerText());
+
+async function expectToFit(page: Page, when: string): Promise<void> {
+  const { overflowPx, typePx, text } = await page.evaluate(measure);
+  expect.soft(overflowPx, when).toBeLessThanOrEqual(1);
+  expect.soft(typePx, `${when}: ${text}`).toBeGreaterThanOrEqual(17);
+  for (const part of [".lc-cell .lc-code", ".lc-run"])
+    await expect.soft(page.locator(`[data-on-slide] ${part}`), when).toBeInViewport({ ratio: 0.99 });
+}
+
+for (const { slug, folder } of lessons)
+  for (const [, id, scene] of repairsIn(folder))
+    test(`${slug}: the repair ${id} follows its scene, and fits with its code and each verdict`, async ({
+      course,
+      page,
+    }) => {
+      const fileOf = (name: string) => readFileSync(join(folder, "exercises", id!, name), "utf8");
+      const exercise = page.locator(`#exercise-${id}`);
+      await course.open(`lessons/${slug}/#slide=cell-${scene}`);
+      const sceneNumber = await slideNumber(page);
+      await goTo(page, `exercise-${id}`);
+      await expect(exercise).toHaveAttribute("data-on-slide");
+      await expect.poll(() => slideNumber(page)).toBeGreaterThan(sceneNumber);
+      const lastLines = fileOf("start.ts").trimEnd().split("\n").slice(-3).join("\n");
+      await expect(exercise.locator(".lc-cell .lc-code")).toContainText(lastLines);
+      await expectToFit(page, "before Check");
+
+      await exercise.locator(".lc-run").click();
+      await expect(exercise.locator(".lc-scene-verdict")).toBeInViewport();
+      await expect(exercise.locator(".lc-scene-player[data-step] > .lc-sc-picture")).toBeInViewport({
+        ratio: 0.99,
+      });
+      await expectToFit(page, "after a failure");
+
+      await page.keyboard.press("e");
+      await exercise.locator("textarea").fill(fileOf("solution.ts"));
+      await exercise.locator(".lc-run").click();
+      await expect(exercise.locator(".lc-verdict-line.lc-passed")).toBeInViewport();
+      await expectToFit(page, "after a pass");
+    });
+
+type Released = Readonly<Record<string, Readonly<Record<string, string>>>>;
+const anchorsFile = new URL("../../site/src/released-anchors.json", import.meta.url);
+const released = (JSON.parse(readFileSync(anchorsFile, "utf8")) as { lessons: Released }).lessons;
+const prefixes = {
+  headings: "",
+  cells: "cell-",
+  exercises: "exercise-",
+  questions: "question-",
+  drills: "drill-",
+};
+
+for (const { slug } of lessons.filter((lesson) => lesson.slug in released))
+  test(`${slug}: each released anchor opens a slide, which has that part if any slide does`, async ({
+    course,
+    page,
+  }) => {
+    const anchors = Object.entries(prefixes).flatMap(([kind, prefix]) =>
+      (released[slug]![kind]?.split(" ") ?? []).map((id) => prefix + id),
+    );
+    await course.open(`lessons/${slug}/#slide=title`);
+    await page.locator(".lc-slide-bar").waitFor();
+    // The other parts have moved to another lesson.
+    const kept = await page.evaluate((ids) => ids.filter((id) => document.getElementById(id)), anchors);
+    for (const anchor of kept)
+      for (const address of [anchor, `${anchor}.code`, `${anchor}.2`]) {
+        const opened = await page.evaluate(
+          async ([id, name]) => {
+            const followed = new Promise((resolve) =>
+              addEventListener("hashchange", resolve, { once: true }),
+            );
+            history.replaceState(history.state, "", "#slide=title");
+            location.hash = `#slide=${name}`;
+            await followed;
+            const part = document
+              .getElementById(id!)!
+              .closest(".lc-exercise, .lc-quiz, .lc-drill, .lc-cell:has(.lc-output figure)");
+            return {
+              hash: location.hash,
+              isHidden: part?.checkVisibility() === false && !part.closest("[data-slide=skip]"),
+            };
+          },
+          [anchor, address],
+        );
+        expect.soft(opened.hash, address).not.toBe("#slide=title");
+        expect.soft(opened.isHidden, address).toBe(false);
+      }
   });

@@ -26,7 +26,7 @@ async function advance(): Promise<boolean> {
  * Runs in the page. `typePx` is the smallest type on the screen, apart from exponents and indexes. A slide is bare if it
  * has only a heading, and opens no part.
  */
-async function measure() {
+export async function measure() {
   await new Promise(requestAnimationFrame);
   const lesson = document.querySelector<HTMLElement>("[data-screen]")!;
   const body = lesson.querySelector(".prose")!;
@@ -41,7 +41,15 @@ async function measure() {
       parseFloat(getComputedStyle(element).fontSize) * (matrix ? Math.hypot(matrix.a, matrix.b) : scale);
     if (typePx < smallest.typePx) smallest = { typePx, text: element.outerHTML.slice(0, 80) };
   }
-  const overflowPx = Math.max(body.scrollHeight - body.clientHeight, body.scrollWidth - body.clientWidth);
+  const panes = body.querySelectorAll(
+    "[data-on-slide].lc-exercise :is(.lc-task, .lc-result, .lc-scene-verdict)",
+  );
+  const overflowPx = Math.max(
+    ...[body, ...panes].flatMap((box) => [
+      box.scrollHeight - box.clientHeight,
+      box.scrollWidth - box.clientWidth,
+    ]),
+  );
   const shown = [...body.querySelectorAll("[data-on-slide]")];
   const [first] = shown;
   const isHeading = shown.length === 1 && /^H\d$/.test(first!.tagName);

@@ -59,6 +59,6 @@ export function FollowAnchor({
 
 /** In plain JavaScript, because it runs in the page as it is. The policy of the page allows it by its hash. */
 const follow = `([moved,otherwise])=>{const go=()=>{let a="";try{a=decodeURIComponent(location.hash.slice(1))}catch{}
-a=a.replace(/^(drill-.+)[.][0-9]+$/,"$1");
+a=a.replace(/^slide=([^./]+).*/,"$1").replace(/^(drill-.+)[.][0-9]+$/,"$1");
 const to=moved.find(([,anchors])=>anchors.includes(a))?.[0]??otherwise;if(to)location.replace(to+location.search+location.hash)};
 go();addEventListener("hashchange",go)}`;

@@ -2,7 +2,7 @@
 import * as notebook from "@lightcone/notebook";
 import type { Sandbox } from "@lightcone/sandbox";
 import { useLayoutEffect, useState } from "react";
-import { Cell, Exercise, Slider } from "../src/index.ts";
+import { Cell, Exercise, Slider, Slides } from "../src/index.ts";
 import { answerViews } from "../src/lesson/exercise/explanation.tsx";
 import { Quiz } from "../src/lesson/exercise/quiz.tsx";
 import { openSession } from "../src/pages/notebook/open-notebook.ts";
@@ -53,9 +53,16 @@ function Repairs({ lesson, recorded, blocks }: RepairPage) {
   };
   return (
     <NotebookContext value={context}>
-      <main className="prose">
-        <h1>Repairs</h1>
-        <AnswerViewsContext value={answerViews}>{blocks.map(blockOf)}</AnswerViewsContext>
+      <main>
+        <article className="lesson">
+          <header className="lesson-head">
+            <h1>Repairs</h1>
+          </header>
+          <Slides />
+          <div className="prose">
+            <AnswerViewsContext value={answerViews}>{blocks.map(blockOf)}</AnswerViewsContext>
+          </div>
+        </article>
       </main>
     </NotebookContext>
   );

@@ -16,7 +16,8 @@ import { SweepUnderWay } from "../../figures/shown/shown-view.tsx";
 import { useNotebook } from "../../ui/page/context.ts";
 import { isLocked } from "../../session/accepted.ts";
 import { handlerErrorsIn } from "../../session/blame.ts";
-import { currentCheck } from "../../session/named-scene.ts";
+import { isInputChanged } from "../../session/current-inputs.ts";
+import { currentCheck, exerciseOfScene } from "../../session/named-scene.ts";
 import {
   hasRun,
   hidesFailure,
@@ -27,8 +28,11 @@ import {
 } from "../../session/origin.ts";
 import { isLesson, runsCells, type Session } from "../../session/session.ts";
 import { drawnRun, type LessonState } from "../../session/lesson-state.ts";
-import { drawnOutput, shownOutput } from "../../session/shown-output.ts";
+import { isEdited } from "../../session/saved-work/cell-work.ts";
+import { drawnOutput, inputsShownBy, shownOutput } from "../../session/shown-output.ts";
 import type { CellResult, Output } from "../../session/result.ts";
+import { isPresenting } from "../../ui/presenting.ts";
+import { useIsPrinting } from "../../ui/use-printing.ts";
 import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 import { EventLinks } from "../../figures/prints/event-links.tsx";
 import { loans } from "./borrowed-result.tsx";
@@ -66,12 +70,13 @@ function OutputContent({ id, recorded, title, inputs, code }: CellOutputProps) {
   const { run } = state.cells[id]!;
   const isRunning = run.phase === "running";
   const steady = useSteady(recorded);
-  const { outputs, error, isOld, isInterrupted } = shownOf(state, id, steady);
+  const isHandout = useIsPrinting() && isPresenting() && runsEditedAnswer(state, id);
+  const { outputs, error, isOld, isInterrupted } = (isHandout ? recordedOf : shownOf)(state, id, steady);
   const hasContent = outputs.length > 0 || (error !== null && !isInterrupted);
-  const origin = hasContent && isLesson(session) ? originOf(state, id) : null;
+  const origin = hasContent && isLesson(session) && !isHandout ? originOf(state, id) : null;
   // An output that only waits for the reader's code stays readable, and its note says so.
   const hasOldInputs = drawnOutput(state, id).changed.some((each) => each in state.inputs);
-  const isMisleading = isLesson(session) && hidesFailure(state, session.lesson, id);
+  const isMisleading = isLesson(session) && !isHandout && hidesFailure(state, session.lesson, id);
   // The verdict of the exercise that names this scene reports the mistakes in the answer.
   const isChecked = useFact(session, (now) => currentCheck(now, id) !== null);
   const isAwaited =
@@ -84,7 +89,7 @@ function OutputContent({ id, recorded, title, inputs, code }: CellOutputProps) {
   );
   const hasHintsAbove = useFact(session, (now) => borrower !== undefined && hasRun(now, borrower));
   const failure = error !== null && !isToldAbove && <Failure error={error} cell={id} />;
-  const note = hasContent && origin === null ? about.oldOutputMessage(state, id) : null;
+  const note = hasContent && origin === null && !isHandout ? about.oldOutputMessage(state, id) : null;
   const isOwnRun = run.phase === "ended" && !run.isRecorded;
   const box = useHeldHeight(isRunning);
   useFollowing(box, session, id, recorded);
@@ -210,6 +215,18 @@ function useSteady(recorded: CellResult | null): CellResult | null {
   const steady = isEqual ? { ...recorded, outputs } : recorded;
   hold({ given: recorded, steady });
   return steady;
+}
+
+function runsEditedAnswer(state: LessonState, scene: string): boolean {
+  const exercise = exerciseOfScene(state, scene);
+  return exercise !== undefined && isEdited(state.cells[exercise]!);
+}
+
+/** A handout of the slides has the starter of a repair, so its scene shows the starter's run. */
+function recordedOf(state: LessonState, id: string, recorded: CellResult | null): Content {
+  const { outputs, error } = recorded ?? noResult;
+  const isOld = inputsShownBy(state, id).some((input) => isInputChanged(state, input));
+  return { outputs, error, isOld, isInterrupted: false };
 }
 
 /** The previous outputs stay until a run produces something new. */

@@ -7,10 +7,11 @@ import { Label } from "../../ui/label.tsx";
 import { exerciseAnchor } from "../../ui/page/anchors.ts";
 import { useLesson } from "../../ui/page/context.ts";
 import { useTextLanguage, useMessages } from "../../ui/page/language.tsx";
+import { useIsPresenting } from "../../ui/presenting.ts";
 import { Stuck } from "../../ui/stuck/stuck.tsx";
 import { closeEditor, useRunActions } from "../cell/cell-actions.ts";
 import { onCellKeyCapture } from "../cell/cell-keys.ts";
-import type { FoldedImports } from "../cell/listing.tsx";
+import { type FoldedImports, Listing } from "../cell/listing.tsx";
 import { useBeside } from "../cell/use-beside.ts";
 import { useWorkbenchDialog } from "../cell/workbench-opener.tsx";
 import { BorrowedResult } from "../cell/borrowed-result.tsx";
@@ -47,6 +48,7 @@ function ExerciseContent({ id, imports, children }: ExerciseProps) {
   if (exercise === undefined) throw new Error(`The lesson “${session.lesson.slug}” has no exercise “${id}”.`);
   const titleId = useId();
   const language = useTextLanguage();
+  const isPresenting = useIsPresenting();
   const workbench = useWorkbenchDialog();
   const frame = useRef<HTMLElement>(null);
   const { source: answer, editing } = state.cells[id]!;
@@ -114,6 +116,7 @@ function ExerciseContent({ id, imports, children }: ExerciseProps) {
         {...t.mark()}
         id={exerciseAnchor(id)}
         data-beside={isBeside || undefined}
+        data-repair={scene !== undefined || undefined}
         aria-labelledby={titleId}
       >
         <header className="lc-exercise-head">
@@ -130,6 +133,12 @@ function ExerciseContent({ id, imports, children }: ExerciseProps) {
         </header>
         {workbench.Dialog === null && task}
         <Answer id={id} imports={imports} actions={actions} help={help} />
+        {/* A handout of the slides shows this in place of the lecturer's answer. */}
+        {isPresenting && (
+          <div className="lc-starter lc-code" {...t.english} translate="no" hidden>
+            <Listing source={exercise.start} imports={imports} isPlain={false} />
+          </div>
+        )}
         <div
           className="lc-result"
           tabIndex={isBeside ? 0 : undefined}

@@ -1,9 +1,19 @@
 /** Chooses the slides of a lesson from its rendered page, so MDX, Markdown and authors' components need no second text. */
 import { cellAnchor, questionAnchor } from "../../ui/page/anchors.ts";
 import type { Lesson } from "../../session/lesson.ts";
+import { withExercises } from "./exercises.ts";
 import { inputLender } from "./lent-inputs.ts";
 
-export type View = "title" | "heading" | "text" | "question" | "answer" | "code" | "output" | "edit";
+export type View =
+  | "title"
+  | "heading"
+  | "text"
+  | "question"
+  | "answer"
+  | "code"
+  | "output"
+  | "exercise"
+  | "edit";
 
 export type Slide = {
   /** The name in the address. It comes from the nearest anchor, so edits of other sections keep it. */
@@ -19,6 +29,8 @@ export type Slide = {
   readonly notes: readonly Element[];
   /** The inputs of other cells that its output or its drawings follow. */
   readonly inputs: readonly Element[];
+  /** The slide of the exercise whose answer its scene runs. */
+  readonly repair?: Slide;
 };
 
 type Draft = Omit<Slide, "notes" | "inputs">;
@@ -45,11 +57,12 @@ export function outline(lesson: Element, data: Lesson): Slide[] {
   const slides = withoutBareHeadings(withShortProofs(numbered(drafts)), blocks);
   const notes = notesOf(slides, text);
   const inputsFor = inputLender(blocks, data);
-  return slides.map((slide) => ({
+  const inTextOrder = slides.map((slide) => ({
     ...slide,
     notes: [...notes.get(slide)!],
     inputs: slide.view === "output" || slide.view === "text" ? inputsFor(slide.blocks) : [],
   }));
+  return withExercises(inTextOrder, data);
 }
 
 function numbered(slides: readonly Draft[]): Draft[] {

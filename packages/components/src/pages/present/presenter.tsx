@@ -18,6 +18,7 @@ import "./slides.css";
 import "./slide-text.css";
 import "./slide-cells.css";
 import "./slide-scenes.css";
+import "./slide-exercises.css";
 import "./slide-notes.css";
 
 type Props = { readonly data: Lesson };

@@ -57,6 +57,7 @@ export function openScreen(lesson: HTMLElement, title: HTMLElement) {
       ...body.querySelectorAll(
         "[data-on-slide].lc-table, [data-on-slide] :is(.lc-table, pre[data-language], div:has(> svg[id^=mermaid]))",
       ),
+      ...body.querySelectorAll("[data-on-slide].lc-exercise .lc-code"),
     ];
     for (let share = 1; share > least - 0.01; share -= 0.04) {
       shrinkTo(share);
@@ -92,7 +93,8 @@ export function openScreen(lesson: HTMLElement, title: HTMLElement) {
     divide({ view, blocks }: Slide): Element[][] {
       ofPart.clear();
       shrinkTo(1);
-      if (view === "edit" || view === "title" || view === "question") return [[...blocks]];
+      if (view === "edit" || view === "exercise" || view === "title" || view === "question")
+        return [[...blocks]];
       const isByAuthor = view === "text" && blocks[0]!.closest("[data-slide]") !== null;
       const room =
         body.getBoundingClientRect().height / leastUndivided[isByAuthor ? "byAuthor" : "automatic"];

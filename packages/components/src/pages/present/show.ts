@@ -1,6 +1,6 @@
 /** A running presentation: where it is, how it moves, and how it follows the window, the address and live cells. */
 import { liveEvent } from "../../figures/player/context.ts";
-import { addressOf, slideAt } from "./address.ts";
+import { addressOf, formerSlideAt, slideAt } from "./address.ts";
 import { sceneSteps } from "./scene-steps.ts";
 import type { Slide } from "./outline.ts";
 import { isPresenting } from "../../ui/presenting.ts";
@@ -22,6 +22,14 @@ export type Show = ReturnType<typeof startShow>;
 
 export const hasCell = ({ blocks }: Slide): boolean => blocks[0]!.matches(".lc-cell, .lc-exercise");
 
+/** Whether the slide has the answer to a repair, which needs no other view to be edited. */
+const isRepair = ({ view, blocks }: Slide): boolean =>
+  view === "exercise" && blocks[0]!.matches("[data-repair]");
+
+/** The scene of a repair leads to the answer that it runs. */
+const editingOf = (slide: Slide): Slide =>
+  slide.repair ? { ...slide.repair, id: slide.id } : { ...slide, view: "edit" };
+
 /** The notice of an error boundary has the id of the block that it replaces. */
 const isSameBlock = (a: Element, b: Element) => a === b || (a.id !== "" && a.id === b.id);
 
@@ -40,7 +48,7 @@ export function startShow(
   let sheets: Element | null = null;
   let frame = 0;
   let isDragging = false;
-  const current = (): Slide => ({ ...at.slides[at.index]!, ...(at.isEditing && { view: "edit" }) });
+  const current = (): Slide => (at.isEditing ? editingOf(at.slides[at.index]!) : at.slides[at.index]!);
 
   function layOut(): void {
     if (sheets !== null || !isPresenting()) return;
@@ -84,7 +92,7 @@ export function startShow(
   /** A run can add or remove an output, and an author's save can change anything. */
   function readAgain(): void {
     const slides = readSlides();
-    const { id, blocks } = current();
+    const { id, blocks } = at.slides[at.index]!;
     const same =
       slides.find((slide) => slide.id === id) ??
       slides.find((slide) => isSameBlock(slide.blocks[0]!, blocks[0]!));
@@ -94,8 +102,13 @@ export function startShow(
     if (!hasCell(current())) return;
     readAgain();
     if (at.isEditing) return go(at.index);
-    put({ isEditing: true });
+    if (!isRepair(current())) put({ isEditing: true });
     body.scrollTop = 0;
+    if (!isRepair(current())) return;
+    // An editor takes the focus only if the focus is near it.
+    const edit = current().blocks[0]!.querySelector<HTMLElement>(".lc-edit")!;
+    edit.focus();
+    edit.click();
   }
   /** False if the slide has no more in this direction. */
   function scroll(by: 1 | -1): boolean {
@@ -116,7 +129,11 @@ export function startShow(
     const headings = at.slides.map(({ id, opens }) => opens?.id ?? id);
     const proofs = at.slides.map(({ id, proofId }) => proofId ?? id);
     const { hash } = location;
-    const place = slideAt(hash, ids) ?? slideAt(hash, headings) ?? slideAt(hash, proofs);
+    const place =
+      slideAt(hash, ids) ??
+      slideAt(hash, headings) ??
+      slideAt(hash, proofs) ??
+      formerSlideAt(hash, at.slides);
     go(place?.index ?? 0, place?.part);
     if (place === null) put({ isLost: true });
   }

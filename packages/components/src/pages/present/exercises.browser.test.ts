@@ -1,0 +1,84 @@
+/** A lecturer presents a repair. */
+import { expect as expectPage, type Page } from "@playwright/test";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { barriers } from "../../../test/barriers.ts";
+import { answerWith } from "../../../test/examples/repairs.ts";
+import { openRepairs } from "../../../test/open-repairs.ts";
+import { setStage, type Stage, theme } from "../../../test/stage.ts";
+
+const see = expectPage.configure({ timeout: 100_000 });
+
+let stage: Stage;
+beforeAll(async () => {
+  stage = await setStage(`${theme} * { box-sizing: border-box; } h1, p { margin: 0; }`, "repair-page.tsx");
+});
+afterAll(() => stage.close());
+
+/** The text has the exercise before its scene, as the tutorial does. */
+async function present(slide: string): Promise<Page> {
+  const { page } = await openRepairs(stage, ["copies", "story"], { viewport: { width: 1280, height: 720 } });
+  await page.locator(".lc-exercise").waitFor();
+  await page.evaluate((id) => void (location.hash = `#slide=${id}`), slide);
+  await page.locator(".lc-slide-bar").waitFor();
+  return page;
+}
+
+async function check(page: Page, copies: number | string): Promise<void> {
+  await page.locator("textarea:focus").fill(answerWith(copies));
+  await page.keyboard.press("Control+Enter");
+}
+
+test("the scene comes first, and then the task with its code", async () => {
+  const page = await present("title");
+  await page.keyboard.press("PageDown");
+  await see(page).toHaveURL(/#slide=cell-story$/);
+  await page.keyboard.press("End");
+  await see(page).toHaveURL(/#slide=exercise-copies$/);
+  await see(page.locator(".lc-task")).toBeInViewport({ ratio: 1 });
+  await see(page.locator("#cell-copies .lc-code")).toBeInViewport({ ratio: 1 });
+});
+
+test("a long answer, Check and each kind of result are on the screen together, and the clicker leaves the editor", async () => {
+  const page = await present("exercise-copies");
+  await page.keyboard.press("e");
+  await check(page, `${"\n".repeat(25)}5`);
+  await see(page.locator(".lc-scene-verdict")).toContainText("B hears the news 5 times.");
+  for (const part of [".lc-code:has(textarea)", ".lc-run", ".lc-scene-verdict", ".lc-scene-player"])
+    await see(page.locator(`.lc-exercise ${part}`), part).toBeInViewport({ ratio: 0.99 });
+  expect(await barriers(page)).toEqual([]);
+  await check(page, "");
+  await see(page.locator(".lc-verdict-line", { hasText: "Unexpected" })).toBeInViewport();
+  await check(page, 2);
+  await see(page.locator(".lc-verdict-line", { hasText: "Correct" })).toBeInViewport();
+  await see(page.locator(".lc-task")).toBeInViewport();
+  await page.keyboard.press("PageUp");
+  await see(page.locator("#cell-story .lc-scene-caption [aria-live]")).toContainText("✓ B hears the news.");
+});
+
+test("E on the scene opens the answer that it runs, and leads back", async () => {
+  const page = await present("cell-story");
+  await page.keyboard.press("e");
+  await see(page.locator("textarea:focus")).toHaveValue(answerWith(0));
+  await page.getByRole("button", { name: "Back to the slide" }).click();
+  await see(page.locator("#cell-story .lc-scene")).toBeVisible();
+});
+
+test("a handout has the starter and its failure, although the solution is in the editor", async () => {
+  const page = await present("exercise-copies");
+  await page.keyboard.press("e");
+  await check(page, 2);
+  await see(page.locator("#cell-story .lc-scene-paper")).toContainText("✓ B hears the news.");
+  await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+  const handout = await page.locator(".lc-sheets").textContent();
+  expect(handout).toContain(answerWith(0));
+  expect(handout).toContain("B never hears the news.");
+  expect(handout).not.toContain(answerWith(2));
+  expect(handout).not.toContain("Correct");
+  await page.evaluate(() => dispatchEvent(new Event("afterprint")));
+  await see(page.locator("textarea")).toHaveValue(answerWith(2));
+  await see(page.locator("#cell-story .lc-scene-paper")).toContainText("✓ B hears the news.");
+});
+
+test("the address of a cell that has become an exercise opens the exercise", async () => {
+  await see(await present("cell-copies.code/2")).toHaveURL(/#slide=exercise-copies$/);
+});
