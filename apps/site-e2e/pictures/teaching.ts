@@ -58,7 +58,7 @@ export const feedback = (course: Course): Promise<Buffer> =>
     await page.setContent(await readFile(join(pages, file), "utf8"));
     await expect(page.locator("body")).toContainText("Student A: 10 of 30");
     await expect(page.locator("h2").first()).toContainText("Sell it once");
-    return closeUp(page.locator("h1"), page.locator("details.lc-file").first());
+    return closeUp(page.locator("h1"), page.locator(".lc-findings").first());
   });
 
 /** Gives one wrong answer and one right answer, leaves the third task alone, and opens the assignment. */

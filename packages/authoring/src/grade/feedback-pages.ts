@@ -1,21 +1,29 @@
 import { posix } from "node:path";
-import { standaloneChecksPage } from "@lightcone/diagrams/reports";
+import type { Translation } from "@lightcone/base";
+import { renderHtml } from "@lightcone/diagrams";
+import { findingsStyleSheet, findingsView, standaloneChecksPage } from "@lightcone/diagrams/reports";
 import { workedStyleSheet, type WorkedAnswers } from "./drills/worked-answers.ts";
-import { asReport, hiddenLines, plain, publicParts } from "./feedback.ts";
+import { asReport, hiddenLines, type Part, plain, publicParts } from "./feedback.ts";
 import { isUntouched, pointsOf, type GradedTask, type Judged, type Subject } from "./judge-answers.ts";
 import type { GradedClass, Student } from "./judge-class.ts";
 import type { Mark } from "./marks.ts";
 import { sentence } from "./sentence.ts";
 import { fullName, type Owner } from "./submissions/owners.ts";
-import { inEnglish, type Wording } from "./wording.ts";
+import type { Wording } from "./wording.ts";
 
-/** One page for each student with a file or a correction. `title` is that of the assignment or the course. */
+/** What all pages have in common. `title` is that of the assignment or the course. */
+type Common = {
+  readonly title: string;
+  readonly graded: GradedClass;
+  readonly worked: WorkedAnswers;
+  readonly translation: Translation | undefined;
+  readonly t: Wording;
+};
+
+/** One page for each student with a file or a correction. */
 export function* feedbackPages(
-  title: string,
-  graded: GradedClass,
   marks: readonly Mark[],
-  worked: WorkedAnswers,
-  t = inEnglish,
+  common: Common,
 ): Generator<{ readonly name: string; readonly html: string }> {
   const taken = new Set<string>();
   for (const mark of marks.filter(({ student, corrected }) => student || corrected)) {
@@ -23,7 +31,7 @@ export function* feedbackPages(
     let name = stem;
     for (let copy = 2; taken.has(name.toLowerCase()); copy++) name = `${stem}-${copy}`;
     taken.add(name.toLowerCase());
-    yield { name: `${name}.html`, html: pageOf(mark, title, graded, worked, t) };
+    yield { name: `${name}.html`, html: pageOf(mark, common) };
   }
 }
 
@@ -37,32 +45,27 @@ function stemOf({ label, place, name }: Pick<Owner, "label" | "place" | "name">)
   return `${short}${/(_|- )$/.test(short) ? "" : label?.platform === "Brightspace" ? " - " : "_"}feedback`;
 }
 
-function pageOf(
-  mark: Mark,
-  title: string,
-  { subjects, possible }: GradedClass,
-  worked: WorkedAnswers,
-  t: Wording,
-): string {
+function pageOf(mark: Mark, common: Common): string {
+  const { title, graded, t } = common;
   const comments = mark.corrected?.comments ?? [];
-  const all = [
+  const sections = [
     ...(comments.length > 0 ? [{ title: t("fromInstructor"), parts: comments.map(plain) }] : []),
-    ...(mark.student ? sectionsOf(mark.student, subjects, t) : []),
-  ].map((section) => ({
-    ...section,
-    parts: section.parts.map((part) => ({ ...part, html: part.about && worked.get(part.about) })),
-  }));
-  const options = { styleSheet: workedStyleSheet, language: { ...t.mark(), footer: t("footer") } };
-  const summary = summaryOf(mark, possible, t);
+    ...(mark.student ? sectionsOf(mark.student, graded.subjects, t) : []),
+  ].map((section) => ({ ...section, parts: section.parts.map((part) => drawn(part, common)) }));
+  return standaloneChecksPage(t("title", { title }), summaryOf(mark, graded.possible, t), sections, {
+    styleSheet: findingsStyleSheet + workedStyleSheet,
+    language: { ...t.mark(), footer: t("footer") },
+  });
+}
+
+function drawn({ text, findings, about, isReport }: Part, { worked, translation }: Common) {
+  const asText = { text, shows: null, isReport, html: about && worked.get(about) };
+  if (findings === undefined) return asText;
   try {
-    return standaloneChecksPage(t("title", { title }), summary, all, options);
+    return { text: "", shows: null, html: renderHtml(findingsView(findings, translation)) };
   } catch {
     // An answer can make up evidence that cannot be drawn. That must not stop the pages of the others.
-    const texts = all.map((section) => ({
-      ...section,
-      parts: section.parts.map(({ text, html, isReport }) => ({ ...plain(text), html, isReport })),
-    }));
-    return standaloneChecksPage(t("title", { title }), summary, texts, options);
+    return asText;
   }
 }
 

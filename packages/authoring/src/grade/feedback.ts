@@ -1,7 +1,8 @@
 /** What a student may read about an answer: the public checks in full, and of the hidden ones only whether they pass. */
-import { isBareViolation } from "@lightcone/base";
-import { judgmentText, type Finding } from "@lightcone/checkers/judge";
-import { score, tally } from "@lightcone/notebook/exercises";
+import { judgmentText } from "@lightcone/checkers/judge";
+import { type Finding, findingOfAnswer, readFinding, readThrown } from "@lightcone/diagrams/findings";
+import { labAnswer, score, tally } from "@lightcone/notebook/exercises";
+import { placeOfHandler } from "@lightcone/notebook/patterns";
 import type { TestResult } from "../contained/run-bundled.ts";
 import type { JudgedTry } from "./drills/judge-drill.ts";
 import { doubtLines, drillSummary, tryLine } from "./drills/words.ts";
@@ -10,15 +11,15 @@ import { inEnglish, type Wording } from "./wording.ts";
 
 export type Part = {
   readonly text: string;
-  readonly shows: Finding["shows"];
-  readonly failure?: Pick<Finding, "check" | "account">;
+  /** The checks that the text reports. A page shows them in its place, as the lesson does. */
+  readonly findings?: readonly Finding[];
   /** The try of a drill that the text is about. */
   readonly about?: JudgedTry;
   /** The report of a check is always English. */
   readonly isReport?: boolean;
 };
 
-export const plain = (text: string): Part => ({ text, shows: null });
+export const plain = (text: string): Part => ({ text });
 
 export const asReport = (part: Part): Part => ({ ...part, isReport: true });
 
@@ -42,42 +43,69 @@ export function publicParts(judged: Judged, task: GradedTask | undefined, t = in
       ...doubtLines(tries, t).map(plain),
     ];
   return publicResults(judged, task).flatMap((result, index) => {
-    if (!("lab" in subject)) return [...partsOf(result).map(asReport), ...starterLines(judged, t).map(plain)];
+    if (!("lab" in subject)) return [reportOf(result, judged), ...starterLines(judged, t).map(plain)];
     const { number, title } = subject.lab.stages[index]!;
     const owner = subject.tasks.find(({ stages }) => stages?.some((stage) => stage.number === number));
     if (owner === task)
       return [
         ...(task?.stages?.length === 1 ? [] : [plain(t("stage", { number, title }))]),
-        ...partsOf(result).map(asReport),
+        reportOf(result, judged),
       ];
     return passes(result)
       ? []
-      : [plain(t("stageFirst", { number })), ...(owner ? [] : partsOf(result).map(asReport))];
+      : [plain(t("stageFirst", { number })), ...(owner ? [] : [reportOf(result, judged)])];
   });
 }
 
-function partsOf(result: TestResult): Part[] {
-  if ("error" in result) return [plain(`✗ ${result.error}`)];
+function reportOf(result: TestResult, judged: Judged): Part {
+  if ("error" in result) return asReport(plain(`✗ ${result.error}`));
   const failuresFirst = result.findings.toSorted((a, b) => Number(a.passes) - Number(b.passes));
-  return failuresFirst.map(({ check, passes, skipped, untested, says, evidence = "" }) => {
-    if (skipped) return plain(`- ${check} (not run)`);
-    if (untested) return plain(`? ${check} (untested)\n  ${says ?? ""}`);
-    if (passes) return plain(`✓ ${check}`);
-    try {
-      const finding = JSON.parse(evidence) as Finding;
-      const text = judgmentText({ findings: [explained(finding)] }).slice(0, 10_000);
-      return { text, shows: finding.shows, failure: { ...finding, check } };
-    } catch {
-      return plain(`✗ ${check}\n  ${says ?? ""}`); // the evidence was too large, or the answer has damaged it
-    }
+  return asReport({
+    text: failuresFirst.map(textOf).join("\n"),
+    findings: result.findings.map((check) => aboutAnswer(readFinding(wholeFinding(check)), judged)),
   });
 }
 
-/** A check that only names the violated property gets the protocol's own sentence about it. */
-function explained(finding: Finding): Finding {
-  const { violation, explanation } = finding.account ?? {};
-  const isBare = violation !== undefined && isBareViolation(finding.says ?? "", violation.property);
-  return isBare && explanation ? { ...finding, says: explanation } : finding;
+type Check = Extract<TestResult, { findings: unknown }>["findings"][number];
+
+/** Only a failed check has evidence. It may have been too large, or the answer may have damaged it. */
+function wholeFinding({ evidence = "{}", ...check }: Check) {
+  try {
+    return {
+      says: check.says,
+      ...JSON.parse(evidence),
+      check: check.check,
+      passes: check.passes,
+      skipped: check.skipped,
+      untested: check.untested,
+    };
+  } catch {
+    return check;
+  }
+}
+
+function textOf(given: Check): string {
+  const { check, passes, skipped, untested, says } = given;
+  if (skipped) return `- ${check} (not run)`;
+  if (untested) return `? ${check} (untested)\n  ${says ?? ""}`;
+  if (passes) return `✓ ${check}`;
+  try {
+    const finding = wholeFinding(given);
+    return judgmentText({ findings: [{ ...finding, says: readFinding(finding).says }] }).slice(0, 10_000);
+  } catch {
+    return `✗ ${check}\n  ${says ?? ""}`; // the answer has made up the evidence
+  }
+}
+
+/** An exception keeps only the student's own lines. The answer to a lab is the whole program, so its sentences stay. */
+function aboutAnswer(finding: Finding, { subject, given }: Judged): Finding {
+  if (finding.thrown === undefined) return finding;
+  if ("exercise" in subject) {
+    const hasHandler = (name: string) => placeOfHandler(given.answer, [name]) !== null;
+    return findingOfAnswer(finding, { id: subject.exercise.id, hasHandler });
+  }
+  const callers = readThrown(finding.thrown).callers.filter(({ cell }) => cell === labAnswer);
+  return { ...finding, thrown: { callers } };
 }
 
 /** Explains partial points for an exercise, by the counts that the page of the assignment shows too. */

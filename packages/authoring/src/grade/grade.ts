@@ -99,7 +99,8 @@ async function gradeClass(command: GradeCommand, given: CommandContext): Promise
     if (feedback) {
       const { writeFeedback } = await import("./write-feedback.ts");
       const { title } = assignment ?? course;
-      const written = await writeFeedback(feedback, { title, graded, marks, reader, outputs, t }, given);
+      const options = { title, graded, marks, reader, outputs, translation: course.translation, t };
+      const written = await writeFeedback(feedback, options, given);
       say(`${written.file} has ${counted(written.count, "page")}.`);
       oldPages = written.oldPages;
     }

@@ -1,6 +1,7 @@
 /** Writes the students' pages into a folder, or into a zip for the platform's upload. */
 import { mkdir, readdir } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
+import type { Translation } from "@lightcone/base";
 import type { CourseReader } from "@lightcone/lessons/load";
 import { TextReader, Uint8ArrayWriter, ZipWriter } from "@zip.js/zip.js/lib/zip-core-native.js";
 import { executeOptions } from "../cells/context.ts";
@@ -18,6 +19,7 @@ type Options = {
   readonly marks: readonly Mark[];
   readonly reader: CourseReader;
   readonly outputs: Outputs;
+  readonly translation: Translation | undefined;
   readonly t: Wording;
 };
 
@@ -28,7 +30,7 @@ type Pages = ReturnType<typeof feedbackPages>;
 
 export async function writeFeedback(
   target: string,
-  { title, graded, marks, reader, outputs, t }: Options,
+  { title, graded, marks, reader, outputs, translation, t }: Options,
   context: CommandContext,
 ): Promise<Written> {
   context.onProgress?.("Writing the feedback");
@@ -37,12 +39,12 @@ export async function writeFeedback(
     await executeOptions({ ...context, course: reader }),
     t,
   );
-  if (!/\.zip$/i.test(target))
-    return writeFolder(target, feedbackPages(title, graded, marks, worked, t), outputs, context.cwd);
+  const common = { title, graded, worked, translation, t };
+  if (!/\.zip$/i.test(target)) return writeFolder(target, feedbackPages(marks, common), outputs, context.cwd);
   // A platform finds a page's reader by the name of the submitted file, and skips all other pages without a word.
   const isForPlatform = graded.students.some(({ owner }) => owner.label !== null);
   const readers = isForPlatform ? marks.filter(({ student }) => student) : marks;
-  return writeZip(target, feedbackPages(title, graded, readers, worked, t), outputs, context.cwd);
+  return writeZip(target, feedbackPages(readers, common), outputs, context.cwd);
 }
 
 async function writeFolder(folder: string, pages: Pages, outputs: Outputs, cwd: string): Promise<Written> {

@@ -1,5 +1,5 @@
 import { moduleName } from "@lightcone/notebook/module-names";
-import { withoutComments, withoutLongText } from "../session/syntax/blanked.ts";
+import { withoutComments, withoutLongText } from "@lightcone/notebook/patterns";
 
 /** A change of a text: `text` replaces `length` characters from `start` on. */
 export type Edit = { readonly start: number; readonly length: number; readonly text: string };

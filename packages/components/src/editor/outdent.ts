@@ -1,5 +1,5 @@
 /** Moves a typed `}` left to the line that it closes. */
-import { tokens } from "../session/syntax/tokens.ts";
+import { tokens } from "@lightcone/notebook/patterns";
 
 /**
  * The number of spaces before the cursor that an input should replace. An editor selects them just before the input,

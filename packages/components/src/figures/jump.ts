@@ -3,7 +3,7 @@ import { readSite } from "@lightcone/base";
 import type { Handler } from "@lightcone/diagrams/executions";
 import { exerciseOfTest } from "@lightcone/notebook/exercises";
 import { nearestHandler } from "@lightcone/notebook/handlers";
-import type { Place } from "../session/syntax/place.ts";
+import type { Place } from "@lightcone/notebook/patterns";
 import type { CellSource } from "../session/result.ts";
 
 /** Returns a function that shows the code of a handler; null if no cell of the page has it. */

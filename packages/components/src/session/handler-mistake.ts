@@ -1,6 +1,5 @@
 /** Finds the handler that a run complains about: the error itself was thrown where the run was started. */
-import { spaces, withoutComments } from "./syntax/blanked.ts";
-import { placeOfHandler } from "./syntax/handler-place.ts";
+import { spaces, withoutComments, placeOfHandler } from "@lightcone/notebook/patterns";
 import type { CellResult, CellSource } from "./result.ts";
 
 /** The result, with the place of its error in the code of the handler. */

@@ -1,12 +1,13 @@
 import { isEnglish } from "@lightcone/base";
 import { type Execution, readExecution } from "@lightcone/simulation";
 import { indexIn } from "../debug/open.ts";
+import { readFinding } from "../failure/finding.ts";
 import { failureHeadline } from "../failure/headline.ts";
+import { placeOfFailure } from "../failure/place.ts";
 import { historyDiagram } from "../history/history-diagram.ts";
 import { historyHeaderSvg, standaloneHistorySvg } from "../history/history-svg.ts";
 import { foldedTable, html } from "../markup/markup.ts";
 import { renderHtml } from "../markup/render-html.ts";
-import { isEventChosen } from "../scene/focus.ts";
 import { readShownHistory } from "../shown/history.ts";
 import { lanesOf } from "../space-time/lanes.ts";
 import { type Layout, layOut } from "../space-time/layout.ts";
@@ -79,18 +80,20 @@ export function standaloneChecksPage(
 }
 
 function partOf({ text, shows, failure }: Part, id: string, hasSteps: boolean): string {
-  const plain = paragraph(text) + (shows === null ? "" : evidenceOf(shows, id));
+  const plain = (text === "" ? "" : paragraph(text)) + (shows === null ? "" : evidenceOf(shows, id));
   const { headline, advice, clues, event, execution: own, checked } = failure?.account ?? {};
   if (shows === null || typeof headline !== "string" || typeof event !== "number") return plain;
   const execution = readExecution(own ?? shows.data);
   const failing = execution && Number.isInteger(event) ? indexIn(execution, event) : null;
   if (execution === null || failing === null) return plain;
+  const { isChosen, historyVerdict } = placeOfFailure(readFinding({ ...failure, shows }));
   const scene = failureView({
     headline: `✗ ${failureHeadline(failure!.account!, shows).text}`,
     advice: [...(typeof advice === "string" ? [advice] : []), `The failing check: “${failure!.check}”`],
     execution,
     failing,
-    isChosen: isEventChosen(failure!.account, shows),
+    isChosen,
+    historyVerdict,
     steps: hasSteps ? `${id}-step` : null,
   });
   const history = checked ? evidenceOf({ type: "history", data: checked, story: null }, `${id}-history`) : "";

@@ -1,7 +1,7 @@
 /** A failure in a page without scripts: one sentence, the advice, and the events that led to it as a scene. */
 import type { Execution } from "@lightcone/simulation";
 import { html, type Markup } from "../markup/markup.ts";
-import { stillScene, stillSteps } from "../scene/picture.ts";
+import { type StillOptions, stillScene, stillSteps } from "../scene/picture.ts";
 import { sceneStyleSheet } from "../scene/style-sheet.ts";
 import { brief } from "../words/visible.ts";
 
@@ -21,28 +21,26 @@ export const failureStyleSheet = `${sceneStyleSheet}
 @media print { .lc-steps > .lc-sc-still { display: flex; } .lc-steps > :is(input, span) { display: none; } }
 `;
 
-export type FailureView = {
+export type FailureView = Pick<StillOptions, "isChosen" | "historyVerdict"> & {
   readonly headline: string;
   readonly advice: readonly string[];
   readonly execution: Execution;
   /** The index of the event that shows the failure. */
   readonly failing: number;
-  /** True if the check blames that event, and false if the run only stalls there. */
-  readonly isChosen?: boolean | undefined;
   /** With a name that is unique in the page, the reader steps through the scene. Otherwise it is one still picture. */
   readonly steps: string | null;
 };
 
 const longest = 1_000;
 
-export const failureView = ({ headline, advice, execution, failing, isChosen, steps }: FailureView): Markup =>
+export const failureView = ({ headline, advice, execution, steps, ...place }: FailureView): Markup =>
   html(
     "div",
     "lc-failure",
     ...[headline, ...advice].map((text) => html("p", {}, brief(text, longest))),
     steps === null
-      ? stillScene(execution, { failing, isChosen, headline })
-      : stepper(stillSteps(execution, { failing, isChosen, headline }), steps),
+      ? stillScene(execution, { ...place, headline })
+      : stepper(stillSteps(execution, { ...place, headline }), steps),
   );
 
 /** Radio buttons choose the step, so the arrow keys work too. The scene opens at the failure. */

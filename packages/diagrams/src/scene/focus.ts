@@ -18,15 +18,6 @@ type Failure = {
   readonly historyVerdict?: Verdict | undefined;
 };
 
-/** The value of `isChosen` for a finding. */
-export function isEventChosen(
-  account: { readonly isStall?: unknown } | undefined,
-  shows: { readonly event?: unknown } | null | undefined,
-): boolean | undefined {
-  if (account?.isStall === true) return false;
-  return shows?.event === undefined ? undefined : true;
-}
-
 /** The staging of a run in which a check fails. */
 export function focusedOn(failure: Failure, whole: Staging): Staging {
   const { event, headline = "", historyVerdict } = failure;

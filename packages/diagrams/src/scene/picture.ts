@@ -1,5 +1,6 @@
 /** The pictures of a scene that need no script: one moment of each run, and the captions. */
-import { languageMarkOf } from "@lightcone/base";
+import { isolated, languageMarkOf } from "@lightcone/base";
+import type { Verdict } from "@lightcone/histories";
 import type { Execution } from "@lightcone/simulation";
 import { html, type Markup } from "../markup/markup.ts";
 import { element, type SvgElement } from "../svg/element.ts";
@@ -9,7 +10,7 @@ import { rectangle } from "./floor/marks.ts";
 import { focusedOn } from "./focus.ts";
 import { type Moment, momentAt, momentWords } from "./moment.ts";
 import { futureAt } from "./sequence/future.ts";
-import { stagedFor, type Staging, stagingOf } from "./staging.ts";
+import { stagedFor, type Staging, stagingOf, wordedIn } from "./staging.ts";
 import { type Panel, panelAt, type SharedStep, type SharedStory, sharedStory } from "./story/shared-story.ts";
 import type { Step } from "./story/steps.ts";
 import { storyOf } from "./story/story.ts";
@@ -80,7 +81,7 @@ export function stepPanels(
     return html(
       "div",
       "lc-sc-panel",
-      name !== "" && html("p", moment.hasFailed ? "lc-sc-broken" : {}, name),
+      name !== "" && html("p", moment.hasFailed ? "lc-sc-broken" : {}, isolated(name)),
       svg,
     );
   });
@@ -90,7 +91,7 @@ export function stepPanels(
 /** A caption and the space after it. It is marked if its language may differ from that of the scene. */
 function markedCaption(text: string, t: Wording): (Markup | string)[] {
   const mark = languageMarkOf(t, text);
-  return mark.lang === undefined ? [`${text} `] : [html("span", mark, text), " "];
+  return mark.lang === undefined ? [`${isolated(text)} `] : [html("span", mark, isolated(text)), " "];
 }
 
 /** The caption of a step, with its emphasized sentence. */
@@ -105,7 +106,7 @@ export const captionOf = ({ words, stress }: Step, t = english): (Markup | strin
             ...languageMarkOf(t, stress.text),
             ...(stress.isUntranslated && { lang: "en" }),
           },
-          stress.text,
+          isolated(stress.text),
         ),
       ]
     : []),
@@ -153,12 +154,16 @@ export type StillOptions = {
   readonly isChosen?: boolean | undefined;
   /** The sentence about the failure. The scene draws the fields that it names. */
   readonly headline?: string;
+  /** The verdict on the run's history, whose conflict is among the causes. */
+  readonly historyVerdict?: Verdict | undefined;
+  readonly t?: Wording;
 };
 
 /** A run as a still scene: its decisive moment, and its captions as a list. */
 export function stillScene(execution: Execution, options: StillOptions = {}): Markup {
   const { panels, story } = soleStory(execution, options);
-  return html("div", "lc-sc-still", stepPicture(panels, story, story.decisive), captionList(story));
+  const { t } = panels[0]!.staging;
+  return html("div", "lc-sc-still", stepPicture(panels, story, story.decisive), captionList(story, t));
 }
 
 /** Each step of a run's story as a still picture with its caption, for pages that step without scripts. */
@@ -170,16 +175,18 @@ export function stillSteps(execution: Execution, options: StillOptions = {}): Ma
       html(
         "div",
         "lc-sc-still",
-        html("p", "lc-sc-caption", ...captionOf(step)),
+        html("p", "lc-sc-caption", ...captionOf(step, options.t)),
         stepPicture(panels, story, place, { isResting: false }),
       ),
     );
 }
 
-function soleStory(execution: Execution, { failing = null, isChosen, headline = "" }: StillOptions) {
-  const whole = stagingOf(execution);
+function soleStory(execution: Execution, { failing = null, t = english, ...failure }: StillOptions) {
+  const whole = wordedIn(t, stagingOf(execution));
   const staging =
-    failing === null ? stagedFor(headline, whole) : focusedOn({ event: failing, isChosen, headline }, whole);
+    failing === null
+      ? stagedFor(failure.headline ?? "", whole)
+      : focusedOn({ ...failure, event: failing }, whole);
   const panels = [{ name: "", staging, story: storyOf(staging, { focus: staging.focus }) }];
   return { panels, story: sharedStory(panels, null) };
 }

@@ -4,6 +4,7 @@ import { readGradebook } from "../gradebook/gradebook.ts";
 import { listUnmatched } from "../gradebook/upload-lists.ts";
 import { marksOf } from "../marks.ts";
 import { ownersOf } from "../submissions/owners.ts";
+import { inEnglish } from "../wording.ts";
 import { applyCorrections } from "./apply.ts";
 import { correctionsIn } from "./read.ts";
 
@@ -127,7 +128,11 @@ describe("corrections", () => {
 test("students read their comments, and never a note, even in a row without a comment", () => {
   const table = "assignment,student,points,comment,note\nhw,Ann,5,Well done.,PRIVATE\nhw,Bob,4,,PRIVATE";
   const { marks } = applyCorrections([], read(table), false);
-  const [ann, bob] = feedbackPages("HW", { subjects: [], possible: 10 }, marks);
+  const [ann, bob] = feedbackPages(marks, {
+    title: "HW",
+    graded: { subjects: [], possible: 10 },
+    t: inEnglish,
+  });
   expect(marks.map(({ corrected }) => corrected.notes)).toEqual([["PRIVATE"], ["PRIVATE"]]);
   expect(ann.html).toContain("Well done.");
   expect(bob.html).toContain("4 of 10 points");

@@ -1,4 +1,4 @@
-import { linesOf } from "../../session/syntax/lines.ts";
+import { linesOf } from "@lightcone/notebook/patterns";
 
 /** Returns a function that draws a source into `copy`, one element per line. It replaces only the lines that have changed. */
 export function coloredCopy(copy: HTMLElement): (source: string) => void {

@@ -1,3 +1,4 @@
+import { offsetOf, placeAt } from "@lightcone/notebook/patterns";
 import {
   columnsOf,
   inlineText,
@@ -7,7 +8,6 @@ import {
   type View,
   type WantedPlace,
 } from "../../ui/editor.ts";
-import { offsetOf, placeAt } from "../../session/syntax/place.ts";
 import { keepAboveKeyboard, keepCaretInPane, placeOfLetter } from "./above-keyboard.ts";
 import { coloredCopy, span } from "./colored-copy.ts";
 import { createFold } from "./fold.ts";

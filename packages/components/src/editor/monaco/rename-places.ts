@@ -1,6 +1,6 @@
 import { inputNameOf, notebook } from "@lightcone/notebook";
+import { offsetOf, placeAt, type Place } from "@lightcone/notebook/patterns";
 import type { CellSource } from "../../session/result.ts";
-import { offsetOf, placeAt, type Place } from "../../session/syntax/place.ts";
 import type { typescript } from "./load-monaco.ts";
 import { virtualFiles } from "./virtual-files.ts";
 

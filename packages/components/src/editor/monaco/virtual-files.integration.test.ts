@@ -2,7 +2,7 @@ import { missingAnnotations } from "@lightcone/lessons/lenient-types";
 import { importBundled } from "@lightcone/config/import-bundled";
 import type * as Monaco from "monaco-editor/languages/features/typescript/tsWorker";
 import { expect, test } from "vitest";
-import { offsetOf, placeAt } from "../../session/syntax/place.ts";
+import { offsetOf, placeAt } from "@lightcone/notebook/patterns";
 import { renameEdits } from "./rename-places.ts";
 import { compilerOptions, folderOf, virtualFiles } from "./virtual-files.ts";
 

@@ -1,5 +1,5 @@
+import type { Finding } from "@lightcone/diagrams/findings";
 import { useContext, useEffect } from "react";
-import type { Finding } from "../../session/judgment.ts";
 import { AskRunContext } from "../context.ts";
 import { perPicture } from "../fork/per-picture.ts";
 import { RequestedRun, type RunRequest } from "./requested-run.tsx";

@@ -1,12 +1,9 @@
 import { verdictMessages } from "@lightcone/base";
-import type { ShownHistory } from "@lightcone/diagrams";
-import { isEventChosen } from "@lightcone/diagrams/scene";
+import { failureWords, historyCaption, historyOf, placeOfFailure } from "@lightcone/diagrams/failure";
+import { readPrints, failingRunOf, type Finding } from "@lightcone/diagrams/findings";
 import { type ReactNode, useContext, useMemo, useState } from "react";
-import { failureWords } from "./failure-words.ts";
-import { readPrints } from "./finding-details.ts";
 import { WithLinks } from "../../ui/page/with-links.tsx";
 import { Scene } from "../player/scene.tsx";
-import { failingRunOf, type Finding } from "../../session/judgment.ts";
 import { AskRunContext } from "../context.ts";
 import { RunPrints } from "../prints/console.tsx";
 import { linesOf, PrintedLinesContext } from "../prints/event-links.tsx";
@@ -28,18 +25,15 @@ type FailureSceneProps = {
 /** A failed check with a run: one sentence, the advice and the scene. Its prints and its history follow. */
 export function FailureScene({ finding, verdict, advice, hasAdvice, tools }: FailureSceneProps) {
   const t = useMessages(verdictMessages);
-  const { id, check, shows, account } = finding;
+  const { id, check, shows } = finding;
   const ask = useContext(AskRunContext);
   const hasRun = shows?.hasRun ?? false;
   const execution = failingRunOf(finding)!;
   const words = useMemo(() => failureWords(finding, hasAdvice, t), [finding, hasAdvice, t]);
   const headline = words.headline.text;
-  const clues = [hasAdvice && account?.advice, account?.clues].filter(Boolean).join(" ");
-  const event = account?.event ?? shows?.event ?? failingEventIn(execution);
   const prints = readPrints(finding.prints);
   const lines = linesOf(prints, execution);
-  const history = account?.checked ?? (shows?.type === "history" ? shows.data : null);
-  const historyVerdict = (history as ShownHistory | null)?.verdict ?? undefined;
+  const history = historyOf(finding);
   const sentence = (
     <>
       {verdict !== null && <b className="lc-missed">{verdict} </b>}
@@ -70,21 +64,14 @@ export function FailureScene({ finding, verdict, advice, hasAdvice, tools }: Fai
           <PrintedLinesContext value={lines}>
             <Scene
               execution={execution}
-              failure={{
-                event,
-                isChosen: isEventChosen(account, shows),
-                says: sentence,
-                headline,
-                historyVerdict,
-                advice: help,
-              }}
+              failure={{ ...placeOfFailure(finding), says: sentence, headline, advice: help }}
               shrinking="done"
               tools={tools}
             />
           </PrintedLinesContext>
         </InnerRun>
       </AskRunContext>
-      {clues !== "" && <Clues text={clues} isOpen={words.showsClues} />}
+      {words.clues !== "" && <Clues text={words.clues} isOpen={words.showsClues} mark={finding.mark} />}
       {lines.length > 0 && (
         <RunPrints
           title={lines[0]!.event === undefined ? "Printed during this check" : "Printed in the failing run"}
@@ -118,10 +105,12 @@ function EvidenceGroup({ check, children }: { readonly check: string; readonly c
   );
 }
 
-function Clues({ text, isOpen }: { readonly text: string; readonly isOpen: boolean }) {
+type CluesProps = { readonly text: string; readonly isOpen: boolean; readonly mark: Finding["mark"] };
+
+function Clues({ text, isOpen, mark }: CluesProps) {
   const t = useMessages(verdictMessages);
   const clues = (
-    <p className="lc-clues">
+    <p className="lc-clues" {...mark}>
       <WithLinks text={text} />
     </p>
   );
@@ -141,14 +130,12 @@ function Folded({ summary, children }: { readonly summary: ReactNode; readonly c
 
 /** The picture of a failed check without a run: a history or an exploration. */
 export function EvidencePicture({ finding }: { readonly finding: Finding }) {
-  const { id, check, shows, account } = finding;
+  const { id, check, shows } = finding;
   const ask = useContext(AskRunContext);
   const { type, data, hasRun = false } = shows ?? {};
   const history = useMemo(() => ({ ...(data as object), hasRun }), [data, hasRun]);
   if (typeof data !== "object" || data === null) return null;
-  // A history with a wrong answer tells the headline itself.
-  const isTold = type === "history" && (data as Partial<ShownHistory>).verdict?.kind === "illegal";
-  const caption = (isTold ? undefined : account?.headline) ?? `The check “${check}” fails here:`;
+  const caption = historyCaption(finding);
   return (
     <EvidenceGroup check={check}>
       <AskRunContext value={hasRun ? ask : null}>
@@ -178,16 +165,4 @@ export function ShowEvidence({ finding: { id, check }, isShown, onShow }: ShowEv
       </button>
     </div>
   );
-}
-
-/** The first violation of an execution, or else its last event. */
-function failingEventIn(data: object): number {
-  const {
-    violations,
-    skipped = 0,
-    total = 1,
-  } = data as { violations?: { event: number }[]; skipped?: number; total?: number };
-  const violation = violations?.[0]?.event;
-  if (![violation ?? 0, skipped, total].every(Number.isInteger)) return 0;
-  return violation === undefined ? total - 1 : skipped + violation;
 }

@@ -1,4 +1,12 @@
 import { cellMessages, verdictMessages } from "@lightcone/base";
+import { detailsOf, markOf } from "@lightcone/diagrams/failure";
+import {
+  firstFailureOf,
+  failingRunOf,
+  type Finding,
+  readPrints,
+  readThrown,
+} from "@lightcone/diagrams/findings";
 import { type PropsWithChildren, type ReactNode, useContext, useId, useRef, useState } from "react";
 import { RunPrints } from "../../figures/prints/console.tsx";
 import { Exception } from "./exception.tsx";
@@ -6,9 +14,8 @@ import { WithLinks } from "../../ui/page/with-links.tsx";
 import { ShownByContext } from "../../figures/context.ts";
 import { EarlierSeed } from "../../figures/debug/earlier-seed.tsx";
 import { EvidencePicture, FailureScene, ShowEvidence } from "../../figures/debug/evidence.tsx";
-import { countOfFailures, failingRunOf, type Finding, type Judgment } from "../../session/judgment.ts";
+import { countOfFailures, type Judgment } from "../../session/judgment.ts";
 import { IsInPaneContext } from "../../ui/page/context.ts";
-import { readPrints, readThrown } from "../../figures/debug/finding-details.ts";
 import { useMessages, useTextLanguage } from "../../ui/page/language.tsx";
 
 type ChecklistProps = {
@@ -43,15 +50,6 @@ export function ShownJudgment({ judgment, result }: Pick<ChecklistProps, "judgme
       <Checklist judgment={judgment} result={result} cell={cell} verdict={t.node("checkFails")} />
     </div>
   );
-}
-
-/** An untested check has found nothing, so any real failure matters more. */
-export function firstFailureOf({ findings }: Judgment): Finding | undefined {
-  const failures = findings.filter(({ passes, untested, skipped }) => !passes && !untested && !skipped);
-  const [first] = failures;
-  const drawn = failures.find(({ shows }) => shows !== null);
-  // If the scene has the same exception, it tells it alone.
-  return drawn?.thrown !== undefined && drawn.says === first!.says ? drawn : first;
 }
 
 /** Whether the result begins with a scene, whose sentence then is the verdict. */
@@ -195,33 +193,23 @@ export function Score({ findings }: Pick<Judgment, "findings">) {
 const bringIntoView = (list: HTMLElement | null): void =>
   void list?.querySelector("li")?.scrollIntoView({ block: "nearest" });
 
-function FindingLine({
-  check,
-  passes,
-  skipped,
-  untested,
-  tested,
-  says,
-  seed,
-  children,
-}: PropsWithChildren<Finding>) {
+function FindingLine({ children, ...finding }: PropsWithChildren<Finding>) {
+  const { check, passes, skipped, untested, mark } = finding;
   const t = useMessages(verdictMessages);
   const language = useTextLanguage();
   const isDecided = !skipped && !untested;
-  const details = [says, tested, seed !== undefined && !passes && `Found with seed ${seed}.`]
-    .filter(Boolean)
-    .join(" ");
+  const details = detailsOf(finding);
   return (
     <li data-passes={skipped ? undefined : untested ? "untested" : passes}>
       <span className="lc-finding-mark" aria-hidden="true">
-        {skipped ? "–" : untested ? "?" : passes ? "✓" : "✗"}
+        {markOf(finding)}
       </span>
       {isDecided && <span className="lc-unseen">{passes ? t.node("passes") : t.node("fails")}</span>}
       <div>
         <span {...language}>{check}</span>
         {!isDecided && <> {t.node(skipped ? "notRun" : "untested")}</>}
         {details !== "" && (
-          <small>
+          <small {...finding.mark}>
             <WithLinks text={details} />
           </small>
         )}

@@ -1,7 +1,6 @@
 import { Fragment, memo, type CSSProperties } from "react";
+import { linesOf, type Token } from "@lightcone/notebook/patterns";
 import { inlineText, type Mark } from "../../ui/editor.ts";
-import { linesOf } from "../../session/syntax/lines.ts";
-import type { Token } from "../../session/syntax/tokens.ts";
 import { copyWithImports } from "./copy-with-imports.ts";
 
 export type CodeLinesProps = {

@@ -1,4 +1,4 @@
-import { tokens } from "../../session/syntax/tokens.ts";
+import { tokens } from "@lightcone/notebook/patterns";
 import type { Mark } from "../../ui/editor.ts";
 import type { FoldedImports } from "./listing.tsx";
 

@@ -1,5 +1,5 @@
 import { memo } from "react";
-import { linesOf } from "../../session/syntax/lines.ts";
+import { linesOf } from "@lightcone/notebook/patterns";
 import { Lines } from "./code-lines.tsx";
 import { copyWithImports } from "./copy-with-imports.ts";
 

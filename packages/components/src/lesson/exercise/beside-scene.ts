@@ -1,7 +1,7 @@
-import { failingRunOf, type Finding, type Judgment } from "../../session/judgment.ts";
+import { failingRunOf, type Finding, firstFailureOf } from "@lightcone/diagrams/findings";
+import type { Judgment } from "../../session/judgment.ts";
 import type { SceneRuns } from "../../session/lesson-state.ts";
 import { fingerprintOf } from "../../session/fingerprint.ts";
-import { firstFailureOf } from "../cell/checklist.tsx";
 
 /**
  * A judgment without the pictures that would repeat the exercise's scene. If the scene shows the first failure or is still "pending",

@@ -1,6 +1,7 @@
 import { verdictMessages } from "@lightcone/base";
+import type { Finding } from "@lightcone/diagrams/findings";
 import { feedbackOn, reasonsIn } from "@lightcone/notebook/exercises";
-import type { Finding, Judgment } from "../../session/judgment.ts";
+import type { Judgment } from "../../session/judgment.ts";
 import type { ExerciseData } from "../../session/lesson.ts";
 import { Html } from "./html.tsx";
 import { useMessages } from "../../ui/page/language.tsx";

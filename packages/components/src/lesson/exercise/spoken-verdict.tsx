@@ -1,9 +1,8 @@
 import { isEnglish, type Translator, verdictMessages } from "@lightcone/base";
+import { failureWords } from "@lightcone/diagrams/failure";
+import { failingRunOf, type Finding, firstFailureOf } from "@lightcone/diagrams/findings";
 import { useEffect, useMemo } from "react";
-import { failureWords } from "../../figures/debug/failure-words.ts";
-import { failingRunOf, type Finding } from "../../session/judgment.ts";
 import type { EndedRun } from "../../session/lesson-state.ts";
-import { firstFailureOf } from "../cell/checklist.tsx";
 import type { Hint } from "../cell/language-help.tsx";
 import { type AdviceProps, useLanguageHints } from "./advice.tsx";
 import { feedbackFor } from "./feedback.tsx";
@@ -51,7 +50,12 @@ export function SpokenVerdict({
 
 function phrasesOf(failure: Finding, hasAdvice: boolean, t: Translator<typeof verdictMessages>): Phrase[] {
   if (failingRunOf(failure) === null)
-    return [{ text: failure.account?.headline ?? failure.says ?? `The check “${failure.check}” fails.` }];
+    return [
+      {
+        text: failure.account?.headline ?? failure.says ?? `The check “${failure.check}” fails.`,
+        ...(failure.mark && { mark: failure.mark }),
+      },
+    ];
   const { headline, check, advice } = failureWords(failure, hasAdvice, t);
   return [headline, check, advice].filter((phrase) => phrase !== null);
 }

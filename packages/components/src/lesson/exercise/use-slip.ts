@@ -1,4 +1,4 @@
-import { readThrown } from "../../figures/debug/finding-details.ts";
+import { readThrown } from "@lightcone/diagrams/findings";
 import { handlerErrorsIn } from "../../session/blame.ts";
 import type { Judgment } from "../../session/judgment.ts";
 import type { CaughtName, CellError } from "../../session/result.ts";

@@ -1,9 +1,9 @@
 import { editingMessages } from "@lightcone/base";
 import { exerciseOfTest } from "@lightcone/notebook/exercises";
 import { useDeferredValue, useMemo, type ReactNode } from "react";
+import { outlineOf } from "@lightcone/notebook/patterns";
 import { EditorSlot } from "../cell/editor-slot.tsx";
 import { showLine } from "../../ui/page/show-line.ts";
-import { outlineOf } from "../../session/syntax/handler-place.ts";
 import type { WantedPlace } from "../../ui/editor.ts";
 import { Menu } from "../../ui/menu.tsx";
 import { useNotebook } from "../../ui/page/context.ts";

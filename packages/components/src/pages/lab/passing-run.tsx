@@ -1,8 +1,9 @@
 import { labMessages, type Translator } from "@lightcone/base";
+import type { Finding } from "@lightcone/diagrams/findings";
 import { useState } from "react";
 import { RequestedRun, type RunRequest } from "../../figures/debug/requested-run.tsx";
 import { TestResult } from "../../figures/debug/test-result.tsx";
-import { judgmentIn, type Finding } from "../../session/judgment.ts";
+import { judgmentIn } from "../../session/judgment.ts";
 import type { Run } from "../../session/lesson-state.ts";
 import { useMessages } from "../../ui/page/language.tsx";
 

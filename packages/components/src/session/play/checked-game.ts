@@ -1,6 +1,7 @@
 /** What a game shows after the exercise that names it has been checked. */
+import { failingRunOf } from "@lightcone/diagrams/findings";
 import { fingerprintOf } from "../fingerprint.ts";
-import { failingRunOf, judgmentIn } from "../judgment.ts";
+import { judgmentIn } from "../judgment.ts";
 import { currentCheck } from "../named-scene.ts";
 import type { Game } from "./game.ts";
 import type { Judgment } from "./judge-attack.ts";

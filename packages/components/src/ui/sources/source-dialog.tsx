@@ -1,6 +1,6 @@
 import { useEffect, useId, useLayoutEffect, useRef, useState } from "react";
+import { tokens } from "@lightcone/notebook/patterns";
 import type { Sources } from "../../session/entry-points/entry-points.ts";
-import { tokens } from "../../session/syntax/tokens.ts";
 import { useBackToClose } from "../page/use-back-to-close.ts";
 import { isEntryPointFile } from "./imported-sources.ts";
 import type { Opened } from "./source-view.tsx";

@@ -1,10 +1,10 @@
 import { translator, verdictMessages } from "@lightcone/base";
 import { expect, test } from "vitest";
-import { readJudgment } from "../../session/judgment.ts";
-import { failureWords } from "./failure-words.ts";
+import { readFinding } from "./finding.ts";
+import { failureWords } from "./words.ts";
 
 function linesOf(account, { hasAdvice = false } = {}) {
-  const [finding] = readJudgment({ findings: [{ check: "one attacks alone", account }] }).findings;
+  const finding = readFinding({ check: "one attacks alone", account });
   const { headline, check, advice, showsClues } = failureWords(
     finding,
     hasAdvice,

@@ -1,4 +1,3 @@
-import type { Handler } from "@lightcone/diagrams/executions";
 import { withoutLongText, withoutText } from "./blanked.ts";
 import { placeAt, type Place } from "./place.ts";
 
@@ -9,7 +8,7 @@ type Named = Place & { readonly name: string };
  * Null if there is none. It uses patterns, not a parser: of several such records it takes the last, which is usually
  * the one that the cell runs.
  */
-export function placeOfHandler(source: string, handler: Handler): Place | null {
+export function placeOfHandler(source: string, handler: readonly string[]): Place | null {
   const code = withoutText(source);
   const keys = handler.length === 1 ? keysIn(code) : handlersIn(code);
   const found = keys.findLast(({ name, at }) => name === handler.join(".") && isInRecord(code, at));

@@ -1,10 +1,11 @@
 /** Reads the prints and the exception of a finding. A cell can put anything into them, so every field is converted. */
-import type { CellError, Prints } from "../../session/result.ts";
 
 const fieldsOf = (value: unknown) => Object(value) as Readonly<Record<string, unknown>>;
 const listOf = (value: unknown) => (Array.isArray(value) ? value.slice(0, 500).map(fieldsOf) : []);
 const textOf = (value: unknown) => (typeof value === "string" ? value : "");
 const numberOf = (value: unknown) => (typeof value === "number" ? value : 0);
+const levelOf = (value: unknown): "log" | "warn" | "error" =>
+  value === "warn" || value === "error" ? value : "log";
 
 function eventOf(value: unknown) {
   const { event, node, timeMs } = fieldsOf(value);
@@ -13,11 +14,11 @@ function eventOf(value: unknown) {
     : undefined;
 }
 
-export function readPrints(value: unknown): Prints {
+export function readPrints(value: unknown) {
   const { lines, omitted } = fieldsOf(value);
   return {
     lines: listOf(lines).map(({ level, text, ...place }) => ({
-      level: level === "warn" || level === "error" ? level : "log",
+      level: levelOf(level),
       text: textOf(text),
       ...eventOf(place),
     })),
@@ -25,7 +26,7 @@ export function readPrints(value: unknown): Prints {
   };
 }
 
-export function readThrown(value: unknown): Pick<CellError, "callers" | "during"> {
+export function readThrown(value: unknown) {
   const { callers, during } = fieldsOf(value);
   const { seed, handler, state, message } = fieldsOf(during);
   const event = eventOf(during);

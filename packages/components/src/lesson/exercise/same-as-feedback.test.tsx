@@ -1,0 +1,134 @@
+/** The feedback of `grade` shows a wrong answer as the lesson does. */
+import { library } from "@lightcone/cell-library";
+import { renderHtml } from "@lightcone/diagrams";
+import { readFinding } from "@lightcone/diagrams/findings";
+import { findingsView } from "@lightcone/diagrams/reports";
+import { translationFor } from "@lightcone/lessons/catalog";
+import { testId } from "@lightcone/notebook/exercises";
+import { executeChain } from "@lightcone/runtime";
+import { renderToStaticMarkup } from "react-dom/server";
+import { beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
+import { openLesson } from "../../../test/open-lesson.ts";
+import { nodeOf } from "../../figures/nodes.tsx";
+import { openNotebook } from "../../pages/notebook/open-notebook.ts";
+import { judgmentIn } from "../../session/judgment.ts";
+import { NotebookContext } from "../../ui/page/context.ts";
+import { TranslationProvider } from "../../ui/page/language.tsx";
+import { VerdictView } from "./verdict-view.tsx";
+
+beforeAll(async () => {
+  vi.stubGlobal("requestAnimationFrame", setImmediate);
+  await library.load([
+    "@lightcone/checkers",
+    "@lightcone/simulation",
+    "@lightcone/checkers/judge",
+    "@lightcone/diagrams/opponent",
+  ]);
+});
+
+const network = `
+import { effects, simulate, steady } from "@lightcone/simulation";
+import { counter } from "@lightcone/checkers";
+import { judge, fails, testService } from "@lightcone/checkers/judge";
+import { judgeScene } from "@lightcone/diagrams/opponent";
+const { reply, send, setTimer } = effects();
+const sent = (more = {}) =>
+  simulate(
+    {
+      name: "courier",
+      init: ({ self }) => (self === "A" ? [{}, setTimer("tell", { afterMs: 10 })] : [{ heard: 0 }]),
+      onTimer: { tell: (state) => [state, send("B", { type: "News" })] },
+      onMessage: { News: ({ heard }) => [{ heard: heard + 1 }] },
+      ...more,
+    },
+    { nodes: 2, model: steady({ latencyMs: 10, loss: 0 }) },
+  );`;
+
+const tests = {
+  "a scene that the opponent breaks": `judgeScene(sent().drawn({
+    goal: { text: "Keep the news from B.", moves: 1, faults: { lose: true } },
+    checks: { "B hears the news": ({ B }) => B.heard > 0 || "B never hears the news." },
+  }))`,
+  "a test with advice": `judge({ twice: () => fails("B hears only once.", { shows: sent(), advice: "Send again." }) })`,
+  "a test that chooses cards": `judge({ twice: () => fails("B hears only once.", { shows: sent().drawn({ as: "cards" }) }) })`,
+  "a wrong answer to a client": `testService(
+    { name: "forgetful", init: () => [{}], onRequest: (state, { id }) => [state, reply(id, 0)] },
+    { specification: counter, nodes: 1, scenarios: { calm: { faults: [], seeds: 1 } } },
+  )`,
+  "a violated property": `judge({ quiet: () => sent({ always: { "nobody hears": (all) => all.every(({ state }) => !state.heard) } }) })`,
+};
+
+function resultOf(source: string) {
+  const chain = [{ id: testId("answer"), source: `${network}\n${source}` }];
+  const result = executeChain({ chain, seed: 1, budget: 100_000 }, { library, realm: globalThis });
+  expect(result.error).toBeNull();
+  return result;
+}
+
+const exercise = {
+  id: "answer",
+  title: "Tell B",
+  seed: 1,
+  budget: 10,
+  position: { line: 1, column: 1 },
+  usedBy: [],
+  start: "",
+  test: "",
+  solution: "",
+  hintsHtml: [],
+  wrong: [],
+};
+const lesson = { slug: "lesson", cells: [], exercises: [exercise] };
+
+async function pageOf(result, translation) {
+  const { session, sandbox, rest, state, close } = openLesson(lesson);
+  onTestFinished(close);
+  sandbox.run = async () => result;
+  session.check("answer");
+  await rest();
+  return renderToStaticMarkup(
+    <TranslationProvider translation={translation}>
+      <NotebookContext value={{ ...openNotebook(lesson, { sandbox: "", entryPoints: "" }, false), session }}>
+        <VerdictView exercise={exercise} run={state().cells[testId("answer")]!.run} answer="" />
+      </NotebookContext>
+    </TranslationProvider>,
+  );
+}
+
+const all = (html: string, pattern: RegExp) => [...new Set(html.match(pattern))];
+const drawingsIn = (html: string) => all(html, /<svg.*?<\/svg>/gs);
+const stepsIn = (html: string) => all(html, /<ol class="lc-sc-captions".*?<\/ol>/gs);
+const textOf = (html = "") => html.replace(/<[^>]*>/g, "");
+const checksIn = (html: string) => all(html, /<small.*?<\/small>/gs).map(textOf);
+
+describe.each(["en", "de"])("in the language %s", (language) => {
+  const translation = language === "en" ? undefined : translationFor(language);
+
+  test.each(Object.entries(tests))("%s has the same pictures, steps and sentences", async (_, source) => {
+    const result = resultOf(source);
+    const page = await pageOf(result, translation);
+    const feedback = renderToStaticMarkup(nodeOf(findingsView(judgmentIn(result)!.findings, translation)));
+    const drawings = drawingsIn(feedback.split("<details")[0]);
+    expect(drawings).toHaveLength(2);
+    expect(drawingsIn(page)).toEqual(expect.arrayContaining(drawings));
+    expect(stepsIn(feedback)).toHaveLength(1);
+    expect(stepsIn(feedback)).toEqual(stepsIn(page));
+    expect(checksIn(feedback)).toEqual(checksIn(page));
+    const verdict = textOf(/lc-scene-verdict">.*?<\/b>(.*?)<\/div><\/div><\/div>/s.exec(page)?.[1]);
+    expect(textOf(/lc-failure">(.*?)<div/s.exec(feedback)?.[1])).toBe(`✗ ${verdict}`);
+  });
+});
+
+test("the words of an answer stay text", () => {
+  const markup = "<script>`<b>`";
+  const finding = readFinding({
+    check: markup,
+    says: markup,
+    prints: { lines: [{ text: markup }] },
+    thrown: { callers: [{ line: 1, code: markup }] },
+    shows: { type: "execution", data: { events: markup }, story: markup },
+  });
+  const html = renderHtml(findingsView([finding]));
+  expect(html.match(/script/g)).toHaveLength(5);
+  expect(html).not.toMatch(/<script|<b>/);
+});

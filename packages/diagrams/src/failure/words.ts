@@ -1,0 +1,69 @@
+/** Chooses what the page, a screen reader and the feedback say about a failed check with a run: one headline, and one piece of advice. */
+import { languageMarkOf, type Translation, type Translator, type verdictMessages } from "@lightcone/base";
+import type { Finding } from "./finding.ts";
+import { failureHeadline } from "./headline.ts";
+
+export type Phrase = { readonly text: string; readonly mark?: Partial<Pick<Translation, "lang" | "dir">> };
+
+type FailureWords = {
+  readonly headline: Phrase;
+  /** The name of the check, if the headline may need it to make sense. */
+  readonly check: Phrase | null;
+  readonly advice: Phrase | null;
+  /** They follow the scene, and may be empty. */
+  readonly clues: string;
+  /** Whether the clues take the place of the advice. Otherwise they are folded. */
+  readonly showsClues: boolean;
+};
+
+/** Up to this many characters, a sentence such as "Both attack." rarely says what should have happened. */
+const longestBareHeadline = 45;
+
+/** `hasAdvice` says whether the exercise gives its own: feedback, or hints on the language. */
+export function failureWords(
+  finding: Finding,
+  hasAdvice: boolean,
+  t: Translator<typeof verdictMessages>,
+): FailureWords {
+  const { check, says, shows, account = { headline: says ?? "This check fails." }, thrown } = finding;
+  const { text, writtenBy } = failureHeadline(account, shows, t);
+  const ownMark = finding.mark && { mark: finding.mark };
+  const words = {
+    headline: {
+      text,
+      ...ownMark,
+      ...(writtenBy === "page" && { mark: { ...t.mark(), ...languageMarkOf(t, text) } }),
+    },
+    check: null,
+    advice: null,
+    clues: [hasAdvice && account.advice, account.clues].filter(Boolean).join(" "),
+    showsClues: false,
+  };
+  const name = { text: t("failingCheck", { check }), mark: t.mark("failingCheck") };
+  const isBare = writtenBy === "test" && text.length <= longestBareHeadline && !hasViolation(shows?.data);
+  const named = { ...words, check: isBare ? name : null };
+  // The line that has thrown is the best advice.
+  if (hasAdvice || thrown !== undefined) return named;
+  if (account.advice !== undefined) return { ...named, advice: { text: account.advice, ...ownMark } };
+  if (account.clues !== undefined) return { ...named, showsClues: true };
+  // The name of the check would repeat that of the property.
+  if (account.violation !== undefined)
+    return { ...words, advice: { text: t("stepBack"), mark: t.mark("stepBack") } };
+  return { ...words, check: name };
+}
+
+const hasViolation = (run: unknown): boolean => Object(run).violations?.length > 0;
+
+/** The sentence above the picture of a failed check without a run. A history with a wrong answer tells the headline itself. */
+export function historyCaption({ check, shows, account }: Finding): string {
+  const isTold = shows?.type === "history" && Object(shows.data).verdict?.kind === "illegal";
+  return (isTold ? undefined : account?.headline) ?? `The check “${check}” fails here:`;
+}
+
+/** The sign before a check in the list of all checks. */
+export const markOf = ({ passes, skipped, untested }: Finding): string =>
+  skipped ? "–" : untested ? "?" : passes ? "✓" : "✗";
+
+/** The sentences below a check in that list. */
+export const detailsOf = ({ passes, says, tested, seed }: Finding): string =>
+  [says, tested, seed !== undefined && !passes && `Found with seed ${seed}.`].filter(Boolean).join(" ");

@@ -1,0 +1,179 @@
+/** The result of a test in a page without scripts. It has the words and the pictures that a lesson shows below an answer. */
+import { type Translation, translator, type Translator, verdictMessages } from "@lightcone/base";
+import { readExecution } from "@lightcone/simulation";
+import { indexIn } from "../debug/open.ts";
+import { readPrints, readThrown } from "../failure/details.ts";
+import { failingRunOf, type Finding, firstFailureOf } from "../failure/finding.ts";
+import { historyOf, placeOfFailure } from "../failure/place.ts";
+import { translatedFinding } from "../failure/translated.ts";
+import { detailsOf, failureWords, historyCaption, markOf, type Phrase } from "../failure/words.ts";
+import { fittedHistory } from "../history/fitted.ts";
+import { historySvg } from "../history/history-svg.ts";
+import { historyFinding } from "../history/words.ts";
+import { type Child, folded, html, type Markup } from "../markup/markup.ts";
+import { stillScene } from "../scene/picture.ts";
+import { readShownHistory } from "../shown/history.ts";
+import { brief } from "../words/visible.ts";
+import { wordingFor } from "../words/wording.ts";
+
+/** These rules need those of `standaloneChecksPage`. */
+export const findingsStyleSheet = `
+.lc-results { max-width: 52rem; }
+.lc-results code, .lc-printed { font-family: var(--mono); font-size: 0.9em; }
+.lc-printed { white-space: pre-wrap; }
+.lc-missed, [data-passes="false"] > .lc-finding-mark { color: var(--danger); }
+[data-passes="true"] > .lc-finding-mark { color: var(--ok); }
+.lc-findings { padding: 0; list-style: none; }
+.lc-findings > li { margin-block: 0.375rem; padding-inline-start: 1.25rem; }
+.lc-finding-mark { display: inline-block; width: 1.25rem; margin-inline-start: -1.25rem; }
+.lc-findings small { display: block; color: var(--ink-soft); font-size: 0.875rem; }
+.lc-findings .lc-failure { margin-inline-start: -1.25rem; }
+.lc-failing-history > .lc-sc-picture { overflow-x: auto; background: none; }
+`;
+
+type Language = {
+  readonly t: Translator<typeof verdictMessages>;
+  readonly translation: Translation | undefined;
+};
+
+/** The first failure as a scene, and then all checks. The pictures of the other failures are folded. */
+export function findingsView(given: readonly Finding[], translation?: Translation): Markup {
+  const findings = given.map((finding) => translatedFinding(finding, wordingFor(translation)));
+  const language = { t: translator(verdictMessages, translation), translation };
+  const first = firstFailureOf({ findings });
+  const scene = first ? sceneOf(first, language) : null;
+  const lines = findings.map((finding) =>
+    lineOf(finding, { isFirst: finding === first, isInScene: finding === first && scene !== null }, language),
+  );
+  // Tests write English, so the translated parts mark themselves.
+  return html(
+    "div",
+    { class: "lc-results", lang: "en", dir: "ltr" },
+    scene,
+    html("ul", "lc-findings", ...lines),
+  );
+}
+
+function sceneOf(finding: Finding, { t, translation }: Language): Markup | null {
+  const execution = readExecution(failingRunOf(finding));
+  if (execution === null || execution.events.length === 0) return null;
+  const { event, ...place } = placeOfFailure(finding);
+  const { headline, check, advice, clues, showsClues } = failureWords(finding, false, t);
+  const wording = wordingFor(translation);
+  const still = stillScene(execution, {
+    ...place,
+    failing: indexIn(execution, event),
+    headline: headline.text,
+    t: wording,
+  });
+  const history = historyView(finding);
+  const hints = clues !== "" && html("p", finding.mark ?? {}, ...withCode(clues));
+  return html(
+    "div",
+    {},
+    html(
+      "div",
+      "lc-failure",
+      html("p", {}, html("b", "lc-missed", "✗ "), marked(headline)),
+      check && html("p", {}, marked(check)),
+      ...stackOf(finding),
+      advice && html("p", {}, marked(advice)),
+      html("div", { lang: wording.mark().lang }, still),
+    ),
+    hints && (showsClues ? hints : foldedAs("moreClues", t, hints)),
+    history && foldedAs("showHistory", t, history),
+  );
+}
+
+function lineOf(
+  finding: Finding,
+  { isFirst, isInScene }: { readonly isFirst: boolean; readonly isInScene: boolean },
+  language: Language,
+): Markup {
+  const { t, translation } = language;
+  const { check, passes, skipped, untested, shows } = finding;
+  const undecided = skipped ? "notRun" : untested ? "untested" : null;
+  const details = detailsOf(finding);
+  const scene = isInScene ? null : sceneOf(finding, language);
+  const picture = isInScene ? null : (scene ?? historyView(finding, historyCaption(finding)));
+  return html(
+    "li",
+    undecided ? {} : { "data-passes": String(passes) },
+    html("span", "lc-finding-mark", markOf(finding)),
+    html("span", translation ? { lang: translation.lang, dir: translation.dir } : {}, brief(check, longest)),
+    undecided && html("span", t.mark(undecided), ` ${t(undecided)}`),
+    details !== "" && html("small", finding.mark ?? {}, ...withCode(details)),
+    ...(isInScene || scene ? [] : stackOf(finding)),
+    picture && (isFirst ? picture : foldedAs("showFailure", t, picture)),
+    printsOf(finding, t),
+    shows?.story ? foldedAs("runAsText", t, printed(shows.story)) : null,
+  );
+}
+
+/** A history with its verdict, for wide and for narrow frames. */
+function historyView(finding: Finding, caption = ""): Markup | null {
+  const shown = readShownHistory(historyOf(finding));
+  if (shown === null) return null;
+  const told = shown.verdict && historyFinding(shown.history, shown.verdict);
+  const drawing = (kind: string, width: number) =>
+    html("div", `lc-sc-${kind}`, historySvg(fittedHistory(shown, width)));
+  return html(
+    "div",
+    "lc-failure lc-failing-history",
+    html(
+      "p",
+      {},
+      `${brief(caption, longest)} `,
+      told && html("b", {}, told.verdict),
+      told && ` ${told.reason}`,
+    ),
+    html(
+      "div",
+      { class: "lc-sc-picture", role: "group", "aria-label": "Diagram of the history", tabindex: 0 },
+      drawing("wide", 720),
+      drawing("narrow", 320),
+    ),
+  );
+}
+
+/** The lines of the answer that led to an exception. */
+const stackOf = ({ thrown }: Finding): Markup[] =>
+  readThrown(thrown).callers.map(({ line, code }, place) =>
+    html(
+      "p",
+      {},
+      `${place === 0 ? "At" : "Called from"} line ${line}: `,
+      html("code", {}, brief(code, longest)),
+    ),
+  );
+
+function printsOf({ prints }: Finding, t: Language["t"]): Markup | null {
+  const { lines, omitted } = readPrints(prints);
+  const texts = lines.map(({ text, node, timeMs }) =>
+    timeMs === undefined ? text : `${timeMs.toFixed(1)} ms ${node} ${text}`,
+  );
+  return lines.length === 0
+    ? null
+    : foldedAs("prints", t, printed([...(omitted > 0 ? ["…"] : []), ...texts].join("\n")));
+}
+
+/** An answer may have written any of the texts. */
+const longest = 2_000;
+const longestPrinted = 10_000;
+
+const printed = (text: string): Markup => html("p", "lc-printed", text.slice(0, longestPrinted));
+
+const foldedAs = (
+  key: "moreClues" | "showHistory" | "showFailure" | "prints" | "runAsText",
+  t: Language["t"],
+  content: Markup,
+): Markup => folded({ name: "lc-file", isOpen: false }, [html("span", t.mark(key), t(key))], content);
+
+const marked = ({ text, mark = {} }: Phrase): Markup => html("span", mark, ...withCode(text));
+
+/** Sets the parts between backticks as code. */
+const withCode = (text: string): Child[] =>
+  text
+    .slice(0, longest)
+    .split(/`([^`\n]+)`/)
+    .map((part, place) => (place % 2 === 1 ? html("code", {}, part) : part));
