@@ -63,6 +63,7 @@ export { shownRunOf } from "./trace/shown-run.ts";
 export type { StoredGoal } from "./views/goal.ts";
 export { guestPatienceMs } from "./clients/guests.ts";
 export type { StoredAction, StoredMove } from "./views/moves.ts";
+export { withPhrases } from "./views/phrased.ts";
 export { withAppearance } from "./views/with-appearance.ts";
 export { groupDigits, nearest } from "@lightcone/base";
 export { clockless } from "./engine/contexts.ts";

@@ -25,6 +25,8 @@ export type Told = {
   readonly property?: string;
   readonly advice?: string | undefined;
   readonly clues?: string | undefined;
+  /** @internal */
+  readonly phrased?: Account["phrased"];
   readonly event?: number | undefined;
   /** Whether something does not happen, so that no event is to blame. */
   readonly isStall?: boolean | undefined;
@@ -73,6 +75,7 @@ export function accountOfRun(run: Run, told: Told, shown: Execution | readonly H
     ...violated,
     ...(advice && { advice }),
     ...(clues && clues !== advice && { clues }),
+    ...(told.phrased && { phrased: told.phrased }),
     event,
     ...(isStall && { isStall }),
     ...(!isShown && { execution }),

@@ -1,4 +1,5 @@
 /** The result of an exercise's test as plain data. */
+import type { Phrased } from "@lightcone/base";
 import type { Verdict } from "@lightcone/histories";
 import type { Coverage, Execution, HistoryEvent } from "@lightcone/simulation";
 import type { Prints, Thrown } from "@lightcone/simulation/parts";
@@ -29,6 +30,8 @@ export type Account = {
   readonly advice?: string;
   /** More sentences about the end of a run in which something did not happen. */
   readonly clues?: string;
+  /** For the check of a scene: the sentences that are ours, which a page translates. @internal */
+  readonly phrased?: readonly Phrased[];
   /**
    * The number of the run's event at which the scene ends: the violation, the wrong answer, or the `event` given to
    * `fails`. If a refusal arrives after its value was read, it is the refusal. Missing if there is no run.

@@ -1,10 +1,12 @@
 /** Turns the notation of moves into the labels of a scene. It reads the name itself, because the run may no longer have its message. */
-import { once } from "@lightcone/base";
+import { decodedPaths, once } from "@lightcone/base";
 import { guest } from "../cluster/actions.ts";
 import { notation, type NotationKey } from "../opponent/notation.ts";
 import type { Staging } from "../scene/staging.ts";
 import type { Turn } from "../scene/story/change.ts";
 import { nodeName } from "../words/message.ts";
+import { labelIn } from "../words/phrases.ts";
+import { brief, readable } from "../words/visible.ts";
 import { isTranslated, numbered } from "../words/wording.ts";
 
 /**
@@ -48,11 +50,17 @@ export function translatedMessage(staging: Staging, name: string): string {
   const between = valuesIn(staging, "messageBetween", name);
   const short = between?.message ?? name;
   const text = short.replace(/^["“](.*)["”]$/s, "$1");
-  const isAuthors = execution.appearance?.labels?.includes(text);
+  // A name has only the beginning of a long label, which may end within an escape.
+  const label = execution.appearance?.labels?.find((one) => one !== null && brief(one, 40) === text);
+  const isAuthors = label !== undefined;
   const message =
     short === notation.anAnswer && !isAuthors
       ? t("anAnswer")
-      : t("quoted", { text: isAuthors ? text : operationLabel(staging, text) });
+      : t("quoted", {
+          text: label
+            ? readable(labelIn(execution, label, t), 40)
+            : decodedPaths(operationLabel(staging, text)),
+        });
   return between ? t("messageBetween", { message, from: between.from, to: between.to }) : message;
 }
 

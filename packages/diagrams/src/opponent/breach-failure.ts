@@ -1,5 +1,13 @@
 /** Describes how a play breaks a check: the sentence, the run, and the opponent's moves. */
-import { withPeriod } from "@lightcone/base";
+import {
+  inSeries,
+  isolated,
+  type Phrase,
+  phrase,
+  type Phrased,
+  phraseText,
+  withPeriod,
+} from "@lightcone/base";
 import { Failure } from "@lightcone/checkers/findings";
 import { type Execution, type Meter, replay, type Run } from "@lightcone/simulation";
 import {
@@ -9,9 +17,10 @@ import {
   unansweredIn,
   untilException,
 } from "@lightcone/simulation/parts";
-import { stagingOf } from "../scene/staging.ts";
+import { stagingOf, wordedIn } from "../scene/staging.ts";
 import { duration } from "../words/duration.ts";
-import { brief } from "../words/visible.ts";
+import { phrasing } from "../words/phrasing.ts";
+import { readable } from "../words/visible.ts";
 import type { Breach } from "./attack.ts";
 import { goalFor } from "./round-rules.ts";
 import { limitReachedBy, limitWords } from "./run-limits.ts";
@@ -29,32 +38,53 @@ export function failureOf(runs: readonly Run[], breach: Breach, check: Check, me
     choiceSeed === undefined ? scene : untilException(() => replay(scene, { choiceSeed }, meter));
   const played = runAfter(seeded, turns, meter);
   const execution = wholeExecutionOf(played);
-  const { says: complaint, reason = check.id, advice } = wordsOf(breach, check, played, execution);
+  const {
+    says: complaint,
+    reason = check.id,
+    advice,
+    phrased: own = [],
+  } = wordsOf(breach, check, played, execution);
   const moves = moveWords(breach, execution);
   const longestMs = longestDelayFor(breach, scene);
   // A bad call is the likely cause, so it comes first. Clues may be folded or left out, and no menu can repeat a long delay.
-  const says = [refusalIn(execution), complaint, longestMs && moves].filter(Boolean).join(" ");
+  const sentences = [...refusalIn(execution), isolated(complaint), ...(longestMs ? moves : [])];
+  const says = textOf(sentences);
   const limit = limitReachedBy(execution);
   const hasOwnEnd = played.exception === null && limit === undefined;
-  const clues = [
-    longestMs === undefined
-      ? moves
-      : `The opponent may delay a message for up to ${duration(longestMs * 1_000)}.`,
-    choiceSeed !== undefined && seedWords(choiceSeed, played),
+  const remarks = [
+    ...(longestMs === undefined ? moves : [phrase("longestDelay", { time: duration(longestMs * 1_000) })]),
+    ...(choiceSeed === undefined ? [] : [seedWords(choiceSeed, played)]),
     ...(hasOwnEnd ? endWords(played, execution) : []),
-  ]
-    .filter(Boolean)
-    .join(" ");
+  ];
+  const clues = textOf(remarks);
   // The picture of a failure is not a game, but its checks still judge the faults that a reader adds.
   const run = played.drawn({ game: false, checks: scene.protocol.picture!.checks! });
   const event = played.exception?.event ?? lastDeedIn(execution);
-  const told = { advice, ...(clues && { clues }), ...(played.exception && { headline: undefined }) };
+  const told = {
+    advice,
+    ...(clues && { clues }),
+    ...(played.exception && { headline: undefined }),
+    // Errors about code stay English, and so do the sentences around them.
+    ...(hasOwnEnd && { phrased: [...own, ...phrasedIn([...sentences, ...remarks])] }),
+  };
   const sentence = advice === undefined ? says : `${says} ${advice}`;
   const source = { told: { headline: says, ...told } };
   // Such a run may be too large to leave the sandbox, and would take the verdict with it.
   if (limit === "characters") return new Failure(sentence, { reason }, reason, source);
   return new Failure(sentence, { reason, shows: run, event }, reason, { ...source, origin: { run } });
 }
+
+/** A text is the author's, or quotes an error. */
+type Sentence = string | Phrase;
+
+const textOf = (sentences: readonly Sentence[]): string =>
+  sentences
+    .map((each) => (typeof each === "string" ? each : phraseText(each)))
+    .filter(Boolean)
+    .join(" ");
+
+const phrasedIn = (sentences: readonly Sentence[]): Phrased[] =>
+  sentences.flatMap((each) => (typeof each === "string" ? [] : { text: phraseText(each), phrase: each }));
 
 function wordsOf(breach: Breach, { place }: Check, run: Run, execution: Execution): CheckFailure {
   if (run.exception !== null) {
@@ -68,15 +98,18 @@ function wordsOf(breach: Breach, { place }: Check, run: Run, execution: Executio
   const failure = checks?.[place]?.failure;
   if (failure !== undefined) return failure;
   if (breach.kind === "idle") return { says: breach.duty };
-  if (breach.kind === "won")
-    return { says: goal?.reached?.text || "The opponent reaches the goal of the game." };
+  if (breach.kind === "won") {
+    const won = [goal?.reached?.text || phrase("opponentReachesGoal")];
+    return { says: textOf(won), phrased: phrasedIn(won) };
+  }
   return { says: ["The goal cannot judge this play.", ...mistakes].join(" "), reason: "mistake" };
 }
 
-function moveWords({ script, turns }: Breach, execution: Execution): string {
-  const moves = script.length === 0 ? [] : describeMoves(script, stagingOf(execution), turns);
-  if (moves.length === 0) return "";
-  return `The opponent's ${moves.length === 1 ? "move" : "moves"}: ${moves.join("; ")}.`;
+function moveWords({ script, turns }: Breach, execution: Execution): Phrase[] {
+  const { t, phraseOf } = phrasing();
+  const moves = script.length === 0 ? [] : describeMoves(script, wordedIn(t, stagingOf(execution)), turns);
+  if (moves.length === 0) return [];
+  return [phrase("opponentMoves", { count: moves.length, moves: inSeries(moves.map(phraseOf)) })];
 }
 
 /** The goal's `longestDelayMs`, if the play has delays and they are within it. Those of a menu or a button can be longer. */
@@ -89,38 +122,40 @@ function longestDelayFor({ turns }: Breach, scene: Run): number | undefined {
   return delays.every(({ forMs }) => forMs <= longestMs) ? longestMs : undefined;
 }
 
-const seedWords = (choiceSeed: number, { trace }: Run): string =>
-  hasLoadedDraw(choiceSeed, trace.draws.loadable)
-    ? "The code draws random numbers, and the opponent chose extreme ones, which are rare but possible."
-    : "The code draws random numbers, and this run shows what can happen with unlucky ones.";
+const seedWords = (choiceSeed: number, { trace }: Run): Phrase =>
+  phrase(hasLoadedDraw(choiceSeed, trace.draws.loadable) ? "extremeDraws" : "unluckyDraws");
 
 /** Facts that the sentence of a check is unlikely to mention: an error that a service has survived, and a run without an end. */
-function endWords(run: Run, execution: Execution): string[] {
+function endWords(run: Run, execution: Execution): Sentence[] {
   const [error] = Object.values(run.services?.errors ?? {});
   const [client] = unansweredIn(run.history);
   const goesOn = pendingIn(execution).length > 0;
   return [
     ...(error ? [withPeriod(`In this run, ${error.words}`)] : []),
-    ...(goesOn
-      ? [`After ${duration(execution.endedAt)}, the run still goes on, so it was judged there.`]
-      : []),
-    ...(client === undefined ? [] : [`${client} ${goesOn ? "has no answer yet" : "never gets an answer"}.`]),
+    ...(goesOn ? [phrase("stillGoesOn", { time: duration(execution.endedAt) })] : []),
+    ...(client === undefined ? [] : [phrase(goesOn ? "noAnswerYet" : "neverAnswered", { client })]),
   ];
 }
 
 /** The statuses that mean a mistake in the call itself. */
 const BAD_CALLS = [400, 404, 405];
 
-function refusalIn({ envelopes, messages, nodes }: Execution): string | undefined {
+function refusalIn({ envelopes, messages, nodes }: Execution): Phrase[] {
   const sent = envelopes.map(({ from, to, message }) => ({ from, to, fields: Object(messages[message]) }));
   const answer = sent.find(({ fields }) => fields.type === "Answer" && BAD_CALLS.includes(fields.status));
   const call = sent.find(
     ({ from, fields }) => from === answer?.to && fields.type === "Call" && fields.id === answer.fields.id,
   );
-  if (answer === undefined || call === undefined) return undefined;
+  if (answer === undefined || call === undefined) return [];
   const { status, body } = answer.fields;
-  const reason = typeof body === "string" && body !== "" ? `: ${brief(body, 120)}` : "";
-  return `The call “${brief(String(call.fields.request), 80)}” to ${nodes[answer.from]} gets the status ${status}${reason}.`;
+  const hasReason = typeof body === "string" && body !== "";
+  return [
+    phrase("badCall", {
+      request: readable(String(call.fields.request), 80),
+      node: nodes[answer.from]!,
+      status: hasReason ? phrase("namedValue", { name: status, value: readable(body, 120) }) : status,
+    }),
+  ];
 }
 
 /** A run often ends with the timeout of a call that has its answer. */

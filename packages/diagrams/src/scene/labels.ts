@@ -2,12 +2,16 @@ import type { Execution } from "@lightcone/simulation";
 import { operationWords } from "./part-words.ts";
 import { isOfClient, speechOf } from "./speech.ts";
 import type { Staging } from "./staging.ts";
+import { labelIn } from "../words/phrases.ts";
 import { english } from "../words/wording.ts";
 
 /** The labels of messages, with requests and replies in the words of the clients' bubbles. */
 export function labelsOf({ execution, clients, t }: Staging): (string | null)[] {
   const { messages, envelopes, events, appearance } = execution;
-  const labels = messages.map((_, place) => appearance?.labels?.[place] ?? null);
+  const labels = messages.map((_, place) => {
+    const label = appearance?.labels?.[place] ?? null;
+    return label && labelIn(execution, label, t);
+  });
   for (const { node } of clients) {
     for (const { event, answer } of node === null ? [] : speechOf(execution, node, t)) {
       const reply = envelopes[events[event]!.envelope ?? -1]?.message;

@@ -11,6 +11,7 @@ import { viewAt } from "../state/view-at.ts";
 import { numbered } from "../words/wording.ts";
 import { labelOf, operationWords, partWords } from "./part-words.ts";
 import { partIn } from "../state/rows.ts";
+import { fieldName, labelIn } from "../words/phrases.ts";
 import { arrowLabel } from "./sequence/messages.ts";
 import { isDelayed } from "./delays.ts";
 import { type Speech, speechOf, isOfClient } from "./speech.ts";
@@ -125,14 +126,17 @@ function isSentBy({ envelopes, events }: Execution, envelope: number, event: num
   return sentBy === event || events[sentBy]?.wroteBy === event;
 }
 
-/** The author has not chosen the types of a standard client's messages, so they follow the language. */
+/** The author has not chosen the types of a standard client's messages, or our words in a label, so they follow the language. */
 function relabeled({ execution, t }: Staging, flight: Flight): Flight {
   const { message } = execution.envelopes[flight.envelope]!;
-  if (execution.appearance?.labels?.[message] || !isOfClient(execution.messages[message])) return flight;
+  const given = execution.appearance?.labels?.[message];
+  if (given ? labelIn(execution, given, t) === given : !isOfClient(execution.messages[message]))
+    return flight;
   return {
     ...flight,
     // A sentence that quotes the label may need it in English.
     get label() {
+      if (given) return labelOf(execution, message, t);
       return t(flight.label === "Request" ? "requestLabel" : "replyLabel");
     },
   };
@@ -186,7 +190,7 @@ export function memberWords({ fields, t }: Staging, { name, condition, roleLabel
   const facts = [
     condition !== "up" && t(condition === "not started" ? "notStarted" : condition),
     roleLabel && roleLabelOf(view, t)?.text,
-    ...parts.map((field) => `${field}: ${partWords(partIn(view, field), t)}`),
+    ...parts.map((field) => `${fieldName(field, t)}: ${partWords(partIn(view, field), t)}`),
   ].filter(Boolean);
   return facts.length === 0 ? name : `${name}: ${facts.join("; ")}`;
 }

@@ -1,7 +1,7 @@
 /** Parts of views, operations and messages in a few words. */
 import { inOneLanguage } from "@lightcone/base";
 import type { Execution, LogView, StateView, Value, ViewPart, ViewText } from "@lightcone/simulation";
-import type { Naming } from "../opponent/notation.ts";
+import { type Naming, notate } from "../opponent/notation.ts";
 import { isSame } from "../same.ts";
 import { plain } from "../state/default-view.ts";
 import { gaugeWords, isGauge } from "../state/gauges.ts";
@@ -9,7 +9,8 @@ import { markWords } from "../state/intervals.ts";
 import { partIn, short } from "../state/rows.ts";
 import { isList, isRecord } from "../words/inspect.ts";
 import { messageType } from "../words/message.ts";
-import { brief } from "../words/visible.ts";
+import { labelIn } from "../words/phrases.ts";
+import { brief, readable } from "../words/visible.ts";
 import { english, type Wording } from "../words/wording.ts";
 
 const LONGEST = 60;
@@ -81,8 +82,9 @@ export const resultWords = (result: Value, t: Naming): string =>
     ? t("resultNothing")
     : brief(plain(result), LONGEST);
 
-/** The short label of a message: the author's, or else its type. The names of moves contain it. */
-export function labelOf({ appearance, messages }: Execution, message: number): string {
-  const worded = appearance?.labels?.[message];
-  return worded ? brief(worded, 40) : messageType(messages[message] ?? null);
+/** The short label of a message: the author's, or else its type. `notate` gives the form that the names of moves contain. */
+export function labelOf(execution: Execution, message: number, t: Naming = english): string {
+  const worded = execution.appearance?.labels?.[message];
+  if (!worded) return messageType(execution.messages[message] ?? null);
+  return t === notate ? brief(worded, 40) : readable(labelIn(execution, worded, t as Wording), 40);
 }

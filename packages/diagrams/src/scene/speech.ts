@@ -97,13 +97,13 @@ function listen(execution: Execution, client: number, t: Wording): Speech[] {
 
   const hear = (event: number, { from: server, message }: Execution["envelopes"][number]) => {
     const speaker = nodeName(execution, server);
-    const label = labelOf(execution, message);
+    const label = () => labelOf(execution, message, t);
     const gotAnswer = () =>
       t("event", { nodes: name, deed: t("deedGot", { count: 1, message: t("anAnswer"), node: speaker }) });
     if (!isOfClient(messages[message])) {
       const given = appearance?.labels?.[message] ? null : fieldsOf(messages[message])["result"];
       const hasData = isData(given ?? null);
-      const text = () => (given == null ? label : `${label} ${resultWords(given, t)}`);
+      const text = () => (given == null ? label() : `${label()} ${resultWords(given, t)}`);
       const mood = isRefusal(fieldsOf(messages[message])) ? "refused" : "told";
       const caption = hasData ? gotAnswer : () => t("told", { server: speaker, client: name, text: text() });
       return speeches.push(spoken({ event, server, mood, hasData }, { text, caption }));
@@ -119,10 +119,10 @@ function listen(execution: Execution, client: number, t: Wording): Speech[] {
       "gave up": () => t("resultUnknown"),
     }[mood];
     const isWorded = Boolean(appearance?.labels?.[message]);
-    const text = () => (isWorded ? label : `${asked.words()}: ${answer()}`);
+    const text = () => (isWorded ? label() : `${asked.words()}: ${answer()}`);
     const quoteAnswer = () =>
       isWorded
-        ? t("told", { server: speaker, client: name, text: label })
+        ? t("told", { server: speaker, client: name, text: label() })
         : t("answered", { server: speaker, client: name, request: asked.words(), answer: answer() });
     const hasData = !isWorded && mood === "told" && isData(result);
     const caption = hasData ? gotAnswer : quoteAnswer;
@@ -135,7 +135,7 @@ function listen(execution: Execution, client: number, t: Wording): Speech[] {
     const words = () =>
       operation !== undefined && !appearance?.labels?.[message]
         ? operationWords(operation, t)
-        : labelOf(execution, message);
+        : labelOf(execution, message, t);
     const isRepeat = isStandard && open.has(id);
     if (isStandard) open.set(id, { words, server, isRead: isRead(operation) });
     const caption = isRepeat

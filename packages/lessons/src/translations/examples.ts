@@ -81,6 +81,40 @@ export const examples: Notes = {
   "A and B are down.": ["scene.areDown"],
   "The run ends differently for A and B.": ["scene.endsDifferentlyFor"],
 
+  // Services, and their failed checks
+  "The app sends “GET /room” to the cache. It also sends 1 other message.": [
+    "scene.sends",
+    "scene.alsoSends",
+  ],
+  "After 2 minutes and 5 seconds, Ann sends “GET /room” to the app.": [
+    "scene.sendsLater",
+    "scene.minutes",
+    "scene.seconds",
+  ],
+  "Ann's request reaches the app.": ["scene.requestReaches"],
+  "The bank gets “POST /pay”, and does not answer yet.": ["scene.getsCall"],
+  "The app is still without an answer from the bank.": ["scene.lacksAnswer"],
+  "The app is still without an answer from the bank, and gives up on a call.": ["scene.givesUpCall"],
+  "The bank answers the app. Now balance: 80; orders: 12 items.": [
+    "scene.answersPeer",
+    "scene.nowValues",
+    "scene.series",
+    "scene.namedValue",
+    "scene.itemCount",
+  ],
+  "The bank now has balance: 80.": ["scene.nowHas"],
+  "The bank answers “paid”.": ["scene.answersText"],
+  "The bank answers with 2 kB of data.": ["scene.answersData", "scene.kilobytes"],
+  "The bank answers with the status 302.": ["scene.answersStatus"],
+  "The bank refuses with the status 409: “too late”.": ["scene.refusesWith"],
+  "The bank fails with the status 503.": ["scene.failsWith"],
+  "Ann reads 120 bytes of data.": ["scene.reads", "scene.dataOfSize", "scene.bytes"],
+  "Ann gets the error “sold out”.": ["scene.getsError"],
+  "Ann gets an empty answer.": ["scene.getsNothing", "scene.emptyLabel"],
+  "error: sold out": ["scene.errorLabel"],
+  "app: waits for: bank": ["scene.waitsField"],
+  "The opponent's moves: Crash A; Restart A.": ["scene.opponentMoves"],
+
   // Moves
   "Move 1: Crash A.": ["scene.moveMade", "scene.crashNode"],
   "Move 2: Restart A.": ["scene.restartNode"],

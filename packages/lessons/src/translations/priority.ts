@@ -199,6 +199,21 @@ const lessSeen: readonly MessageKey[] = [
   "drill.another",
   "drill.showAnswer",
 
+  // The usual captions of services
+  "scene.sends",
+  "scene.sendsLater",
+  "scene.requestReaches",
+  "scene.getsCall",
+  "scene.answersText",
+  "scene.answersPeer",
+  "scene.nowHas",
+  "scene.reads",
+  "scene.givesUp",
+  "scene.givesUpCall",
+  "scene.lacksAnswer",
+  "scene.waitsField",
+  "scene.opponentMoves",
+
   // Solutions and second rounds of games
   "game.solutionWins",
   "game.codeLost",

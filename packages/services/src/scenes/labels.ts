@@ -1,11 +1,15 @@
 /** The labels of messages, which show the values that were read and written. Saved plays name messages by them. */
-import { cutText } from "@lightcone/base";
+import { cutText, type Phrase, phrase } from "@lightcone/base";
+import { withPhrases } from "@lightcone/simulation/parts";
 import { labelOf as usualLabelOf } from "../appearance.ts";
 import type { Answer, Call } from "../calls.ts";
 import { byteLengthOf } from "../web/utf8.ts";
 import { parsedBody } from "./bodies.ts";
 
 type Reply = { readonly type: "Reply"; readonly outcome: string; readonly result: unknown };
+
+/** The text never follows the catalog, which anyone may reword. Only a label with words of ours has a phrase. */
+type Label = { readonly text: string; readonly phrase?: Phrase };
 
 const LONGEST_VALUE = 36;
 
@@ -19,10 +23,15 @@ export function shortened(text: string, most: number): string {
   return cutText(text, start.trimEnd().length);
 }
 
-function sizeOf(body: string): string {
+function sizeOf(body: string): Label {
   const bytes = byteLengthOf(body);
-  if (bytes < 1_000) return `${bytes} bytes`;
-  return bytes < 999_500 ? `${Math.round(bytes / 1_000)} kB` : `${Math.round(bytes / 100_000) / 10} MB`;
+  const size = (count: number, unit: string, key: "bytes" | "kilobytes" | "megabytes") => ({
+    text: `${count} ${unit}`,
+    phrase: phrase(key, { count }),
+  });
+  if (bytes < 1_000) return size(bytes, "bytes", "bytes");
+  if (bytes < 999_500) return size(Math.round(bytes / 1_000), "kB", "kilobytes");
+  return size(Math.round(bytes / 100_000) / 10, "MB", "megabytes");
 }
 
 /** JSON as a programmer writes it. It is not parsed, because that would round long numbers. */
@@ -32,34 +41,35 @@ const dataText = (json: string): string =>
     return token === "," || token === ":" ? `${token} ` : token.trim();
   });
 
-/** A body in few words: its value, or its size if it is long. */
-export function summaryOf(
-  body: string,
-  most = LONGEST_VALUE,
-): { readonly words: string; readonly isSize: boolean } {
+/** A body in few words: its value, or its size if it is long. Only a size has a phrase. */
+export function summaryOf(body: string, most = LONGEST_VALUE): Label {
   const value = parsedBody(body);
   const isText = typeof value === "string";
   const text = isText ? value || '""' : dataText(body);
-  return text.length > (isText ? LONGEST_TEXT : most)
-    ? { words: sizeOf(body), isSize: true }
-    : { words: shortened(text, most), isSize: false };
+  return text.length > (isText ? LONGEST_TEXT : most) ? sizeOf(body) : { text: shortened(text, most) };
 }
 
 /** The result for a client as a body. Undefined if there is none. */
 export const bodyOfResult = (result: unknown): string | undefined =>
   result == null || result === "" ? undefined : JSON.stringify(result);
 
-export function labelOf(message: Call | Answer): string {
+export function labelOf(message: Call | Answer): Label {
   const isSuccess = message.type === "Answer" && message.status < 300;
-  if (!message.body) return isSuccess ? "OK" : usualLabelOf(message);
-  const { words } = summaryOf(message.body);
-  return isSuccess ? words : `${message.type === "Call" ? message.request : message.status}: ${words}`;
+  if (!message.body) return { text: isSuccess ? "OK" : usualLabelOf(message) };
+  const summary = summaryOf(message.body);
+  if (isSuccess) return summary;
+  const name = message.type === "Call" ? message.request : message.status;
+  const { text, phrase: value } = summary;
+  return { text: `${name}: ${text}`, ...(value && { phrase: phrase("namedValue", { name, value }) }) };
 }
 
-function replyLabelOf({ outcome, result }: Reply): string {
+function replyLabelOf({ outcome, result }: Reply): Label {
   const body = bodyOfResult(result);
-  const words = body === undefined ? "empty answer" : summaryOf(body).words;
-  return outcome === "ok" || /^\w*Error\b/.test(words) ? words : `error: ${words}`;
+  const summary =
+    body === undefined ? { text: "empty answer", phrase: phrase("emptyLabel") } : summaryOf(body);
+  const { text } = summary;
+  if (outcome === "ok" || /^\w*Error\b/.test(text)) return summary;
+  return { text: `error: ${text}`, phrase: phrase("errorLabel", { text: summary.phrase ?? text }) };
 }
 
 /**
@@ -71,6 +81,8 @@ export const withLabels = <Protocol extends { readonly onMessage: object }>(
 ): Protocol => ({
   ...protocol,
   onMessage: { ...protocol.onMessage, Reply: (state: unknown) => [state] },
-  label: (message: Call | Answer | Reply) =>
-    message.type === "Reply" ? replyLabelOf(message) : labelOf(message),
+  label: withPhrases((message: Call | Answer | Reply) => {
+    const { text, phrase: own } = message.type === "Reply" ? replyLabelOf(message) : labelOf(message);
+    return { text, ...(own && { phrases: [own] }) };
+  }),
 });

@@ -36,5 +36,5 @@ function kindOfStep(
 
 function sentBy(effect: Effect): string {
   if (effect.type !== "send") return effect.type === "reply" || effect.type === "refuse" ? effect.type : "";
-  return `${effect.to} ${labelOf(effect.message as Call | Answer)}`;
+  return `${effect.to} ${labelOf(effect.message as Call | Answer).text}`;
 }

@@ -1,10 +1,12 @@
 /** The stored results of a protocol's `view`, `label` and `picture`. Equal parts of views are stored once. */
+import type { Phrased } from "@lightcone/base";
 import { count, flag, listOf, orAbsent, orNull, record, refuse, type Shape, text } from "../values/shape.ts";
 import { type Allowed, readAllowed } from "./allowed.ts";
 import { type CheckResult, readCheckResult } from "./checks.ts";
 import { readStoredGoal, type StoredGoal } from "./goal.ts";
 import { readStoredMove, type StoredMove } from "./moves.ts";
 import type { Told } from "./narration.ts";
+import { readPhrased, uncheckedPhrases } from "./phrased.ts";
 import { type MainView, readMainView } from "./picture-options.ts";
 import { readPart } from "./read-view.ts";
 import type { ViewPart } from "./state-view.ts";
@@ -22,6 +24,8 @@ export type Appearance = {
   };
   /** The label of each of the execution's `messages`; null for the usual one. */
   readonly labels?: readonly (string | null)[];
+  /** The labels that contain words of ours, which a page translates. @internal */
+  readonly phrasedLabels?: readonly Phrased[];
   /** The envelopes whose labels are placed first. */
   readonly mustLabel?: readonly number[];
   /** The event whose state appears until the reader selects one; null for none. */
@@ -60,7 +64,7 @@ const namedPart: Shape<NamedPart> = (value, where) =>
     ? [value[0], readPart(value[0], value[1], where)]
     : refuse(value, where, "a name and a part of a view");
 
-const told = record<Told>({ event: count, text });
+const told = record<Told>({ event: count, text, phrases: orAbsent(uncheckedPhrases) });
 
 export const readAppearance = record<Appearance>({
   views: orAbsent(
@@ -71,6 +75,7 @@ export const readAppearance = record<Appearance>({
     }),
   ),
   labels: orAbsent(listOf(orNull(text))),
+  phrasedLabels: orAbsent(readPhrased),
   mustLabel: orAbsent(listOf(count)),
   stateAt: orAbsent(orNull(count)),
   as: orAbsent(readMainView),

@@ -1,5 +1,5 @@
 /** The checks of a scene, and their results on one run. */
-import { withPeriod } from "@lightcone/base";
+import { type Phrased, withPeriod } from "@lightcone/base";
 import { textOfError } from "../engine/exception.ts";
 import type { NodeId, Tagged } from "../protocol/protocol.ts";
 import type { HistoryEvent } from "../trace/history.ts";
@@ -8,6 +8,7 @@ import { Mistake } from "../values/mistake.ts";
 import { aFunction, flag, orAbsent, record, refuse, type Shape, text } from "../values/shape.ts";
 import type { Untyped } from "../values/untyped.ts";
 import type { Fields } from "./caption-event.ts";
+import { readPhrased } from "./phrased.ts";
 import type { SceneEvent } from "./scene-event.ts";
 
 /** A client's request and its outcome. */
@@ -43,6 +44,8 @@ export type CheckFailure = {
   readonly advice?: string;
   /** Whether the check has thrown, or has returned something that is not a result. */
   readonly isMistake?: boolean;
+  /** The sentences of `says` that are ours, which a page translates. @internal */
+  readonly phrased?: readonly Phrased[];
 };
 
 /** The result of a check on one run. */
@@ -78,6 +81,7 @@ export const readCheckResult = record<CheckResult>({
       reason: orAbsent(text),
       advice: orAbsent(text),
       isMistake: orAbsent(flag),
+      phrased: orAbsent(readPhrased),
     }),
   ),
 });
@@ -126,12 +130,18 @@ function failureOf(sentence: string, ask: () => unknown): CheckFailure | undefin
     return { says, reason: "throws", isMistake: true };
   }
   if (outcome === true) return undefined;
-  if (outcome === false || outcome === "") return { says: `${subject} fails.` };
+  if (outcome === false || outcome === "")
+    return ownFailure(`${subject} fails.`, { key: "checkFails", check: sentence });
   if (typeof outcome === "string") return { says: outcome };
   if (isRecord(outcome) && typeof outcome["says"] === "string") return reportedFailure(outcome as Reported);
   const says = `${subject} returned ${kindOf(outcome)}: return true, or a sentence that says what is wrong.`;
   return { says, reason: "mistake", isMistake: true };
 }
+
+const ownFailure = (says: string, phrase: Phrased["phrase"]): CheckFailure => ({
+  says,
+  phrased: [{ text: says, phrase }],
+});
 
 /** The result of `fails`. Its class belongs to the checkers, which build on this package. */
 type Reported = {
@@ -180,7 +190,7 @@ export const unansweredIn = (history: readonly HistoryEvent[]): NodeId[] => [
 
 function silenceIn(history: readonly HistoryEvent[]): CheckFailure | undefined {
   const [client] = unansweredIn(history);
-  return client === undefined
-    ? undefined
-    : { says: `${client} has no answer, although no fault has happened.`, reason: "no answer" };
+  if (client === undefined) return undefined;
+  const says = `${client} has no answer, although no fault has happened.`;
+  return { ...ownFailure(says, { key: "unansweredWithoutFault", client }), reason: "no answer" };
 }

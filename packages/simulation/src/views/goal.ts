@@ -238,7 +238,7 @@ export const checkGoal: Shape<string | Goal<Fields>> = (value, where) =>
 export const readStoredGoal = record<StoredGoal>({
   ...rules,
   repair: orAbsent(record<SecondRound>(secondRound)),
-  reached: orAbsent(record<Told>({ event: count, text })),
+  reached: orAbsent(record<Omit<Told, "phrases">>({ event: count, text })),
   isJudgedAtEnd: orAbsent(flag),
   hasChecks: orAbsent(flag),
   listsAttacks: orAbsent(flag),

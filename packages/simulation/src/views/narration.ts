@@ -1,4 +1,5 @@
 /** Calls the narrator and the goal of a scene for each event. They belong to the protocol, so changed runs have them too. */
+import type { Phrase } from "@lightcone/base";
 import { noExceptions } from "../engine/exception.ts";
 import type { Execution } from "../trace/execution.ts";
 import type { HistoryEvent } from "../trace/history.ts";
@@ -6,12 +7,18 @@ import { Mistake } from "../values/mistake.ts";
 import { text } from "../values/shape.ts";
 import type { Fields } from "./caption-event.ts";
 import { type Goal, type StoredGoal, storedRound } from "./goal.ts";
+import { writerOf } from "./phrased.ts";
 import type { AnswerVerdict } from "./picture-options.ts";
 import { eventFinder } from "./scene-calls.ts";
 import { asEnd, type SceneEvent, type SceneEvents } from "./scene-event.ts";
 
 /** A caption and its event. */
-export type Told = { readonly event: number; readonly text: string };
+export type Told = {
+  readonly event: number;
+  readonly text: string;
+  /** The sentences of a default caption, which a page translates. @internal */
+  readonly phrases?: readonly Phrase[];
+};
 
 /** The event at which a client receives the answer that a verdict rejects. */
 export function wrongAnswerIn(
@@ -33,11 +40,13 @@ const throws = ({ violates }: SceneEvent<Fields>) => violates.includes(noExcepti
 
 export function narrationOf(seen: SceneEvents, narrate: (event: SceneEvent<Fields>) => unknown): Told[] {
   const told: Told[] = [];
+  const write = writerOf<SceneEvent<Fields>>(narrate) ?? ((event) => ({ text: narrate(event) }));
   for (const [event, described] of seen) {
     // The last caption is often the verdict, so it always has room.
     if (told.length >= MOST.captions - 1 && !described.isLast) continue;
-    const caption = !throws(described) && narrate(described);
-    if (caption) told.push({ event, text: text(caption, "The caption").slice(0, MOST.characters) });
+    const caption = throws(described) ? undefined : write(described);
+    if (caption?.text)
+      told.push({ event, ...caption, text: text(caption.text, "The caption").slice(0, MOST.characters) });
   }
   return told;
 }

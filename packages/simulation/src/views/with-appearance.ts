@@ -1,4 +1,5 @@
 /** Calls the functions that describe a picture. If one fails, the picture says so and is drawn without it. */
+import type { Phrased } from "@lightcone/base";
 import type { ReadOptions } from "../engine/options.ts";
 import type { SystemModel } from "../model/system-model.ts";
 import { isLive } from "../protocol/live.ts";
@@ -16,6 +17,7 @@ import { resultsOf } from "./checks.ts";
 import type { StoredGoal } from "./goal.ts";
 import { storedMoves } from "./moves.ts";
 import { endOfRun, goalIn, narrationOf, type Tried, wrongAnswerIn } from "./narration.ts";
+import { writerOf } from "./phrased.ts";
 import { type DrawnMessage, type PictureOptions, readPictureOptions } from "./picture-options.ts";
 import { type SceneEvents, sceneEvents } from "./scene-event.ts";
 import { type Programs, reasonOf, viewsOf } from "./stored-views.ts";
@@ -72,6 +74,7 @@ function appearanceOf(
   const { as, mustLabel, stateAtMs, check, opening, plays } = picture;
   const views = hasViews(programs) && tried("view", () => viewsOf(execution, programs));
   const labels = tried("label", () => labelsOf(execution, protocol, picture));
+  const phrasedLabels = labels ? phrasesOfLabels(execution, protocol, labels) : [];
   const named = mustLabel && tried("mustLabel", () => envelopesNamed(execution, mustLabel));
   const clients = picture.clients && tried("clients", () => knownNodes(execution, picture.clients!));
   const wrongAnswer = check && tried("check", () => wrongAnswerIn(execution, history, check(history)));
@@ -88,6 +91,7 @@ function appearanceOf(
   return {
     ...(views && { views }),
     ...(labels?.some((label) => label !== null) && { labels }),
+    ...(phrasedLabels.length > 0 && { phrasedLabels }),
     ...(named && { mustLabel: named }),
     ...(stateAtMs !== undefined && { stateAt: stateAtMs === null ? null : eventBy(execution, stateAtMs) }),
     ...(as && { as }),
@@ -152,6 +156,25 @@ function labelsOf(
     const label = picture.label?.(message, about) ?? (isOwn ? protocol.label?.(message as never) : undefined);
     return label == null || label === "" ? null : text(label, `The label of ${message.type}`).slice(0, 100);
   });
+}
+
+/** Lists each label once, and leaves out those that the author has replaced. */
+function phrasesOfLabels(
+  { messages }: Execution,
+  protocol: AnyProtocol,
+  labels: readonly (string | null)[],
+): Phrased[] {
+  const write = writerOf(protocol.label);
+  if (write === undefined) return [];
+  const found = new Map<string, Phrased>();
+  for (const [place, label] of labels.entries()) {
+    const message = messages[place] as DrawnMessage;
+    if (label === null || !Object.hasOwn(protocol.onMessage, message.type)) continue;
+    const own = write(message);
+    const [phrase] = own?.phrases ?? [];
+    if (phrase !== undefined && own?.text === label) found.set(label, { text: label, phrase });
+  }
+  return [...found.values()];
 }
 
 const envelopesNamed = (

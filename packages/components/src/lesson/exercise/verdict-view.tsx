@@ -1,4 +1,5 @@
-import { cellMessages, isEnglish, type Translator, verdictMessages } from "@lightcone/base";
+import { cellMessages, isEnglish, sceneMessages, type Translator, verdictMessages } from "@lightcone/base";
+import { translatedFinding } from "@lightcone/diagrams/failure";
 import { exerciseOfTest, testId } from "@lightcone/notebook/exercises";
 import { useMemo } from "react";
 import { EventLinks } from "../../figures/prints/event-links.tsx";
@@ -61,10 +62,12 @@ export function VerdictView({ exercise: given, test = testId(given.id), run, ans
   const cause = ending && caught[0] ? caughtCause(ending, caught[0]) : null;
   const error = cause ?? ending;
   const isCaughtNameTold = cause !== null && caught.length === 1;
-  const judgment = useMemo(
-    () => (whole && sceneRuns ? besideScene(whole, sceneRuns) : whole),
-    [whole, sceneRuns],
-  );
+  const wording = useMessages(sceneMessages);
+  const judgment = useMemo(() => {
+    if (whole === null) return null;
+    const translated = { ...whole, findings: whole.findings.map((one) => translatedFinding(one, wording)) };
+    return sceneRuns ? besideScene(translated, sceneRuns) : translated;
+  }, [whole, sceneRuns, wording]);
   const isOld =
     run.phase === "ended" && run.chain.some(({ id, source }) => id === exercise.id && source !== answer);
   const { hints } = useLanguageHints(exercise.id, run.phase === "ended" ? run.chain : []);

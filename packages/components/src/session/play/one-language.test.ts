@@ -136,11 +136,18 @@ const unshown = `
   game.secondRound game.notARepair game.checkNotLoaded game.editedRules game.repairInExercise
 `.split(/\s+/);
 
-test.each(names)("without %s, only the sentences that need it are English", { tags: "deep" }, (name) => {
-  if (checkRemovalOf(name, scenes)) return;
-  expect(
-    unshown,
-    "Let a scene in diagrams/test/worded-scenes.ts or components/test/worded-games.ts show this message",
-  ).toContain(name);
-  checkWithout([name], quickScenes[0]);
-});
+/** Only services and the failures of checks use these. `services-language.test.ts` has such a scene. */
+const recorded = names.slice(names.indexOf("scene.sends"), names.indexOf("scene.linkCut"));
+
+test.each(names.filter((name) => !recorded.includes(name)))(
+  "without %s, only the sentences that need it are English",
+  { tags: "deep" },
+  (name) => {
+    if (checkRemovalOf(name, scenes)) return;
+    expect(
+      unshown,
+      "Let a scene in diagrams/test/worded-scenes.ts or components/test/worded-games.ts show this message",
+    ).toContain(name);
+    checkWithout([name], quickScenes[0]);
+  },
+);

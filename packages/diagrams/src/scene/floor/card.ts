@@ -22,6 +22,7 @@ import { cardOf, headOf, nodeLook } from "./node-head.ts";
 import { drawFields } from "./parts/fields.ts";
 import { LINE, lookOf, type Setting } from "./parts/slot.ts";
 import type { Wording } from "../../words/wording.ts";
+import { fieldName } from "../../words/phrases.ts";
 
 /** What the cards of a scene have below their heads: the role or one field in a box, or lines for each field. */
 export type Body = {
@@ -78,7 +79,7 @@ export function fitsInBox(
 ): boolean {
   const room = width - 2 * INSET - PADDING;
   return fields.every((field) => {
-    const texts = new Set([field, ...views.map((view) => partWords(partIn(view, field), t))]);
+    const texts = new Set([fieldName(field, t), ...views.map((view) => partWords(partIn(view, field), t))]);
     return [...texts].every((text) => fitsOn(isNameless(field) ? 2 : 1, text, room));
   });
 }
@@ -98,7 +99,12 @@ function valueOf(member: Present, box: Box, field: string, t: Wording): SvgEleme
   const size = widthOf(text, "plain") <= room ? "plain" : "small";
   return [
     well,
-    write(fitted(brief(field, 40), room, "small"), { x: middle.x, y: middle.y - 10 }, "small", "lc-sc-quiet"),
+    write(
+      fitted(brief(fieldName(field, t), 40), room, "small"),
+      { x: middle.x, y: middle.y - 10 },
+      "small",
+      "lc-sc-quiet",
+    ),
     write(fitted(text, room, size), { x: middle.x, y: middle.y + 8 }, size, look),
   ];
 }

@@ -1,9 +1,11 @@
 /** The parts of a view as the short texts that a sequence diagram puts on an actor's line. */
+import { isolated } from "@lightcone/base";
 import type { StateView, ViewPart } from "@lightcone/simulation";
 import { isGauge, isWrong } from "../../state/gauges.ts";
 import { roleLabelOf } from "../../state/role-label.ts";
 import { partIn, short } from "../../state/rows.ts";
 import { brief } from "../../words/visible.ts";
+import { WAITING } from "../../words/phrases.ts";
 import type { Wording } from "../../words/wording.ts";
 import { isBadNews, withoutCross } from "../conflict.ts";
 import { committedIn, partWords } from "../part-words.ts";
@@ -17,9 +19,6 @@ export type Fact = {
   readonly isBlank: boolean;
 };
 
-/** The usual view of a service has this field, and the arrows already show it. */
-const WAITING = "waits for";
-
 export function factsIn(
   fields: readonly string[],
   view: StateView,
@@ -28,6 +27,7 @@ export function factsIn(
   // An author words the fields of a scene as phrases, such as "has 50 lamps". The run of a failed test can have any fields.
   const colon = focus === null || execution.appearance?.checks ? "" : ":";
   const role = roleLabelOf(view, t)?.text;
+  // The arrows already show whom a service waits for.
   const drawn = fields.filter((field) => field !== WAITING && partIn(view, field) !== undefined);
   return [
     ...(role === undefined ? [] : [factOf("role", "", role, t)]),
@@ -41,11 +41,15 @@ function factOf(field: string, name: string, part: ViewPart, t: Wording): Fact {
   const value = isEmpty ? t("noValue") : withoutCross(words);
   return {
     field,
-    text: `${name} ${value}`.trim(),
+    text: factText(name, value),
     isHarm: isBadNews(words) || (isGauge(part) && "value" in part && isWrong(part)),
     isBlank: isEmpty || part === 0 || part === false,
   };
 }
+
+/** A name from right to left continues in its value. After another name, the value keeps its own direction. */
+const factText = (name: string, value: string): string =>
+  isolated(`${name} ${isolated(name) === name ? isolated(value) : value}`.trim());
 
 function valueWords(part: ViewPart, t: Wording): string {
   if (isGauge(part) && "value" in part && !isWrong(part)) return short(part.value, t);

@@ -1,5 +1,5 @@
 /** The last step of a run that the reader has changed. Its sentences come from the run's final state. */
-import { deadEndCaption, groupBy, inOneLanguage } from "@lightcone/base";
+import { deadEndCaption, groupBy, inOneLanguage, isolated } from "@lightcone/base";
 import { type Execution, noExceptions } from "@lightcone/simulation";
 import { guestPatienceMs, type StoredGoal } from "@lightcone/simulation/parts";
 import { instantAfter, instantAt, spanOf } from "../../cluster/clock.ts";
@@ -8,7 +8,7 @@ import { latestBy } from "../../space-time/moment.ts";
 import { viewAt } from "../../state/view-at.ts";
 import { duration } from "../../words/duration.ts";
 import { nodeName } from "../../words/message.ts";
-import { brief } from "../../words/visible.ts";
+import { brief, readable } from "../../words/visible.ts";
 import { isOfClient, speechOf } from "../speech.ts";
 import type { Staging } from "../staging.ts";
 import { type Change, movesIn } from "./change.ts";
@@ -63,7 +63,7 @@ export function horizonWords(staging: Staging, change: Change | null): string {
 
 /** The verdict of the checks, with its horizon. */
 export function verdictStress(staging: Staging, change: Change | null): Step["stress"] {
-  const verdict = verdictOf(staging.execution);
+  const verdict = verdictOf(staging);
   return verdict && { ...verdict, text: verdict.text + horizonWords(staging, change) };
 }
 
@@ -79,9 +79,9 @@ export function closingStep(staging: Staging, steps: readonly Step[], change: Ch
     );
   const end = { ...instantAt(staging.layout, Infinity), subject: null, isClosing: true, changes };
   if (goal !== undefined) {
-    const judged = withDeadEnd(withVerdict(goal, staging.execution));
+    const judged = withDeadEnd(withVerdict(goal, staging));
     const missed = change.isOutsideRules ? undefined : judged.missed;
-    const outcome = () => (missed === undefined ? playWords(staging, change) : brief(missed, 400));
+    const outcome = () => (missed === undefined ? playWords(staging, change) : readable(missed, 400));
     const words = () => outcome() + horizonWords(staging, change);
     const status = inOneLanguage(() => statusWords(judged, change, staging.t));
     return { ...end, words, stress: { text: status, tone: "plain" } };
@@ -96,8 +96,8 @@ export function closingStep(staging: Staging, steps: readonly Step[], change: Ch
 }
 
 /** A play that has not won ends with the verdict of the checks, unless the author has a caption for it. */
-export function withVerdict(goal: StoredGoal, execution: Execution): StoredGoal {
-  const missed = goal.missed ?? verdictOf(execution)?.text;
+export function withVerdict(goal: StoredGoal, staging: Staging): StoredGoal {
+  const missed = goal.missed ?? verdictOf(staging)?.text;
   return missed === undefined ? goal : { ...goal, missed };
 }
 
@@ -113,7 +113,7 @@ function statusWords(
 ): string {
   if (isOutsideRules) return t("outsideRules");
   if (isDeadEnd) return t("deadEnd");
-  const task = brief(text, 200);
+  const task = readable(text, 200);
   if (moves === undefined) return missed === undefined ? t("notYet", { task }) : task;
   const left = moves - movesIn(turns).length;
   const status = left > 0 ? t("movesLeft", { count: left }) : t("noMovesLeft");
@@ -190,7 +190,7 @@ const changedServers = (staging: Staging, before: Nodes, after: Nodes) =>
 
 function newValueWords(staging: Staging, before: Nodes): string {
   const values = changedServers(staging, before, nodesAt(staging)).map(
-    ({ name, first }) => `${name}: ${first}.`,
+    ({ name, first }) => `${isolated(name)}: ${isolated(first)}.`,
   );
   return factWords(values, "andMoreNodes", staging.t);
 }

@@ -9,6 +9,7 @@ import { roleLabelOf } from "../../state/role-label.ts";
 import { partIn } from "../../state/rows.ts";
 import { viewAt } from "../../state/view-at.ts";
 import { nodeName } from "../../words/message.ts";
+import { fieldName } from "../../words/phrases.ts";
 import { timerName } from "../../words/step-words.ts";
 import { brief } from "../../words/visible.ts";
 import { committedIn, differs, labelOf, operationWords, partWords } from "../part-words.ts";
@@ -115,7 +116,9 @@ export function changesOf({ fields, t }: Staging, before: StateView, after: Stat
       const isCommit = committed !== undefined && partWords(old, t) === partWords(part, t);
       const value =
         partWords(part, t) === "–" ? t("noValue") : brief(partWords(part, t), isGauge(part) ? 80 : 32);
-      return isCommit ? t("committedUpTo", { index: committed }) : `${brief(field, 24)} ${value}`;
+      return isCommit
+        ? t("committedUpTo", { index: committed })
+        : `${brief(fieldName(field, t), 24)} ${value}`;
     }),
   ];
 }
@@ -123,8 +126,9 @@ export function changesOf({ fields, t }: Staging, before: StateView, after: Stat
 /** A message in a caption, or in the name of a move. A client's request is named by its operation. */
 export function messageWords({ execution }: Staging, message: number, t: Naming): string {
   const { type, operation } = Object(execution.messages[message]) as { type?: string; operation?: never };
+  const label = labelOf(execution, message, t);
   if (execution.appearance?.labels?.[message] || !isOfClient(execution.messages[message]))
-    return t("quoted", { text: labelOf(execution, message).replaceAll("“", "‘").replaceAll("”", "’") });
+    return t("quoted", { text: label.replaceAll("“", "‘").replaceAll("”", "’") });
   return type === "Request" ? t("quoted", { text: operationWords(operation, t) }) : t("anAnswer");
 }
 

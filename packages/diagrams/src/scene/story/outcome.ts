@@ -1,6 +1,7 @@
 /** The changes of a view that a caption can tell with a verb. Only the picture shows the others. */
 import type { StateView } from "@lightcone/simulation";
 import { partIn, short } from "../../state/rows.ts";
+import { fieldName } from "../../words/phrases.ts";
 import { brief } from "../../words/visible.ts";
 import { namesOrCount } from "../../words/wording.ts";
 import { decisionIn } from "../conflict.ts";
@@ -47,5 +48,5 @@ function fieldWords(
     return t("deedCommitted", { count, index });
   const names = partWords(part, t).split(", ");
   if (!VERB.test(field) || !names.every((name) => execution.nodes.includes(name))) return null;
-  return t("deedNow", { count, state: `${brief(field, 24)} ${namesOrCount(names, 4, t)}` });
+  return t("deedNow", { count, state: `${brief(fieldName(field, t), 24)} ${namesOrCount(names, 4, t)}` });
 }

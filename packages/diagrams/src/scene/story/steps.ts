@@ -1,10 +1,11 @@
 /** The kinds of steps that a story is made of. */
 import { groupBy } from "@lightcone/base";
-import { linksOf } from "@lightcone/simulation";
+import { type Appearance, linksOf } from "@lightcone/simulation";
 import { type Instant, instantAfter, instantAt } from "../../cluster/clock.ts";
 import { viewAt } from "../../state/view-at.ts";
 import { duration } from "../../words/duration.ts";
 import { nodeName } from "../../words/message.ts";
+import { captionWords } from "../../words/phrases.ts";
 import { brief } from "../../words/visible.ts";
 import { speechOf } from "../speech.ts";
 import type { Staging } from "../staging.ts";
@@ -41,11 +42,13 @@ export const generatedStep = (staging: Staging, events: readonly number[]): Step
   changes: () => eventChangeWords(staging, events.at(-1)!),
 });
 
-export const writtenStep = (staging: Staging, event: number, text: string): Step => ({
-  ...instantAfter(staging.layout, event),
-  subject: event,
+type Caption = NonNullable<Appearance["narration"]>[number];
+
+export const writtenStep = (staging: Staging, caption: Caption): Step => ({
+  ...instantAfter(staging.layout, caption.event),
+  subject: caption.event,
   isWritten: true,
-  words: () => brief(text, 400),
+  words: () => captionWords(caption, staging.t),
 });
 
 /** What happens within this share of a typical delay seems simultaneous. */

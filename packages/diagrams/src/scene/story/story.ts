@@ -3,7 +3,8 @@ import { inOneLanguage } from "@lightcone/base";
 import { type Execution, noExceptions } from "@lightcone/simulation";
 import { type Instant, instantAt, spanOf } from "../../cluster/clock.ts";
 import { nodeName } from "../../words/message.ts";
-import { brief } from "../../words/visible.ts";
+import { captionWords } from "../../words/phrases.ts";
+import { brief, readable } from "../../words/visible.ts";
 import { MOST_FAULTS, wordsIn } from "../focus.ts";
 import type { Focus, Staging } from "../staging.ts";
 import { type Change, firstChange } from "./change.ts";
@@ -26,6 +27,7 @@ import {
   visibleSteps,
   writtenStep,
 } from "./steps.ts";
+import { checkWords } from "./verdict.ts";
 import { isTranslated, namesOrCount } from "../../words/wording.ts";
 
 export type Story = {
@@ -103,7 +105,7 @@ function settled(staging: Staging, given: readonly Step[], { title, opensAtStart
   // A game that is played with inputs has no moves, so each of its runs is a play that needs an ending.
   // So does a game whose last step is only an aside about the network.
   const endsOnAside = steps.at(-1)!.subject === null && !steps.at(-1)!.isWritten;
-  const missed = goal && withVerdict(goal, execution).missed;
+  const missed = goal && withVerdict(goal, staging).missed;
   // Checks say nothing yet about a run that waits for the reader's first move.
   const hasEnding = checks === undefined ? endsOnAside : steps.length > 1;
   const verdict = goal === undefined ? verdictStress(staging, null) : undefined;
@@ -116,7 +118,7 @@ function settled(staging: Staging, given: readonly Step[], { title, opensAtStart
       ...end,
       subject: null,
       isWritten: true,
-      words: () => brief(missed, 400) + (checks ? horizonWords(staging, null) : ""),
+      words: () => readable(missed, 400) + (checks ? horizonWords(staging, null) : ""),
     });
   else if (goesOn && compare(staging, steps.at(-1)!, end) < 0)
     steps.push({
@@ -166,9 +168,8 @@ function firstStep(staging: Staging, title: string | null): Step {
       : staging.t("begins", { nodes: namesOrCount(names, 5, staging.t) });
   const goal = execution.appearance?.goal?.text;
   const { opening, narration } = execution.appearance ?? {};
-  const told =
-    opening === undefined ? narration?.findLast((one) => one.event <= event)?.text : brief(opening, 400);
-  const text = told ?? (title === null ? null : sentence(title));
+  const told = opening === undefined ? narration?.findLast((one) => one.event <= event) : { text: opening };
+  const text = told ? captionWords(told, staging.t) : title === null ? null : sentence(title);
   return {
     micros: start,
     event,
@@ -187,7 +188,7 @@ function toldSteps(staging: Staging, change: Change | null): Step[] {
   const guide = (original?.captions ?? captions ?? []).flatMap(({ text, event }) => {
     const isShared = change === null || (original!.skipped === skipped && (event ?? 0) < change.common);
     const isThere = event !== null && isShared && event < events.length;
-    return isThere && events[event]!.at < first ? [writtenStep(staging, event, text)] : [];
+    return isThere && events[event]!.at < first ? [writtenStep(staging, { event, text })] : [];
   });
   const isGuided = (original?.captions ?? captions ?? []).some(({ event }) => event !== null);
   if (isGuided && change === null) return guide;
@@ -197,7 +198,7 @@ function toldSteps(staging: Staging, change: Change | null): Step[] {
   const steps = [
     ...(narrated ? outageSteps(staging) : visibleSteps(staging)),
     ...(narrated && change ? despairSteps(staging, first) : []),
-    ...(narrated ?? []).map(({ event, text }) => writtenStep(staging, event, text)),
+    ...(narrated ?? []).map((caption) => writtenStep(staging, caption)),
     ...networkSteps(staging),
   ];
   steps.push(...moveSteps(staging, change?.turns ?? [], steps));
@@ -207,8 +208,8 @@ function toldSteps(staging: Staging, change: Change | null): Step[] {
 function causeSteps(staging: Staging, { event: failing, headline, steps, messages }: Focus): Step[] {
   const { execution } = staging;
   const { at } = execution.events[failing]!;
-  const narration = new Map(execution.appearance?.narration?.map(({ event, text }) => [event, text]));
-  if (repeats(narration.get(failing) ?? "", headline)) narration.delete(failing);
+  const narration = new Map(execution.appearance?.narration?.map((caption) => [caption.event, caption]));
+  if (repeats(narration.get(failing)?.text ?? "", headline)) narration.delete(failing);
   // If nothing ever happens, the node that starts last is like all others.
   const starts = [...execution.events.keys()];
   const isStill = failing === starts.at(-1) && onlyStarts(execution);
@@ -216,7 +217,7 @@ function causeSteps(staging: Staging, { event: failing, headline, steps, message
   return [
     ...steps.map((event) =>
       narration.has(event)
-        ? writtenStep(staging, event, narration.get(event)!)
+        ? writtenStep(staging, narration.get(event)!)
         : generatedStep(staging, isStill ? starts : [event]),
     ),
     ...faults.slice(-MOST_FAULTS),
@@ -294,12 +295,13 @@ function winningStep(
 ): Step {
   const stress = { text: staging.t("youWin"), tone: "good" } as const;
   if (staging.execution.appearance?.goal?.isJudgedAtEnd) {
-    const words = () => `${brief(text, 400) || staging.t("goalReached")}${horizonWords(staging, change)}`;
+    const words = () =>
+      `${checkWords(staging, text) || staging.t("goalReached")}${horizonWords(staging, change)}`;
     return { ...instantAt(staging.layout, Infinity), subject: null, words, isWritten: true, stress };
   }
   const told = steps.find(({ subject }) => subject === event) ?? generatedStep(staging, [event]);
   const words =
-    text === "" ? () => `${told.words()} ${told.stress?.text ?? ""}`.trim() : () => brief(text, 400);
+    text === "" ? () => `${told.words()} ${told.stress?.text ?? ""}`.trim() : () => readable(text, 400);
   return { ...told, words, isWritten: true, stress };
 }
 

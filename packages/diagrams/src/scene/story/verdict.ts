@@ -1,16 +1,25 @@
 /** The verdict of a scene's checks on one run. */
-import type { Execution } from "@lightcone/simulation";
-import { brief } from "../../words/visible.ts";
+import { inOneLanguage } from "@lightcone/base";
+import { withOwnSentences } from "../../words/phrases.ts";
+import { readable } from "../../words/visible.ts";
+import type { Staging } from "../staging.ts";
 import type { Step } from "./steps.ts";
 
 /** The first failure, or else the sentences of all checks; undefined if the run has no results. */
-export function verdictOf({ appearance }: Execution): Step["stress"] {
-  const checks = appearance?.checks;
+export function verdictOf(staging: Staging): Step["stress"] {
+  const checks = staging.execution.appearance?.checks;
   if (checks === undefined) return undefined;
   const failure = checks.find((check) => check.failure)?.failure;
-  if (failure !== undefined) return { text: `✗ ${brief(failure.says, 400)}`, tone: "bad" };
+  if (failure !== undefined)
+    return { text: inOneLanguage(() => `✗ ${checkWords(staging, failure.says)}`), tone: "bad" };
   const sentences = checks.map(({ sentence }) => asSentence(sentence));
-  return { text: `✓ ${brief(sentences.join(" "), 400)}`, tone: "good" };
+  return { text: `✓ ${readable(sentences.join(" "), 400)}`, tone: "good" };
+}
+
+/** A text that may repeat the failure of a check. */
+export function checkWords({ execution, t }: Staging, text: string): string {
+  const own = execution.appearance?.checks?.flatMap(({ failure }) => failure?.phrased ?? []);
+  return inOneLanguage(() => readable(withOwnSentences(text, own, t), 400));
 }
 
 /** An identifier, such as `isDone` or the node n1, keeps its spelling. */

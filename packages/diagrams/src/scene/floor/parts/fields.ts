@@ -11,6 +11,7 @@ import { differs, partWords } from "../../part-words.ts";
 import type { Staging } from "../../staging.ts";
 import { type Box, clamp, middleOf, textsIn, wrapped } from "../marks.ts";
 import { fact } from "../node-head.ts";
+import { fieldName } from "../../../words/phrases.ts";
 import { drawChecked } from "./checked.ts";
 import { drawClock } from "./clock.ts";
 import { drawLevel } from "./level.ts";
@@ -56,7 +57,7 @@ function leastRoom(staging: Staging, field: string, width: number): Room {
     .sort(([a], [b]) => b.length - a.length)
     .slice(0, TRIALS);
   const own = Math.max(1, ...parts.map(linesOf));
-  const label = brief(field, 40);
+  const label = brief(fieldName(field, staging.t), 40);
   const heading = wrapped(label, width, "small").length;
   const box = { x: 0, y: 0, width, height: LINE };
   const tried = (lines: number, above: number): Room => {
@@ -88,7 +89,7 @@ export function drawFields(
     const slot = {
       ...setting,
       field,
-      label: brief(field, 40),
+      label: brief(fieldName(field, setting.staging.t), 40),
       box: first,
       lines,
       isChanged: differs(view, before, field),
