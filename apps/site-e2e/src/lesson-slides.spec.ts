@@ -25,8 +25,17 @@ const repairsIn = (folder: string) => [
   ...readFileSync(join(folder, "lesson.mdx"), "utf8").matchAll(/<Exercise id="([^"]+)".* scene="([^"]+)"/g),
 ];
 
-const goTo = (page: Page, id: string) =>
-  page.evaluate((slide) => void (location.hash = `#slide=${slide}`), id);
+/** Runs in the page. It tells whether the part with this anchor is hidden although some slide would show it. */
+function follow({ anchor, address }: { anchor: string; address: string }) {
+  history.replaceState(history.state, "", `#slide=${address}`);
+  dispatchEvent(new HashChangeEvent("hashchange"));
+  const part = document
+    .getElementById(anchor)!
+    .closest(
+      ":is(.lc-exercise, .lc-quiz, .lc-drill, .lc-cell:has(.lc-output figure)):not([data-slide=skip] *)",
+    );
+  return { hash: location.hash, isHidden: part?.checkVisibility() === false };
+}
 
 const slideNumber = async (page: Page) =>
   parseInt(await page.locator(".lc-slide-bar [role=status]").innerText());
@@ -49,7 +58,7 @@ for (const { slug, folder } of lessons)
       const exercise = page.locator(`#exercise-${id}`);
       await course.open(`lessons/${slug}/#slide=cell-${scene}`);
       const sceneNumber = await slideNumber(page);
-      await goTo(page, `exercise-${id}`);
+      await page.evaluate(follow, { anchor: `exercise-${id}`, address: `exercise-${id}` });
       await expect(exercise).toHaveAttribute("data-on-slide");
       await expect.poll(() => slideNumber(page)).toBeGreaterThan(sceneNumber);
       const lastLines = fileOf("start.ts").trimEnd().split("\n").slice(-3).join("\n");
@@ -95,24 +104,7 @@ for (const { slug } of lessons.filter((lesson) => lesson.slug in released))
     const kept = await page.evaluate((ids) => ids.filter((id) => document.getElementById(id)), anchors);
     for (const anchor of kept)
       for (const address of [anchor, `${anchor}.code`, `${anchor}.2`]) {
-        const opened = await page.evaluate(
-          async ([id, name]) => {
-            const followed = new Promise((resolve) =>
-              addEventListener("hashchange", resolve, { once: true }),
-            );
-            history.replaceState(history.state, "", "#slide=title");
-            location.hash = `#slide=${name}`;
-            await followed;
-            const part = document
-              .getElementById(id!)!
-              .closest(".lc-exercise, .lc-quiz, .lc-drill, .lc-cell:has(.lc-output figure)");
-            return {
-              hash: location.hash,
-              isHidden: part?.checkVisibility() === false && !part.closest("[data-slide=skip]"),
-            };
-          },
-          [anchor, address],
-        );
+        const opened = await page.evaluate(follow, { anchor, address });
         expect.soft(opened.hash, address).not.toBe("#slide=title");
         expect.soft(opened.isHidden, address).toBe(false);
       }
