@@ -21,8 +21,9 @@ export function slideAt(hash: string, ids: readonly string[]): { index: number; 
 export function formerSlideAt(hash: string, slides: readonly Slide[]): { index: number; part: 0 } | null {
   const [name = ""] = piecesOf(hash);
   const id = name.replace(/(?:\.(?:code|answer))?(?:\.\d+)?$/, "");
-  const anchor = id === "start" ? document.querySelector(".prose") : document.getElementById(id);
-  if (!anchor?.closest(".prose")) return null;
+  // The title of the slide is a copy of a heading, with the same anchors.
+  const anchor = document.querySelector(id === "start" ? ".prose" : `.prose [id="${CSS.escape(id)}"]`);
+  if (anchor === null) return null;
   const around = slides.findIndex(({ blocks }) => blocks.some((block) => block.contains(anchor)));
   const next = slides.findIndex(
     ({ blocks }) => anchor.compareDocumentPosition(blocks[0]!) & Node.DOCUMENT_POSITION_FOLLOWING,
