@@ -6,7 +6,7 @@ import { latestBy } from "../space-time/moment.ts";
 import { type RoleLabel, roleLabelOf } from "../state/role-label.ts";
 import { viewAt } from "../state/view-at.ts";
 import { messageType, nodeName } from "../words/message.ts";
-import { readable } from "../words/visible.ts";
+import { brief, readable } from "../words/visible.ts";
 import type { Instant } from "./clock.ts";
 import { type Condition, conditionAt } from "./condition.ts";
 import { type Countdown, countdownsAt } from "./countdowns.ts";
