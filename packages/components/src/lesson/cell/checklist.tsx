@@ -209,7 +209,7 @@ function FindingLine({ children, ...finding }: PropsWithChildren<Finding>) {
         <span {...language}>{check}</span>
         {!isDecided && <> {t.node(skipped ? "notRun" : "untested")}</>}
         {details !== "" && (
-          <small {...finding.mark}>
+          <small {...mark}>
             <WithLinks text={details} />
           </small>
         )}
