@@ -11,6 +11,7 @@ if (!found) throw new Error("No Chromium was found: install one, or set CHROMIUM
 const lessons = [
   "lessons.spec.ts",
   "lesson-slides.spec.ts",
+  "lesson-slide-scenes.spec.ts",
   "lesson-goals.spec.ts",
   "two-editors.spec.ts",
   "cut-cell.spec.ts",

@@ -33,6 +33,7 @@ const pages = [
   "slides-page.tsx",
   "assignment-page.tsx",
   "game-page.tsx",
+  "game-slides-page.tsx",
   "repair-page.tsx",
 ];
 

@@ -10,7 +10,7 @@ import { draw } from "../space-time/space-time.ts";
 import { element, type SvgElement } from "../svg/element.ts";
 import { headerSvg } from "../svg/header.ts";
 import { sketchSvg } from "../svg/svg.ts";
-import { sizeOf, stillWidths } from "./floor/floors.ts";
+import { areSequences } from "./floor/floors.ts";
 import { circle, group, path, pointIn, write } from "./floor/marks.ts";
 import { timelineOf } from "./floor/timeline-layout.ts";
 import { captionList, type ListedStep, listedSteps, stepPanels, stepPicture } from "./picture.ts";
@@ -34,10 +34,7 @@ export function paperScene(panels: readonly Panel[], story: SharedStory): Markup
   const steps = listedSteps(story);
   const excerpts = panels.map(({ staging }, panel) => excerptOf(staging.execution, steps, panel));
   const moments = [...new Set(excerpts.flatMap((excerpt) => excerpt.moments))].sort((a, b) => a - b);
-  const { isSequence } = sizeOf(
-    panels.map(({ staging }) => staging),
-    stillWidths.wide,
-  );
+  const isSequence = areSequences(panels.map(({ staging }) => staging));
   if (isSequence || moments.length === 1 || excerpts.every(({ messages }) => messages.size === 0))
     return [stepPicture(panels, story, story.decisive), captionList(story, t)];
   const diagrams = panels.map(({ name, staging }, panel) => {

@@ -1,6 +1,7 @@
 /** The parts of a scene's frame that look the same in the served page and in the live one. */
 import { inOneLanguage, sceneMessages } from "@lightcone/base";
 import {
+  areSequences,
   captionList,
   captionOf,
   type Panel,
@@ -77,8 +78,13 @@ export const OnPaper = ({ panels, story }: OnPaperProps) => (
   </div>
 );
 
-/** The number of steps at which Present stops. It plays a long run and an unplayed game without any stop. */
-export function stopsOf({ steps, opening }: SharedStory, isUnplayedGame: boolean): number {
+/** The number of steps at which Present stops. It plays a long run and an unplayed game without any stop, unless they are sequence diagrams. */
+export function stopsOf(
+  originals: readonly Panel[],
+  { steps, opening }: SharedStory,
+  isUnplayedGame: boolean,
+): number {
+  if (areSequences(originals.map(({ staging }) => staging))) return steps.length;
   if (isUnplayedGame && steps.length > 1) return 0;
   const isTold = opening === 0 && steps.length <= 24;
   return isTold || steps.length <= 8 ? steps.length : 0;

@@ -95,9 +95,16 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
   usePlayInView(figure, found, isSeen);
 
   // A scene comes alive while the reader is elsewhere, and must not interrupt their screen reader.
-  const [hasPressed, setHasPressed] = useState(false);
+  const [pressedPicture, setPressedPicture] = useState<Picture | null>(null);
   const [firstPicture] = useState(picture);
-  const hasActed = hasPressed || view.isInspecting || found !== undefined || picture !== firstPicture;
+  const hasActed =
+    pressedPicture !== null || view.isInspecting || found !== undefined || picture !== firstPicture;
+  // A check draws the game of its exercise anew, and the game must not talk over the verdict.
+  const yieldsToVerdict =
+    game?.isOfExercise === true &&
+    picture !== pressedPicture &&
+    !view.isInspecting &&
+    (found === undefined || play.cell.runsAnswer === true);
 
   const loaded = useLoaded(view.isInspecting, inspection);
   function toggleInspect() {
@@ -110,7 +117,7 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
   // The reader may have scrolled since a press that came before the player had loaded.
   const isCatchingUp = useRef(false);
   function press(pressed: Press) {
-    if (pressed.kind !== "autoplay") setHasPressed(true);
+    if (pressed.kind !== "autoplay") setPressedPicture(picture);
     if (cursor !== play.cursor) player.dispatch({ type: "animated", of: play.cursor, micros: cursor.micros });
     player.press(pressed);
     if (isMove(pressed) && !isCatchingUp.current) showMove(figure.current!);
@@ -176,8 +183,9 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
       <div
         className="lc-scene-player"
         lang={language.lang}
-        data-stops={stopsOf(story, scene.isGame && changes === null)}
+        data-stops={stopsOf(originalScene(play).panels, story, scene.isGame && changes === null)}
         data-step={destinationOf(cursor)}
+        data-is-poster={isPoster(cursor) || undefined}
         data-playing={isPlaying(cursor) || undefined}
         data-shown={isWatching || undefined}
         data-moving={isMoving || undefined}
@@ -192,6 +200,7 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
           changes={refusal === null && selection === null ? step.changes : undefined}
           isAnnounced={
             hasActed &&
+            !yieldsToVerdict &&
             (cursor.selected === null || refusal !== null) &&
             (!isPlaying(cursor) || story.steps.length <= 30)
           }

@@ -11,12 +11,13 @@ import {
   sizeOf,
   type Staging,
 } from "@lightcone/diagrams/scene";
-import { memo, useMemo } from "react";
+import { memo, useMemo, useRef } from "react";
 import { useIsPresenting } from "../../ui/presenting.ts";
 import { menuOf } from "../../session/play/moves.ts";
 import type { Play, Press } from "../../session/play/play.ts";
 import { originalScene, panelAtCursor, sceneOf } from "../../session/play/scene.ts";
 import { nodeOf } from "../nodes.tsx";
+import { useFollowedDepth } from "./scrolling-rows.ts";
 import { Targets, type TargetsProps } from "./targets.tsx";
 import { withFormulas } from "../../ui/page/formulas.tsx";
 
@@ -42,8 +43,10 @@ export function Panels({ play, width, touching, onPress }: PanelsProps) {
   const shown = drawn.map((panel) => scene.panels[panel]!.staging);
   const isOnSlide = useIsPresenting();
   const { columns, ...size } = sizeOf(originals, width, isOnSlide, shown);
+  const scrolls = size.visibleHeight !== undefined;
+  const told = scene.story.steps[play.cursor.step]!.panel;
   return (
-    <div className="lc-sc-panels" data-columns={columns}>
+    <div className={scrolls ? "lc-sc-panels lc-scene-rows" : "lc-sc-panels"} data-columns={columns}>
       {drawn.map((panel) => {
         const { name, staging } = scene.panels[panel]!;
         const { now, emphasis } = panelAtCursor(scene, play.cursor, panel);
@@ -62,6 +65,7 @@ export function Panels({ play, width, touching, onPress }: PanelsProps) {
             view={mainViewOf(play, panel)}
             moment={moment}
             stateKey={[now.event, emphasis.since, emphasis.subject, moment.future, ...cuts].join()}
+            isFollowed={scrolls && panel === told}
             {...size}
             touching={
               touching && {
@@ -85,33 +89,51 @@ type PanelProps = FloorSize & {
   readonly moment: Moment;
   /** Differs whenever the states, the marks or the cuts do. */
   readonly stateKey: string;
+  /** Whether rows that scroll keep the moment of this run in view. */
+  readonly isFollowed?: boolean;
   /** Null if the reader cannot change the run. */
-  readonly touching: Omit<TargetsProps, "staging" | "moment" | "targets" | "floor"> | null;
+  readonly touching: Omit<TargetsProps, "staging" | "moment" | "targets" | "floor" | "scrolls"> | null;
 };
 
 /** The drawing of one run at one moment. */
-export function Panel({ name, staging, view, moment, stateKey, touching, ...size }: PanelProps) {
-  const { width, height, isUpright, magnification, isSequence = false } = size;
+export function Panel({ name, staging, view, moment, stateKey, isFollowed, touching, ...size }: PanelProps) {
+  const { width, height, isUpright, magnification, isSequence = false, visibleHeight } = size;
   const floor = useMemo(
-    () => floorOf(staging, { width, height, isUpright, magnification, isSequence }, view),
-    [staging, width, height, isUpright, magnification, isSequence, view],
+    () => floorOf(staging, { width, height, isUpright, magnification, isSequence, visibleHeight }, view),
+    [staging, width, height, isUpright, magnification, isSequence, visibleHeight, view],
   );
   const { marks, targets } = floor.front(moment);
+  const scrolls = visibleHeight !== undefined;
+  const drawing = useRef<HTMLDivElement>(null);
+  useFollowedDepth(drawing, isFollowed ? (floor.depthAt?.(moment) ?? 0) : null);
   return (
     <div className="lc-sc-panel">
       {name !== "" && <p className={moment.hasFailed ? "lc-sc-broken" : undefined}>{withFormulas(name)}</p>}
-      <div className="lc-scene-floor">
+      {/* A scroll bar must not reduce the drawing, because its targets would stay in place. */}
+      <div ref={drawing} className="lc-scene-floor" style={scrolls ? { width } : undefined}>
+        {scrolls && <Heads floor={floor} />}
         <Back {...{ floor, staging, moment, stateKey }} />
         {nodeOf({
           tag: "svg",
           attributes: { ...floorAttributes(floor), "aria-hidden": "true" },
           children: [marks],
         })}
-        {touching !== null && <Targets {...touching} {...{ staging, moment, targets, floor }} />}
+        {touching !== null && <Targets {...touching} {...{ staging, moment, targets, floor, scrolls }} />}
       </div>
     </div>
   );
 }
+
+/** A copy of the actors' names, which covers the rows that have scrolled up. */
+const Heads = memo(function Heads({ floor }: { readonly floor: Floor }) {
+  if (floor.heads === undefined) return null;
+  const { marks, height } = floor.heads;
+  return (
+    <div className="lc-scene-heads" aria-hidden="true">
+      {nodeOf({ tag: "svg", attributes: floorAttributes({ ...floor, height }), children: [marks] })}
+    </div>
+  );
+});
 
 type BackProps = Pick<PanelProps, "staging" | "moment" | "stateKey"> & { readonly floor: Floor };
 

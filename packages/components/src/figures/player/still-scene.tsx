@@ -29,7 +29,7 @@ export function StillScene({ picture }: { readonly picture: Picture }) {
       <div
         className="lc-scene-player"
         lang={panels[0]!.staging.t.mark().lang}
-        data-stops={stopsOf(story, isGame)}
+        data-stops={stopsOf(panels, story, isGame)}
         data-shows-ending={initialStep > story.opening || undefined}
         data-plays={runsOn || undefined}
       >

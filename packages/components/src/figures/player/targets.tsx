@@ -1,13 +1,6 @@
-import { languageMarkOf } from "@lightcone/base";
+import { languageMarkOf, playerMessages } from "@lightcone/base";
 import type { Offer, Thing } from "@lightcone/diagrams/game";
-import {
-  type Floor,
-  type Moment,
-  type Size,
-  type Staging,
-  type Target,
-  targetWords,
-} from "@lightcone/diagrams/scene";
+import { type Floor, type Moment, type Staging, type Target, targetWords } from "@lightcone/diagrams/scene";
 import {
   type FocusEvent,
   type KeyboardEvent,
@@ -20,6 +13,8 @@ import {
   useState,
 } from "react";
 import { MenuList } from "../../ui/menu.tsx";
+import { useMessages } from "../../ui/page/language.tsx";
+import { visiblePartOf } from "./scrolling-rows.ts";
 import type { EarlyUse } from "./use-early-use.ts";
 
 export type TargetsProps = {
@@ -27,6 +22,8 @@ export type TargetsProps = {
   readonly moment: Moment;
   readonly targets: readonly Target[];
   readonly floor: Floor;
+  /** Whether the drawing is in a box whose rows scroll. */
+  readonly scrolls: boolean;
   readonly isGame: boolean;
   readonly isMoving: boolean;
   /** A click into the served picture, which this one carries out. */
@@ -36,6 +33,9 @@ export type TargetsProps = {
   readonly menuOf: (thing: Thing) => readonly Offer[];
   readonly onChoose: (thing: Thing, name: string) => void;
 };
+
+/** The target whose menu is open, and the part of the drawing that was in view then. */
+type Opened = Target & { readonly visible: ReturnType<typeof visiblePartOf> };
 
 const keyOf = (thing: Thing) =>
   thing.kind === "node" ? `node ${thing.node}` : Object.values(thing).join(" ");
@@ -60,6 +60,7 @@ function TargetButtons({
   moment,
   targets,
   floor,
+  scrolls,
   isGame,
   isMoving,
   early,
@@ -69,10 +70,14 @@ function TargetButtons({
 }: TargetsProps) {
   const root = useRef<HTMLDivElement>(null);
   const id = useId();
-  const [open, setOpen] = useState<Target | null>(null);
+  const ofPlayer = useMessages(playerMessages);
+  const [open, setOpen] = useState<Opened | null>(null);
   const [stop, setStop] = useState<Thing | null>(null);
+  const isHead = ({ thing }: Target) => scrolls && floor.isSequence === true && thing.kind === "node";
   const show = (target: Target | null) => {
-    setOpen(target);
+    const visible = visiblePartOf(root.current!);
+    const lowered = target && visible && isHead(target) ? Math.max(0, visible.top) : 0;
+    setOpen(target && { thing: target.thing, box: { ...target.box, y: target.box.y + lowered }, visible });
     onMenu(target !== null);
   };
   const hasMenu = ({ thing }: Target) => menuOf(thing).length > 0;
@@ -173,6 +178,10 @@ function TargetButtons({
         const width = Math.max(LEAST, box.width);
         // A higher button would cover the arrow in the next row.
         const height = isArrow ? box.height : Math.max(LEAST, box.height);
+        const left = box.x - (width - box.width) / 2;
+        const top = box.y - (height - box.height) / 2;
+        // The button of a name sticks, like the name itself.
+        const position = isHead(target) ? { marginLeft: left, marginTop: top } : { left, top };
         return (
           <button
             key={key}
@@ -180,17 +189,14 @@ function TargetButtons({
             data-thing={key}
             data-kind={thing.kind}
             data-is-arrow={isArrow || undefined}
+            data-is-head={isHead(target) || undefined}
             data-is-in-play={isInPlay || undefined}
             tabIndex={place === tabStop ? 0 : -1}
             {...labelOf(targetWords(staging, moment, thing))}
+            aria-description={isInPlay ? ofPlayer("shaded") : undefined}
             aria-haspopup="menu"
             aria-expanded={isOpen}
-            style={{
-              left: box.x - (width - box.width) / 2,
-              top: box.y - (height - box.height) / 2,
-              width,
-              height,
-            }}
+            style={{ ...position, width, height }}
             onFocus={() => setStop(thing)}
             onClick={() => show(isOpen || !hasMenu(target) ? null : target)}
           />
@@ -234,16 +240,16 @@ function placeOfStop(listed: readonly Target[], stop: Thing | null): number {
   return place === -1 && stop.kind === "message" ? listed.length - 1 : Math.max(0, place);
 }
 
-/** Below the target if the menu fits there, or else above it, or else over it. A menu that is too long for the frame hangs below. */
-function placeBeside({ box }: Target, items: readonly Offer[], { width, height }: Size) {
+/** Below the target if the menu fits there, or else above it, or else over it. A menu that is too long for the frame hangs below, or scrolls if the rows do. */
+function placeBeside({ box, visible }: Opened, items: readonly Offer[], { width, height }: Floor) {
+  const { top, bottom } = visible ?? { top: -MENU.overhang, bottom: height + MENU.overhang };
   const needed =
     items.length * MENU.item + items.filter(({ reason }) => reason !== null).length * MENU.reason;
   const left = Math.max(4, Math.min(width - MENU.width - 4, box.x + box.width / 2 - MENU.width / 2));
   const below = box.y + box.height + 4;
   const across = { left, width: MENU.width };
-  if (below + needed <= height + MENU.overhang) return { ...across, top: below };
-  if (needed <= box.y + MENU.overhang) return { ...across, bottom: height - box.y + 4 };
-  return needed <= height + 2 * MENU.overhang
-    ? { ...across, bottom: -MENU.overhang }
-    : { ...across, top: below };
+  if (below + needed <= bottom) return { ...across, top: below };
+  if (needed <= box.y - top) return { ...across, bottom: height - box.y + 4 };
+  if (needed <= bottom - top) return { ...across, bottom: height - bottom };
+  return visible ? { ...across, top, maxHeight: bottom - top, overflow: "auto" } : { ...across, top: below };
 }

@@ -2,7 +2,7 @@
 import { type RefObject, useEffect, useEffectEvent, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { isPresenting } from "../../ui/presenting.ts";
-import { destinationOf, isPoster } from "../../session/play/cursor.ts";
+import { destinationOf, isPlaying, isPoster } from "../../session/play/cursor.ts";
 import type { Play, Press } from "../../session/play/play.ts";
 import { sceneOf } from "../../session/play/scene.ts";
 import { type Cue, liveEvent, playedEvent, playEvent, restEvent, stepEvent } from "./context.ts";
@@ -56,9 +56,12 @@ export function useCues(
     else if (runsOn && isUntouched && !prefersStill() && !isPresenting()) press({ kind: "autoplay" });
   });
   const show = useEffectEvent((cue: Cue) => {
-    if (cue === "play") press({ kind: "replay" });
-    else if (cue === destinationOf(cursor) + 1 && !isPoster(cursor)) press({ kind: "next" });
-    else press({ kind: "step", step: cue });
+    if (cue === "play") return press({ kind: "replay" });
+    // A game that rests at its start shows all its arrows, and a step would dim them.
+    if (cue === 0 && cursor.step === 0 && cursor.isResting) return;
+    // Next would begin a poster's story, and skip the consequences of a move that are still playing.
+    const isNext = cue === destinationOf(cursor) + 1 && !isPoster(cursor) && !isPlaying(cursor);
+    press(isNext ? { kind: "next" } : { kind: "step", step: cue });
   });
   useEffect(() => {
     const ended = new AbortController();

@@ -35,7 +35,8 @@ export function startMirror(frame: HTMLIFrameElement): () => void {
     if (isStale || page !== watched) copyPage(page, copy);
     watched = page;
     isStale = false;
-    copy.querySelector(".prose")?.scrollTo(0, page.querySelector(".prose")!.scrollTop);
+    const originals = scrollersIn(page);
+    scrollersIn(copy).forEach((box, place) => box.scrollTo(0, originals[place]?.scrollTop ?? 0));
   }
   const timer = setInterval(update, copyEveryMs);
   return () => {
@@ -43,6 +44,9 @@ export function startMirror(frame: HTMLIFrameElement): () => void {
     changes.disconnect();
   };
 }
+
+const scrollersIn = (page: Document): Element[] =>
+  [...page.querySelectorAll(".prose, .lc-scene-rows")].filter((box) => box.checkVisibility());
 
 function fit(frame: HTMLIFrameElement, { innerWidth, innerHeight }: Window): void {
   const { clientWidth, clientHeight } = frame.parentElement!;

@@ -1,9 +1,22 @@
 import { type Cue, stepEvent } from "../../figures/player/context.ts";
 
+/** A longer run advances by several steps at each press. */
+const MOST_PRESSES = 30;
+
 /** A live scene replaces the player of the served picture, so we look it up each time. */
 function stateOf(scene: Element) {
-  const { stops, step = 0, playing } = scene.querySelector<HTMLElement>(".lc-scene-player")!.dataset;
-  return { stops: Number(stops), step: Number(step), isPlaying: playing !== undefined };
+  const {
+    stops,
+    step = 0,
+    playing,
+    isPoster,
+  } = scene.querySelector<HTMLElement>(".lc-scene-player")!.dataset;
+  return {
+    stops: Number(stops),
+    step: Number(step),
+    isPlaying: playing !== undefined,
+    isPoster: isPoster !== undefined,
+  };
 }
 
 /** Steps through the scenes on the screen, or plays those without stops. A cue waits until its scene is live. */
@@ -21,10 +34,14 @@ export function sceneSteps(body: Element) {
         waiting.delete(scene);
   }
   function cueFor(scene: Element, by: 1 | -1): Cue | null {
-    const { stops, step, isPlaying } = stateOf(scene);
+    const { stops, step, isPlaying, isPoster } = stateOf(scene);
     if (stops > 0) {
-      const next = Number(waiting.get(scene) ?? step) + by;
-      return next >= 0 && next < stops ? next : null;
+      // A new run, as after a repair, rests at its decisive step.
+      if (isPoster && by > 0) return 0;
+      const last = stops - 1;
+      const from = Number(waiting.get(scene) ?? step);
+      const next = Math.max(0, Math.min(last, from + by * Math.ceil(last / MOST_PRESSES)));
+      return next === from ? null : next;
     }
     if (by < 0) return null;
     if (isPlaying) return Infinity;

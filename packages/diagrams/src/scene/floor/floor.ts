@@ -33,6 +33,8 @@ export type FloorSize = Size & {
   readonly magnification: number;
   /** Whether the size is that of a sequence diagram, which then takes the place of the view of states. */
   readonly isSequence?: boolean;
+  /** The height that a slide has for a sequence diagram. A higher one scrolls. */
+  readonly visibleHeight?: number | undefined;
 };
 
 /** A place that opens a menu. */
@@ -51,6 +53,10 @@ export type Floor = Size & {
   readonly isSequence?: boolean;
   /** The text alternative of a drawing that shows more than the moment. */
   readonly words?: (moment: Moment) => string;
+  /** The names of a sequence diagram's actors, which stay in view while its rows scroll. */
+  readonly heads?: { readonly marks: SvgElement; readonly height: number };
+  /** How far down a sequence diagram has come at a moment. */
+  readonly depthAt?: (moment: Moment) => number;
 };
 
 type Seater = (staging: Staging, room: Box, isUpright: boolean) => Seating;

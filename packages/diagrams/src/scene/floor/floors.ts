@@ -1,7 +1,7 @@
 /** The sizes of a scene's drawings. The height depends only on the runs and on the width. */
 import { once } from "@lightcone/base";
 import { sequenceFloor } from "../sequence/floor.ts";
-import { sequenceSize } from "../sequence/size.ts";
+import { sequenceSize, sizeWithin } from "../sequence/size.ts";
 import type { Staging } from "../staging.ts";
 import { BAND, clientsBySide, takenSides } from "./clients.ts";
 import { type Floor, type FloorSize, seatingIn, stateFloor } from "./floor.ts";
@@ -25,11 +25,12 @@ const WIDE = 636;
 /** The height of the name of a run. */
 const TITLE = 22;
 
-/** The height that a slide has for its sequence diagrams. */
+/** The height that a slide has for its sequence diagrams, as in `slide-scenes.css`. */
 const SLIDE = 290;
 
 export function floorOf(staging: Staging, size: FloorSize, view = staging.view): Floor {
-  if (view === "space-time") return timelineFloor(staging, size);
+  if (view === "space-time")
+    return timelineFloor(staging, { ...size, height: size.visibleHeight ?? size.height });
   return size.isSequence ? sequenceFloor(staging, size) : stateFloor(staging, size);
 }
 
@@ -46,9 +47,9 @@ export function sizeOf(
   const isUpright = width < UPRIGHT;
   // The served picture has the same height as the live one, so a typical width decides.
   const typical = isUpright ? USUAL.phone : width < WIDE ? USUAL.beside : stillWidths.wide;
-  const share = (rows: number) => Math.floor(SLIDE / rows) - (stagings.length > 1 ? TITLE : 0);
-  const slideHeight = isOnSlide && !isUpright ? share : null;
-  const sequence = sequenceSize(stagings, shown, { width, typical, isUpright, slideHeight });
+  const sequence = isOnSlide
+    ? sequenceOnSlide(stagings, shown, width)
+    : sequenceSize(stagings, shown, { width, typical, isUpright });
   if (sequence !== null) return { ...sequence, isUpright, isSequence: true };
   const columns = isUpright ? uprightColumns(stagings) : columnsFor(stagings, width, isOnSlide);
   const rows = stagings.length / columns;
@@ -61,6 +62,25 @@ export function sizeOf(
   const mayShrink = !isUpright && size.width < stillWidths.wide;
   const needed = stagings.map((staging) => (mayShrink ? neededMagnification(staging, size) : 1));
   return { ...size, magnification: Math.min(...needed), columns };
+}
+
+const sequenceOnDesktop = (stagings: readonly Staging[]) =>
+  sequenceSize(stagings, stagings, { width: stillWidths.wide, typical: stillWidths.wide, isUpright: false });
+
+/** Whether a desktop draws the runs as sequence diagrams. Slides and paper then do the same. */
+export const areSequences = (stagings: readonly Staging[]): boolean => sequenceOnDesktop(stagings) !== null;
+
+function sequenceOnSlide(originals: readonly Staging[], shown: readonly Staging[], width: number) {
+  if (!areSequences(originals)) return null;
+  const count = originals.length;
+  // A slide is low, so its runs are side by side if they can be drawn that narrow.
+  for (const columns of new Set([count === 4 ? 2 : count, 1])) {
+    const visibleHeight = Math.floor((SLIDE * columns) / count) - (count > 1 ? TITLE : 0);
+    const room = { width: Math.floor(width / columns), height: visibleHeight };
+    const size = sizeWithin([...originals, ...shown], room);
+    if (size !== null) return { ...size, columns, visibleHeight };
+  }
+  return null;
 }
 
 /** Runs are side by side if each still has room for its cast from left to right. */

@@ -1,7 +1,7 @@
 /** The sequence view of a scene: the whole run, with actors as columns and time running down. */
 import { inOneLanguage } from "@lightcone/base";
 import type { Instant } from "../../cluster/clock.ts";
-import type { SvgElement } from "../../svg/element.ts";
+import { element, type SvgElement } from "../../svg/element.ts";
 import { actorClass } from "../floor/colors.ts";
 import { type Floor, type FloorSize, magnified, type Target } from "../floor/floor.ts";
 import { along, circle, group } from "../floor/marks.ts";
@@ -18,17 +18,31 @@ import { drawTime, timedRows } from "./times.ts";
 import { rowWords } from "./words.ts";
 
 export function sequenceFloor(staging: Staging, size: FloorSize): Floor {
-  const width = Math.floor(size.width / size.magnification);
-  const height = Math.round(size.height / size.magnification);
-  const { words, ...floor } = floorFor(staging, sequenceOf(staging, width, height)!, height);
-  return { ...magnified(size, floor), words, isSequence: true };
+  const { magnification } = size;
+  const width = Math.floor(size.width / magnification);
+  const height = Math.round(size.height / magnification);
+  const diagram = sequenceOf(staging, width, height)!;
+  const { columns } = diagram;
+  const { words, depthAt, ...floor } = floorFor(staging, diagram, height);
+  const top = columns.top + 2;
+  const actors = columns.all.map((column) => drawActor(staging, columns, column, top));
+  return {
+    ...magnified(size, floor),
+    words,
+    isSequence: true,
+    heads: {
+      marks: element("g", { class: "lc-sq", transform: `scale(${magnification})` }, actors),
+      height: magnification * top,
+    },
+    depthAt: (moment) => magnification * depthAt(moment),
+  };
 }
 
 function floorFor(
   staging: Staging,
   diagram: Sequence,
   height: number,
-): Required<Pick<Floor, "back" | "front" | "words">> {
+): Required<Pick<Floor, "back" | "front" | "words" | "depthAt">> {
   const { execution, layout, t } = staging;
   const { ranks } = layout.timetable;
   const { columns, rows, arrows, size, omitted } = diagram;
@@ -106,5 +120,7 @@ function floorFor(
         ...(omitted > 0 ? [note()] : []),
       ].join(" "),
     );
-  return { back, front, words };
+  const depthAt = ({ now }: Moment) =>
+    Math.max(0, ...rows.filter(({ row }) => isPast(row, now)).map(({ y }) => y));
+  return { back, front, words, depthAt };
 }

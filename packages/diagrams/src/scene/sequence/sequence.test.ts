@@ -145,11 +145,18 @@ describe("the choice of the view", () => {
     expect([isSequence, height <= 290, magnification < 1]).toEqual([true, true, true]);
   });
 
-  test.each([1, 2])("%i runs on a slide get cards rather than text that is too small", (runs) => {
+  test("a slide keeps the diagram of a run that a move has made far too high for the page", () => {
+    const { isSequence, height, visibleHeight } = sizeOf([paging(2, game)], 724, true, [paging(25, game)]);
+    expect([isSequence, visibleHeight]).toEqual([true, 290]);
+    expect(height).toBeGreaterThan(910);
+  });
+
+  test.each([1, 2])("%i runs on a slide scroll rather than get text that is too small", (runs) => {
     const stagings = [1, 2, 3, 4, 5, 6].map((pages) => Array(runs).fill(paging(pages, game)));
     const sizes = stagings.map((each) => sizeOf(each, 724, true));
     expect(stagings.every((each) => sizeOf(each, 820).isSequence)).toBe(true);
-    expect([sizes[0].isSequence, sizes.at(-1).isSequence]).toEqual([true, undefined]);
+    expect(sizes.every((size) => size.isSequence)).toBe(true);
+    expect([sizes[0], sizes.at(-1)].map((size) => size.height > size.visibleHeight)).toEqual([false, true]);
     expect(Math.min(...sizes.map(({ magnification }) => magnification))).toBeGreaterThanOrEqual(0.8);
   });
 });

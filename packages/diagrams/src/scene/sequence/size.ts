@@ -3,6 +3,7 @@ import type { LogView } from "@lightcone/simulation";
 import { resumedAtIn } from "@lightcone/simulation/parts";
 import { partIn } from "../../state/rows.ts";
 import type { Size } from "../floor/floor.ts";
+import { clamp } from "../floor/marks.ts";
 import { entryOf } from "../part-words.ts";
 import type { Staging } from "../staging.ts";
 import { hasArrows, sequenceOf } from "./diagram.ts";
@@ -35,8 +36,8 @@ function failsEarly({ execution, focus, figure, samples }: Staging): boolean {
 /** With its caption and its bar, a default diagram fits a laptop's window, or a phone's. A chosen one may be higher. */
 const MOST = { wide: 500, upright: 580, chosen: 780 };
 const LEAST_HEIGHT = 130;
-/** A slide is enlarged, so its text may shrink as much as that of cards. It may shrink further to keep the layout after a move. */
-const LEAST_MAGNIFICATION = { original: 0.8, changed: 0.6 };
+/** A slide is enlarged, so its text may shrink as much as that of cards. */
+const LEAST_MAGNIFICATION = 0.8;
 /** The width that each actor needs in runs side by side. */
 const ACTOR = 100;
 
@@ -45,8 +46,6 @@ export type Frame = {
   /** The width that decides, so that the served picture and the live one agree. */
   readonly typical: number;
   readonly isUpright: boolean;
-  /** The height that a slide has for each of so many rows of runs; null on a page. */
-  readonly slideHeight: ((rows: number) => number) | null;
 };
 
 export type SequenceSize = Size & { readonly columns: number; readonly magnification: number };
@@ -55,36 +54,40 @@ export type SequenceSize = Size & { readonly columns: number; readonly magnifica
 export function sequenceSize(
   originals: readonly Staging[],
   shown: readonly Staging[],
-  { width, typical, isUpright, slideHeight }: Frame,
+  { width, typical, isUpright }: Frame,
 ): SequenceSize | null {
   if (!originals.every(wantsSequence)) return null;
   const columns = columnsFor(originals, typical);
   const rows = originals.length / columns;
   const isChosen = originals.every(({ execution }) => execution.appearance?.as === "sequence");
-  const onSlide = slideHeight?.(rows);
-  const onPage =
-    (isChosen ? MOST.chosen : isUpright ? MOST.upright : MOST.wide) * (rows > 1 ? 1.4 / rows : 1);
-  const most = onSlide === undefined ? onPage : onSlide / LEAST_MAGNIFICATION.original;
-  const heightOf = (stagings: readonly Staging[], frame: number) =>
-    Math.max(
-      ...stagings.map(
-        (staging) => sequenceOf(staging, Math.floor(frame / columns), most)?.height ?? Infinity,
-      ),
-    );
-  // No served picture has to agree with a slide.
-  if (Math.max(LEAST_HEIGHT, heightOf(originals, onSlide === undefined ? typical : width)) > most)
-    return null;
-  const needed = Math.max(
-    LEAST_HEIGHT,
-    heightOf(originals, typical),
-    heightOf([...originals, ...shown], width),
+  const most = (isChosen ? MOST.chosen : isUpright ? MOST.upright : MOST.wide) * (rows > 1 ? 1.4 / rows : 1);
+  const usual = Math.max(LEAST_HEIGHT, heightOf(originals, typical / columns, most));
+  if (usual > most) return null;
+  const height = Math.max(usual, heightOf([...originals, ...shown], width / columns, most));
+  if (height > MOST.chosen + LEAST_HEIGHT) return null;
+  return { width: Math.floor(width / columns), height, columns, magnification: 1 };
+}
+
+/**
+ * Shrinks diagrams to the height of `room`. If their text would become too small, they stay higher than the room, and scroll.
+ * Null if the room is too narrow for the actors.
+ */
+export function sizeWithin(stagings: readonly Staging[], room: Size): Omit<SequenceSize, "columns"> | null {
+  const needed = heightOf(stagings, room.width, room.height / LEAST_MAGNIFICATION);
+  const magnification = clamp(room.height / needed, LEAST_MAGNIFICATION, 1);
+  const heightUpTo = (most: number) => heightOf(stagings, room.width / magnification, most);
+  const available = Math.round(room.height / magnification);
+  if (heightUpTo(available) <= available) return { ...room, magnification };
+  // A diagram that scrolls anyway can have as much detail as on the page.
+  const height = Math.ceil(magnification * heightUpTo(MOST.wide));
+  return height === Infinity ? null : { width: room.width, height, magnification };
+}
+
+/** The height of the highest diagram, or `Infinity` if one cannot be drawn. */
+function heightOf(stagings: readonly Staging[], width: number, most: number): number {
+  return Math.max(
+    ...stagings.map((staging) => sequenceOf(staging, Math.floor(width), most)?.height ?? Infinity),
   );
-  if (needed > Math.max(most, MOST.chosen) + LEAST_HEIGHT) return null;
-  const height = onSlide ?? needed;
-  const magnification = Math.min(1, height / needed);
-  return magnification < LEAST_MAGNIFICATION.changed
-    ? null
-    : { width: Math.floor(width / columns), height, columns, magnification };
 }
 
 function columnsFor(stagings: readonly Staging[], width: number): number {
