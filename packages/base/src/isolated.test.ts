@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { isolated, withIsolatesPerLine } from "./isolated.ts";
+import { withPeriod } from "./with-period.ts";
 
 /** Shows an isolate from right to left as «…|, and one from left to right as »…|. */
 const shown = (text: string) =>
@@ -22,6 +23,10 @@ test.each([
 ])("%s keeps its own direction, and is isolated only once", (_, text, expected) => {
   expect(shown(isolated(text))).toBe(expected);
   expect(isolated(isolated(text))).toBe(isolated(text));
+});
+
+test("a sentence that has its own end gets no second one", () => {
+  for (const text of [isolated("תודה!"), "支払いました。"]) expect(withPeriod(text)).toBe(text);
 });
 
 test("an isolate continues on the next line", () => {

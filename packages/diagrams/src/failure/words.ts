@@ -1,5 +1,11 @@
 /** Chooses what the page, a screen reader and the feedback say about a failed check with a run: one headline, and one piece of advice. */
-import { languageMarkOf, type Translation, type Translator, type verdictMessages } from "@lightcone/base";
+import {
+  isolated,
+  languageMarkOf,
+  type Translation,
+  type Translator,
+  type verdictMessages,
+} from "@lightcone/base";
 import type { Finding } from "./finding.ts";
 import { failureHeadline } from "./headline.ts";
 
@@ -39,7 +45,7 @@ export function failureWords(
     clues: [hasAdvice && account.advice, account.clues].filter(Boolean).join(" "),
     showsClues: false,
   };
-  const name = { text: t("failingCheck", { check }), mark: t.mark("failingCheck") };
+  const name = { text: t("failingCheck", { check: isolated(check) }), mark: t.mark("failingCheck") };
   const isBare = writtenBy === "test" && text.length <= longestBareHeadline && !hasViolation(shows?.data);
   const named = { ...words, check: isBare ? name : null };
   // The line that has thrown is the best advice.

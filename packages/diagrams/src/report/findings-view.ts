@@ -1,5 +1,5 @@
 /** The result of a test in a page without scripts. It has the words and the pictures that a lesson shows below an answer. */
-import { type Translation, translator, type Translator, verdictMessages } from "@lightcone/base";
+import { isolated, type Translation, translator, type Translator, verdictMessages } from "@lightcone/base";
 import { readExecution } from "@lightcone/simulation";
 import { indexIn } from "../debug/open.ts";
 import { readPrints, readThrown } from "../failure/details.ts";
@@ -173,7 +173,6 @@ const marked = ({ text, mark = {} }: Phrase): Markup => html("span", mark, ...wi
 
 /** Sets the parts between backticks as code. */
 const withCode = (text: string): Child[] =>
-  text
-    .slice(0, longest)
+  isolated(text.slice(0, longest))
     .split(/`([^`\n]+)`/)
     .map((part, place) => (place % 2 === 1 ? html("code", {}, part) : part));

@@ -305,4 +305,4 @@ function winningStep(
   return { ...told, words, isWritten: true, stress };
 }
 
-const sentence = (title: string) => `${brief(title, 400)}${/[.?!:]["”]?$/.test(title) ? "" : "."}`;
+const sentence = (title: string) => `${brief(title, 400)}${/[\p{STerm}:]["”]?$/u.test(title) ? "" : "."}`;

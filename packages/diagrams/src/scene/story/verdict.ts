@@ -25,5 +25,5 @@ export function checkWords({ execution, t }: Staging, text: string): string {
 /** An identifier, such as `isDone` or the node n1, keeps its spelling. */
 function asSentence(name: string): string {
   const start = name.replace(/^\p{Ll}+(?=[ ,'’]|$)/u, (word) => word[0]!.toUpperCase() + word.slice(1));
-  return /[.?!。]["”]?$/.test(start) ? start : `${start}.`;
+  return /\p{STerm}["”]?$/u.test(start) ? start : `${start}.`;
 }
