@@ -6,6 +6,9 @@ import { useEffect, useState } from "react";
 const choices = ["system", "light", "dark"] as const;
 type Choice = (typeof choices)[number];
 
+const dark = "(prefers-color-scheme: dark)";
+const forced = "(forced-colors: active)";
+
 /** Chooses the light or the dark colors, or those of the system. The script in the head has already applied an earlier choice. */
 export function ThemeChoice() {
   const t = useMessages(navigationMessages);
@@ -15,21 +18,21 @@ export function ThemeChoice() {
     // If a browser translates the page before React starts, React renders it anew and removes the attributes of the root.
     const known = storedChoice();
     setChoice(known);
-    apply(known, matchMedia("(prefers-color-scheme: dark)").matches);
+    apply(known);
   }, []);
 
   useEffect(() => {
-    const system = matchMedia("(prefers-color-scheme: dark)");
-    const follow = () => {
-      if (document.documentElement.dataset.themeChoice === "system") apply("system", system.matches);
+    const settings = [matchMedia(dark), matchMedia(forced)];
+    const follow = () => apply(document.documentElement.dataset.themeChoice as Choice);
+    for (const setting of settings) setting.addEventListener("change", follow);
+    return () => {
+      for (const setting of settings) setting.removeEventListener("change", follow);
     };
-    system.addEventListener("change", follow);
-    return () => system.removeEventListener("change", follow);
   }, []);
 
   const choose = (name: Choice) => {
     setChoice(name);
-    apply(name, matchMedia("(prefers-color-scheme: dark)").matches);
+    apply(name);
     try {
       localStorage.setItem("theme", name);
     } catch {
@@ -59,8 +62,10 @@ function storedChoice(): Choice {
   }
 }
 
-function apply(choice: Choice, systemIsDark: boolean) {
+/** Forced colors overrule the choice, because drawings must suit the background that the system gives them. */
+function apply(choice: Choice) {
   const { dataset } = document.documentElement;
   dataset.themeChoice = choice;
-  dataset.theme = choice === "system" ? (systemIsDark ? "dark" : "light") : choice;
+  const ofSystem = matchMedia(dark).matches ? "dark" : "light";
+  dataset.theme = choice === "system" || matchMedia(forced).matches ? ofSystem : choice;
 }

@@ -5,4 +5,4 @@
  */
 export const themeScript = `(()=>{const set=()=>{let c="system";try{c=localStorage.getItem("theme")||c}catch{}
 const d=matchMedia("(prefers-color-scheme: dark)").matches,e=document.documentElement.dataset;
-e.themeChoice=c;e.theme=c==="system"?(d?"dark":"light"):c};set();document.addEventListener("prerenderingchange",set)})()`;
+e.themeChoice=c;e.theme=c==="system"||matchMedia("(forced-colors: active)").matches?(d?"dark":"light"):c};set();document.addEventListener("prerenderingchange",set)})()`;

@@ -5,6 +5,7 @@ export const playerMessages = {
     back: "Back",
     next: "Next",
     toFirstStep: "Go to the first step",
+    shaded: "Shaded: you can make a move here",
     play: "Play",
     pause: "Pause",
     replay: "Replay",

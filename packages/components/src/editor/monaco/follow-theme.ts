@@ -48,6 +48,7 @@ let appliedTheme = "";
 /** Gives all editors the colors of the page around `element`, now and whenever the theme changes. */
 export function followTheme(element: HTMLElement): void {
   const probe = element.appendChild(document.createElement("span"));
+  probe.style.forcedColorAdjust = "none"; // otherwise the text and its background would get the same forced color
   apply(probe);
   probe.remove();
   if (isFollowing) return;

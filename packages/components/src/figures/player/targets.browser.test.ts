@@ -69,6 +69,7 @@ test("a click on an arrow that is still to come wins, and only the arrows in pla
     .locator("[data-is-in-play]")
     .evaluateAll((all) => all.map((one) => one.ariaLabel));
   expect(marked).toEqual([first, second, third].map((name) => `Message ${name}`));
+  expect(await arrow(second).getAttribute("aria-description")).toMatch(/^Shaded/);
   expect(await barriers(page)).toEqual([]);
   // The arrow in the next row has no menu.
   const { x, y, width, height } = await arrow(second).boundingBox();
@@ -148,7 +149,7 @@ test("on a phone, the nearest arrow gets a tap, and its menu is inside the frame
 
 test("in a story, a past arrow can be struck, also while the run plays", async () => {
   const { page, arrow, item } = await open(cellWith(""), { reducedMotion: "no-preference" });
-  expect(await page.locator("[data-is-in-play]").count()).toBe(0);
+  expect(await page.locator("[data-is-in-play], [aria-description]").count()).toBe(0);
   // Without frames, the consequences of a move play forever.
   await page.evaluate(() => void (globalThis.requestAnimationFrame = () => 0));
   await arrow(third).click();

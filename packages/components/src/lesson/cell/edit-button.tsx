@@ -5,6 +5,7 @@ import { useMessages } from "../../ui/page/language.tsx";
 
 type Props = { readonly actions: Pick<CellActions, "edit" | "close"> };
 
+/** It stays while the editor is open. If it vanished as the editor takes the focus, Orca would treat typed letters as commands. */
 export function EditButton({ actions }: Props) {
   const t = useMessages(cellMessages);
   return (
@@ -14,7 +15,7 @@ export function EditButton({ actions }: Props) {
   );
 }
 
-/** The style sheet shows this button in place of Edit while the code is beside its result. */
+/** The style sheet shows this button only while the code is beside its result. */
 export function DoneButton({ actions: { close } }: Props) {
   const t = useMessages(cellMessages);
   return (

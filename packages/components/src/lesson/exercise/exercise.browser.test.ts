@@ -76,6 +76,7 @@ test("beside a result, the solution hides nothing of the task, and Reset closes 
   expect(await page.locator(".lc-task").evaluate((task) => task.scrollHeight - task.clientHeight)).toBe(0);
   await button("Edit").click();
   await page.locator(".lc-light-input").fill("// Mine");
+  expect(await button("Edit").isVisible(), "Orca needs the button that had the focus").toBe(true);
   await button("More actions for Twice").click();
   await page.getByRole("menuitem", { name: "Reset to the starter" }).click();
   await expect.poll(() => page.locator(".lc-stuck").count()).toBe(0);
