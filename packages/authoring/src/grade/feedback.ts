@@ -69,18 +69,12 @@ function reportOf(result: TestResult, judged: Judged): Part {
 type Check = Extract<TestResult, { findings: unknown }>["findings"][number];
 
 /** Only a failed check has evidence. It may have been too large, or the answer may have damaged it. */
-function wholeFinding({ evidence = "{}", ...check }: Check) {
+function wholeFinding({ evidence = "{}", check, passes, says, skipped, untested }: Check) {
+  const verdict = { check, passes, skipped, untested };
   try {
-    return {
-      says: check.says,
-      ...JSON.parse(evidence),
-      check: check.check,
-      passes: check.passes,
-      skipped: check.skipped,
-      untested: check.untested,
-    };
+    return { says, ...JSON.parse(evidence), ...verdict };
   } catch {
-    return check;
+    return { says, ...verdict };
   }
 }
 
@@ -104,8 +98,8 @@ function aboutAnswer(finding: Finding, { subject, given }: Judged): Finding {
     const hasHandler = (name: string) => placeOfHandler(given.answer, [name]) !== null;
     return findingOfAnswer(finding, { id: subject.exercise.id, hasHandler });
   }
-  const callers = readThrown(finding.thrown).callers.filter(({ cell }) => cell === labAnswer);
-  return { ...finding, thrown: { callers } };
+  const { callers, during } = readThrown(finding.thrown);
+  return { ...finding, thrown: { callers: callers.filter(({ cell }) => cell === labAnswer), during } };
 }
 
 /** Explains partial points for an exercise, by the counts that the page of the assignment shows too. */

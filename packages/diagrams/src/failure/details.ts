@@ -45,3 +45,11 @@ export function readThrown(value: unknown) {
     },
   };
 }
+
+type During = { readonly node: string; readonly state: string; readonly message?: string | undefined };
+
+/** The arguments of a handler that has thrown. */
+export function argumentsOf({ node, state, message }: During) {
+  const before = { label: `State of ${node} before the event`, text: state };
+  return message ? [before, { label: "Message", text: message }] : [before];
+}

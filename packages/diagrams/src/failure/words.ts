@@ -67,8 +67,18 @@ export function historyCaption({ check, shows, account }: Finding): string {
 }
 
 /** The sign before a check in the list of all checks. */
-export const markOf = ({ passes, skipped, untested }: Finding): string =>
-  skipped ? "–" : untested ? "?" : passes ? "✓" : "✗";
+export function markOf({ passes, skipped, untested }: Finding): string {
+  if (skipped) return "–";
+  if (untested) return "?";
+  return passes ? "✓" : "✗";
+}
+
+/** A finding as a line of that list, which tells each exception only once. */
+export function withoutRepeatedError(finding: Finding, all: readonly Finding[]): Finding {
+  const { thrown, ...rest } = finding;
+  const isFirst = all.find(({ says }) => says === finding.says) === finding;
+  return thrown === undefined || isFirst ? finding : { ...rest, says: "It throws the same error." };
+}
 
 /** The sentences below a check in that list. */
 export const detailsOf = ({ passes, says, tested, seed }: Finding): string =>

@@ -9,7 +9,7 @@ export type Markup = {
 
 /** The HTML tags that views use. None of them can load or run anything. */
 export type HtmlTag =
-  | ("div" | "section" | "h2" | "p" | "span" | "b" | "small" | "code" | "ins" | "del")
+  | ("div" | "section" | "h2" | "p" | "span" | "b" | "small" | "ins" | "del")
   | ("ol" | "ul" | "li" | "details" | "summary" | "input")
   | ("table" | "thead" | "tbody" | "tr" | "th" | "td");
 

@@ -10,7 +10,7 @@ export const failureStyleSheet = `${sceneStyleSheet}
 .lc-failure > p { margin: 0.6rem 1rem; color: var(--ink-soft); }
 .lc-failure > p:first-child { color: var(--ink); font-size: 1.125rem; }
 /* The page loads no font, and a scene leaves room for a narrow one. */
-.lc-failure svg text { font-size-adjust: ch-width 0.56; }
+.lc-failure svg text { font-size-adjust: ch-width 0.52; }
 .lc-failure .lc-sc-captions { margin: 0.75rem 1rem; padding-inline-start: 1.5rem; }
 .lc-steps { display: flex; flex-wrap: wrap; align-items: center; gap: 0 0.25rem; padding: 0 1rem 0.6rem; color: var(--ink-soft); }
 .lc-steps > input { width: 1.5rem; height: 1.5rem; margin: 0; accent-color: var(--accent); cursor: pointer; }

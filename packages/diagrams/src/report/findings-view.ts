@@ -2,11 +2,18 @@
 import { isolated, type Translation, translator, type Translator, verdictMessages } from "@lightcone/base";
 import { readExecution } from "@lightcone/simulation";
 import { indexIn } from "../debug/open.ts";
-import { readPrints, readThrown } from "../failure/details.ts";
+import { argumentsOf, readPrints, readThrown } from "../failure/details.ts";
 import { failingRunOf, type Finding, firstFailureOf } from "../failure/finding.ts";
 import { historyOf, placeOfFailure } from "../failure/place.ts";
 import { translatedFinding } from "../failure/translated.ts";
-import { detailsOf, failureWords, historyCaption, markOf, type Phrase } from "../failure/words.ts";
+import {
+  detailsOf,
+  failureWords,
+  historyCaption,
+  markOf,
+  type Phrase,
+  withoutRepeatedError,
+} from "../failure/words.ts";
 import { fittedHistory } from "../history/fitted.ts";
 import { historySvg } from "../history/history-svg.ts";
 import { historyFinding } from "../history/words.ts";
@@ -19,7 +26,8 @@ import { wordingFor } from "../words/wording.ts";
 /** These rules need those of `standaloneChecksPage`. */
 export const findingsStyleSheet = `
 .lc-results { max-width: 52rem; }
-.lc-results code, .lc-printed { font-family: var(--mono); font-size: 0.9em; }
+.lc-failure > details { margin: 0.6rem 1rem; }
+.lc-quoted-code, .lc-printed { font-family: var(--mono); font-size: 0.9em; }
 .lc-printed { white-space: pre-wrap; }
 .lc-missed, [data-passes="false"] > .lc-finding-mark { color: var(--danger); }
 [data-passes="true"] > .lc-finding-mark { color: var(--ok); }
@@ -36,15 +44,23 @@ type Language = {
   readonly translation: Translation | undefined;
 };
 
-/** The first failure as a scene, and then all checks. The pictures of the other failures are folded. */
+/** The first failure as a scene, and then all checks. Only one picture is open. */
 export function findingsView(given: readonly Finding[], translation?: Translation): Markup {
   const findings = given.map((finding) => translatedFinding(finding, wordingFor(translation)));
   const language = { t: translator(verdictMessages, translation), translation };
   const first = firstFailureOf({ findings });
   const scene = first ? sceneOf(first, language) : null;
-  const lines = findings.map((finding) =>
-    lineOf(finding, { isFirst: finding === first, isInScene: finding === first && scene !== null }, language),
-  );
+  const firstDrawn = findings.find(({ passes, shows }) => !passes && shows !== null);
+  const lines = findings.map((finding) => {
+    const line = withoutRepeatedError(finding, findings);
+    if (scene !== null && finding === first) return lineOf(line, [], language);
+    const isOpen = scene === null && finding === firstDrawn;
+    const ownScene = sceneOf(finding, language);
+    const picture = ownScene ?? historyView(finding, historyCaption(finding));
+    const shown = isOpen ? picture : picture && foldedAs("showFailure", language.t, picture);
+    const exception = ownScene === null ? exceptionOf(line) : [];
+    return lineOf(line, [...exception, shown], language);
+  });
   // Tests write English, so the translated parts mark themselves.
   return html(
     "div",
@@ -76,7 +92,7 @@ function sceneOf(finding: Finding, { t, translation }: Language): Markup | null 
       "lc-failure",
       html("p", {}, html("b", "lc-missed", "✗ "), marked(headline)),
       check && html("p", {}, marked(check)),
-      ...stackOf(finding),
+      ...exceptionOf(finding),
       advice && html("p", {}, marked(advice)),
       html("div", { lang: wording.mark().lang }, still),
     ),
@@ -85,26 +101,19 @@ function sceneOf(finding: Finding, { t, translation }: Language): Markup | null 
   );
 }
 
-function lineOf(
-  finding: Finding,
-  { isFirst, isInScene }: { readonly isFirst: boolean; readonly isInScene: boolean },
-  language: Language,
-): Markup {
-  const { t, translation } = language;
+function lineOf(finding: Finding, evidence: readonly Child[], { t, translation }: Language): Markup {
   const { check, passes, skipped, untested, shows } = finding;
-  const undecided = skipped ? "notRun" : untested ? "untested" : null;
+  const isDecided = !skipped && !untested;
+  const note = skipped ? "notRun" : "untested";
   const details = detailsOf(finding);
-  const scene = isInScene ? null : sceneOf(finding, language);
-  const picture = isInScene ? null : (scene ?? historyView(finding, historyCaption(finding)));
   return html(
     "li",
-    undecided ? {} : { "data-passes": String(passes) },
+    isDecided ? { "data-passes": String(passes) } : {},
     html("span", "lc-finding-mark", markOf(finding)),
     html("span", translation ? { lang: translation.lang, dir: translation.dir } : {}, brief(check, longest)),
-    undecided && html("span", t.mark(undecided), ` ${t(undecided)}`),
+    !isDecided && html("span", t.mark(note), ` ${t(note)}`),
     details !== "" && html("small", finding.mark ?? {}, ...withCode(details)),
-    ...(isInScene || scene ? [] : stackOf(finding)),
-    picture && (isFirst ? picture : foldedAs("showFailure", t, picture)),
+    ...evidence,
     printsOf(finding, t),
     shows?.story ? foldedAs("runAsText", t, printed(shows.story)) : null,
   );
@@ -136,25 +145,25 @@ function historyView(finding: Finding, caption = ""): Markup | null {
   );
 }
 
-/** The lines of the answer that led to an exception. */
-const stackOf = ({ thrown }: Finding): Markup[] =>
-  readThrown(thrown).callers.map(({ line, code }, place) =>
-    html(
-      "p",
-      {},
-      `${place === 0 ? "At" : "Called from"} line ${line}: `,
-      html("code", {}, brief(code, longest)),
-    ),
-  );
+/** The lines of the answer that led to an exception, and the arguments of its handler. */
+function exceptionOf({ thrown }: Finding): Markup[] {
+  const { callers, during } = readThrown(thrown);
+  const stack = callers.map(({ line, code }, place) => {
+    const relation = place === 0 ? "At" : "Called from";
+    return html("p", {}, `${relation} line ${line}: `, asCode(brief(code, longest)));
+  });
+  const values = during ? argumentsOf(during) : [];
+  return [...stack, ...values.map(({ label, text }) => closed(brief(label, longest), printed(text)))];
+}
 
 function printsOf({ prints }: Finding, t: Language["t"]): Markup | null {
   const { lines, omitted } = readPrints(prints);
+  if (lines.length === 0) return null;
   const texts = lines.map(({ text, node, timeMs }) =>
     timeMs === undefined ? text : `${timeMs.toFixed(1)} ms ${node} ${text}`,
   );
-  return lines.length === 0
-    ? null
-    : foldedAs("prints", t, printed([...(omitted > 0 ? ["…"] : []), ...texts].join("\n")));
+  if (omitted > 0) texts.unshift("…");
+  return foldedAs("prints", t, printed(texts.join("\n")));
 }
 
 /** An answer may have written any of the texts. */
@@ -163,11 +172,16 @@ const longestPrinted = 10_000;
 
 const printed = (text: string): Markup => html("p", "lc-printed", text.slice(0, longestPrinted));
 
+const asCode = (text: string): Markup => html("span", { class: "lc-quoted-code", role: "code" }, text);
+
+const closed = (summary: Child, content: Markup): Markup =>
+  folded({ name: "lc-file", isOpen: false }, [summary], content);
+
 const foldedAs = (
   key: "moreClues" | "showHistory" | "showFailure" | "prints" | "runAsText",
   t: Language["t"],
   content: Markup,
-): Markup => folded({ name: "lc-file", isOpen: false }, [html("span", t.mark(key), t(key))], content);
+): Markup => closed(html("span", t.mark(key), t(key)), content);
 
 const marked = ({ text, mark = {} }: Phrase): Markup => html("span", mark, ...withCode(text));
 
@@ -175,4 +189,4 @@ const marked = ({ text, mark = {} }: Phrase): Markup => html("span", mark, ...wi
 const withCode = (text: string): Child[] =>
   isolated(text.slice(0, longest))
     .split(/`([^`\n]+)`/)
-    .map((part, place) => (place % 2 === 1 ? html("code", {}, part) : part));
+    .map((part, place) => (place % 2 === 1 ? asCode(part) : part));

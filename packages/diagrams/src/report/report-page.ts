@@ -18,7 +18,7 @@ const policy =
 
 const pageStyleSheet = `
 :root { color-scheme: light dark; --paper: #fdfcf9; --ink: #1e1d1b; --ink-soft: #605c54; --rule: #e4e0d7; --accent: #443a9b; --danger: #a3241d; --ok: #1c6b43; --warn: #855700; --code-paper: #f6f4ee; --sans: system-ui, sans-serif; --mono: ui-monospace, monospace; }
-@media (prefers-color-scheme: dark) { :root { --paper: #15161a; --ink: #dcd8cf; --ink-soft: #a29d93; --rule: #32343b; --accent: #b1abf2; --danger: #f0897e; --ok: #7fc79a; --warn: #dcb162; --code-paper: #1c1d22; } }
+@media screen and (prefers-color-scheme: dark) { :root { --paper: #15161a; --ink: #dcd8cf; --ink-soft: #a29d93; --rule: #32343b; --accent: #b1abf2; --danger: #f0897e; --ok: #7fc79a; --warn: #dcb162; --code-paper: #1c1d22; } }
 body { max-width: 70rem; margin: 0 auto; padding: 1rem; background: var(--paper); color: var(--ink); font: 0.9375rem/1.45 var(--sans); overflow-wrap: anywhere; }
 h1 { font-size: 1.5rem; }
 footer { margin-block-start: 2rem; color: var(--ink-soft); font-size: 0.875rem; }

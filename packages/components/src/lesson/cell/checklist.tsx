@@ -1,5 +1,5 @@
 import { cellMessages, verdictMessages } from "@lightcone/base";
-import { detailsOf, markOf } from "@lightcone/diagrams/failure";
+import { detailsOf, markOf, withoutRepeatedError } from "@lightcone/diagrams/failure";
 import {
   firstFailureOf,
   failingRunOf,
@@ -86,12 +86,11 @@ export function Checklist({
 
   const lineOf = (finding: Finding, place: number) => {
     const isInScene = hasScene && finding === shown;
-    const isRepeat =
-      finding.thrown !== undefined && findings.find(({ says }) => says === finding.says) !== finding;
+    const line = withoutRepeatedError(finding, findings);
     return (
-      <FindingLine key={place} {...finding} says={isRepeat ? "It throws the same error." : finding.says}>
-        {finding.thrown !== undefined && !isRepeat && !isInScene && (
-          <Exception {...readThrown(finding.thrown)} cell={cell} hasSeed={finding.seed !== undefined} />
+      <FindingLine key={place} {...line}>
+        {line.thrown !== undefined && !isInScene && (
+          <Exception {...readThrown(line.thrown)} cell={cell} hasSeed={finding.seed !== undefined} />
         )}
         {finding.prints !== undefined && failingRunOf(finding) === null && (
           <details className="lc-more-help" open={finding === first}>

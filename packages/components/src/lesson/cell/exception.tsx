@@ -1,3 +1,4 @@
+import { argumentsOf } from "@lightcone/diagrams/findings";
 import { useNotebook } from "../../ui/page/context.ts";
 import type { CellError, CellSource } from "../../session/result.ts";
 import { lessonIn } from "../../session/session.ts";
@@ -97,14 +98,7 @@ export function Exception({
           ))}
         </ol>
       )}
-      {during && (
-        <Argument
-          label={`State of ${during.node} before the event`}
-          text={during.state}
-          isBrief={areFolded}
-        />
-      )}
-      {during?.message && <Argument label="Message" text={during.message} isBrief={areFolded} />}
+      {during && argumentsOf(during).map((one) => <Argument key={one.label} {...one} isBrief={areFolded} />)}
     </div>
   );
 }

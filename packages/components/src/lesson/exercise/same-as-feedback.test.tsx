@@ -52,7 +52,7 @@ const tests = {
   "a test with advice": `judge({ twice: () => fails("B hears only once.", { shows: sent(), advice: "Send again." }) })`,
   "a test that chooses cards": `judge({ twice: () => fails("B hears only once.", { shows: sent().drawn({ as: "cards" }) }) })`,
   "a wrong answer to a client": `testService(
-    { name: "forgetful", init: () => [{}], onRequest: (state, { id }) => [state, reply(id, 0)] },
+    { name: "forgetful", init: () => [{}], onMessage: {}, onRequest: (state, { id }) => [state, reply(id, 0)] },
     { specification: counter, nodes: 1, scenarios: { calm: { faults: [], seeds: 1 } } },
   )`,
   "a violated property": `judge({ quiet: () => sent({ always: { "nobody hears": (all) => all.every(({ state }) => !state.heard) } }) })`,
@@ -117,6 +117,23 @@ describe.each(["en", "de"])("in the language %s", (language) => {
     const verdict = textOf(/lc-scene-verdict">.*?<\/b>(.*?)<\/div><\/div><\/div>/s.exec(page)?.[1]);
     expect(textOf(/lc-failure">(.*?)<div/s.exec(feedback)?.[1])).toBe(`✗ ${verdict}`);
   });
+});
+
+test("an exception that two checks meet is told once, with the arguments of its handler", async () => {
+  const result = resultOf(`const broken = () => sent({ onMessage: { News: (state) => state.log.push(1) } });
+    judge({ once: broken, again: broken })`);
+  const page = await pageOf(result, undefined);
+  const feedback = renderHtml(findingsView(judgmentIn(result)!.findings));
+  for (const html of [page, feedback]) {
+    expect(checksIn(html)[1]).toContain("It throws the same error.");
+    expect(html).toContain("State of B before the event");
+  }
+});
+
+test("the picture of a later failure is open if the first one has none", () => {
+  const result = resultOf(`judge({ first: () => "No.", second: () => fails("No.", { shows: sent() }) })`);
+  const feedback = renderHtml(findingsView(judgmentIn(result)!.findings));
+  expect(drawingsIn(feedback.split("<details")[0])).toHaveLength(2);
 });
 
 test("the words of an answer stay text", () => {
