@@ -7,7 +7,13 @@ export { escapeId } from "./escape-id.ts";
 export { fixedShuffle } from "./fixed-shuffle.ts";
 export { groupBy } from "./group-by.ts";
 export { groupDigits } from "./group-digits.ts";
-export { isBalanced, isolated, withIsolatesClosed, withIsolatesPerLine } from "./isolated.ts";
+export {
+  isBalanced,
+  isolated,
+  withIsolatesClosed,
+  withIsolatesPerLine,
+  withoutIsolates,
+} from "./isolated.ts";
 export { labelParts, type LabelPart } from "./label-parts.ts";
 export { listed } from "./listed.ts";
 export { closesFence, findFencedBlocks, mapMarkdown, openingMarker } from "./markdown/fences.ts";
@@ -62,7 +68,16 @@ export {
   withAreas,
 } from "./translator.ts";
 export { withPeriod } from "./with-period.ts";
-export { asEnglish, inSeries, isPhrase, type Phrase, phrase, type Phrased, phraseText } from "./phrases.ts";
+export {
+  asEnglish,
+  inSeries,
+  isPhrase,
+  type Phrase,
+  phrase,
+  type Phrased,
+  phraseText,
+  recordedText,
+} from "./phrases.ts";
 export { inOneLanguage } from "./one-language.ts";
 export { dateIn, directionOf, isEnglish, listedIn, numberIn } from "./locale.ts";
 

@@ -9,7 +9,8 @@ const rightToLeft = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}
 
 /** The inside of a quotation. A straight mark after a letter is part of a Hebrew abbreviation. */
 const quotation = /(?<=“)[^“”\u2066-\u2069]+(?=”)|(?<=(?:^|[\s([])")[^"\u2066-\u2069]+(?=")/gu;
-const requestLine = /(?<![^\s“"])(?:[A-Z]{3,7} )?\/[^\s”"\u2066-\u2069]*[\p{L}\p{M}\p{N}]/gu;
+const requestLine = /(?<![^\s“"])(?:[A-Z]{3,7} )?\/[^\s“”"\u2066-\u2069]*[\p{L}\p{M}\p{N}]/gu;
+const marks = /[\u2066\u2067\u2069]/g;
 const word = /\p{L}[\p{L}\p{M}]*/gu;
 
 /**
@@ -27,6 +28,9 @@ export function isolated(text: string): string {
   return enclosed(whole);
 }
 
+/** A composed sentence as it is stored or printed. */
+export const withoutIsolates = (text: string): string => text.replace(marks, "");
+
 const isExposed = (text: string) => rightToLeft.test(text) && rightToLeft.test(outsideOfIsolates(text));
 
 /** The segments of a path follow each other from left to right, in any script. */
@@ -38,8 +42,9 @@ function isolatedPath(path: string): string {
 /** Most words decide the direction, because a Hebrew sentence may begin with a Latin name. */
 function enclosed(text: string): string {
   const words = outsideOfIsolates(text).match(word) ?? [];
-  const lead = words.reduce((sum, one) => sum + (rightToLeft.test(one) ? 1 : -1), 0);
-  const isRightToLeft = lead === 0 ? rightToLeft.test(words[0] ?? "") : lead > 0;
+  const count = words.filter((one) => rightToLeft.test(one)).length;
+  const half = words.length / 2;
+  const isRightToLeft = count === half ? rightToLeft.test(words[0] ?? "") : count > half;
   return (isRightToLeft ? RIGHT_TO_LEFT : LEFT_TO_RIGHT) + text + END;
 }
 
@@ -57,7 +62,7 @@ function outsideOfIsolates(text: string): string {
 /** The isolates that are still open at the end of a text; null if the text ends one that it has not begun. */
 function openIn(text: string): string | null {
   let open = "";
-  for (const mark of text.match(/[\u2066\u2067\u2069]/g) ?? []) {
+  for (const mark of text.match(marks) ?? []) {
     if (mark === END && open === "") return null;
     open = mark === END ? open.slice(0, -1) : open + mark;
   }

@@ -1,4 +1,5 @@
 /** Messages of scenes as data. A run is recorded once, in English, and its phrases are worded in the language of each page. */
+import { withoutIsolates } from "./isolated.ts";
 import { isEnglish } from "./locale.ts";
 import { sceneMessages } from "./messages/scene.ts";
 import { asMissing, inOneLanguage } from "./one-language.ts";
@@ -50,12 +51,12 @@ function placeholdersOf(key: string): string[] {
 const NOUNS = ["actor", "peer", "peers"];
 const withArticle = (name: string) => (/^\p{Ll}\D*$/u.test(name) ? `the ${name}` : name);
 
+/** The text that is recorded beside a phrase. */
+export const recordedText = (given: Phrase): string =>
+  withoutIsolates(phraseText(given, translator(sceneMessages)));
+
 /** @param shown prepares each text among the values for display */
-export function phraseText(
-  given: Phrase,
-  t: Wording = translator(sceneMessages),
-  shown = (text: string) => text,
-): string {
+export function phraseText(given: Phrase, t: Wording, shown = (text: string) => text): string {
   const key = given.key as keyof Messages;
   const hasArticles = isEnglish(t.mark(key).lang);
   function written(name: string, value: PhraseValue): unknown {

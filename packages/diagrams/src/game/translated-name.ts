@@ -46,22 +46,20 @@ function moveLabel(staging: Staging, name: string, mayBeShort: boolean): string 
 
 /** The quotation marks and the nodes of the name are optional. */
 export function translatedMessage(staging: Staging, name: string): string {
-  const { execution, t } = staging;
   const between = valuesIn(staging, "messageBetween", name);
-  const short = between?.message ?? name;
-  const text = short.replace(/^["“](.*)["”]$/s, "$1");
+  if (between === undefined) return messageLabel(staging, name);
+  const { message, from, to } = between;
+  return staging.t("messageBetween", { message: messageLabel(staging, message), from, to });
+}
+
+function messageLabel(staging: Staging, name: string): string {
+  const { execution, t } = staging;
+  const text = name.replace(/^["“](.*)["”]$/s, "$1");
   // A name has only the beginning of a long label, which may end within an escape.
   const label = execution.appearance?.labels?.find((one) => one !== null && brief(one, 40) === text);
-  const isAuthors = label !== undefined;
-  const message =
-    short === notation.anAnswer && !isAuthors
-      ? t("anAnswer")
-      : t("quoted", {
-          text: label
-            ? readable(labelIn(execution, label, t), 40)
-            : decodedPaths(operationLabel(staging, text)),
-        });
-  return between ? t("messageBetween", { message, from: between.from, to: between.to }) : message;
+  if (label) return t("quoted", { text: readable(labelIn(execution, label, t), 40) });
+  if (name === notation.anAnswer) return t("anAnswer");
+  return t("quoted", { text: decodedPaths(operationLabel(staging, text)) });
 }
 
 const operationLabel = ({ t }: Staging, text: string) =>

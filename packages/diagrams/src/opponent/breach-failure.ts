@@ -1,11 +1,11 @@
 /** Describes how a play breaks a check: the sentence, the run, and the opponent's moves. */
 import {
+  decodedPaths,
   inSeries,
-  isolated,
   type Phrase,
   phrase,
   type Phrased,
-  phraseText,
+  recordedText,
   withPeriod,
 } from "@lightcone/base";
 import { Failure } from "@lightcone/checkers/findings";
@@ -20,7 +20,7 @@ import {
 import { stagingOf, wordedIn } from "../scene/staging.ts";
 import { duration } from "../words/duration.ts";
 import { phrasing } from "../words/phrasing.ts";
-import { readable } from "../words/visible.ts";
+import { brief } from "../words/visible.ts";
 import type { Breach } from "./attack.ts";
 import { goalFor } from "./round-rules.ts";
 import { limitReachedBy, limitWords } from "./run-limits.ts";
@@ -47,7 +47,7 @@ export function failureOf(runs: readonly Run[], breach: Breach, check: Check, me
   const moves = moveWords(breach, execution);
   const longestMs = longestDelayFor(breach, scene);
   // A bad call is the likely cause, so it comes first. Clues may be folded or left out, and no menu can repeat a long delay.
-  const sentences = [...refusalIn(execution), isolated(complaint), ...(longestMs ? moves : [])];
+  const sentences = [...refusalIn(execution), complaint, ...(longestMs ? moves : [])];
   const says = textOf(sentences);
   const limit = limitReachedBy(execution);
   const hasOwnEnd = played.exception === null && limit === undefined;
@@ -79,12 +79,12 @@ type Sentence = string | Phrase;
 
 const textOf = (sentences: readonly Sentence[]): string =>
   sentences
-    .map((each) => (typeof each === "string" ? each : phraseText(each)))
+    .map((each) => (typeof each === "string" ? each : recordedText(each)))
     .filter(Boolean)
     .join(" ");
 
 const phrasedIn = (sentences: readonly Sentence[]): Phrased[] =>
-  sentences.flatMap((each) => (typeof each === "string" ? [] : { text: phraseText(each), phrase: each }));
+  sentences.flatMap((each) => (typeof each === "string" ? [] : { text: recordedText(each), phrase: each }));
 
 function wordsOf(breach: Breach, { place }: Check, run: Run, execution: Execution): CheckFailure {
   if (run.exception !== null) {
@@ -151,9 +151,11 @@ function refusalIn({ envelopes, messages, nodes }: Execution): Phrase[] {
   const hasReason = typeof body === "string" && body !== "";
   return [
     phrase("badCall", {
-      request: readable(String(call.fields.request), 80),
+      request: brief(decodedPaths(String(call.fields.request)), 80),
       node: nodes[answer.from]!,
-      status: hasReason ? phrase("namedValue", { name: status, value: readable(body, 120) }) : status,
+      status: hasReason
+        ? phrase("namedValue", { name: status, value: brief(decodedPaths(body), 120) })
+        : status,
     }),
   ];
 }

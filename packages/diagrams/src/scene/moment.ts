@@ -130,8 +130,10 @@ function isSentBy({ envelopes, events }: Execution, envelope: number, event: num
 function relabeled({ execution, t }: Staging, flight: Flight): Flight {
   const { message } = execution.envelopes[flight.envelope]!;
   const given = execution.appearance?.labels?.[message];
-  if (given ? labelIn(execution, given, t) === given : !isOfClient(execution.messages[message]))
-    return flight;
+  const hasOurWords = given
+    ? labelIn(execution, given, t) !== given
+    : isOfClient(execution.messages[message]);
+  if (!hasOurWords) return flight;
   return {
     ...flight,
     // A sentence that quotes the label may need it in English.

@@ -11,7 +11,7 @@ import { isList, isRecord } from "../words/inspect.ts";
 import { messageType } from "../words/message.ts";
 import { labelIn } from "../words/phrases.ts";
 import { brief, readable } from "../words/visible.ts";
-import { english, type Wording } from "../words/wording.ts";
+import { english, unworded, type Wording } from "../words/wording.ts";
 
 const LONGEST = 60;
 
@@ -82,9 +82,10 @@ export const resultWords = (result: Value, t: Naming): string =>
     ? t("resultNothing")
     : brief(plain(result), LONGEST);
 
-/** The short label of a message: the author's, or else its type. `notate` gives the form that the names of moves contain. */
+/** The short label of a message: the author's, or else its type. The names of moves and the keys of steps contain the recorded form. */
 export function labelOf(execution: Execution, message: number, t: Naming = english): string {
   const worded = execution.appearance?.labels?.[message];
   if (!worded) return messageType(execution.messages[message] ?? null);
-  return t === notate ? brief(worded, 40) : readable(labelIn(execution, worded, t as Wording), 40);
+  if (t === notate || t === unworded) return brief(worded, 40);
+  return readable(labelIn(execution, worded, t as Wording), 40);
 }

@@ -1,5 +1,13 @@
 /** Words the phrases of a recording in the language of a scene. They come from cells, so any of them may be wrong. */
-import { asEnglish, inOneLanguage, isPhrase, isRecord, type Phrased, phraseText } from "@lightcone/base";
+import {
+  asEnglish,
+  inOneLanguage,
+  isolated,
+  isPhrase,
+  isRecord,
+  type Phrased,
+  phraseText,
+} from "@lightcone/base";
 import type { Execution } from "@lightcone/simulation";
 import { clip, readable } from "./visible.ts";
 import type { Wording } from "./wording.ts";
@@ -38,9 +46,18 @@ const MOST_SENTENCES = 12;
 /** Translates our sentences within a text, and leaves the author's alone. */
 export function withOwnSentences(text: string, sentences: unknown, t: Wording): string {
   const known = (Array.isArray(sentences) ? sentences.slice(0, MOST_SENTENCES) : []).filter(isPhrased);
-  const reworded = (whole: string, { text: own, phrase }: Phrased) =>
-    whole.replace(own, () => captionWords({ text: own, phrases: [phrase] }, t));
-  return inOneLanguage(() => known.reduce(reworded, text));
+  if (known.length === 0) return text;
+  return inOneLanguage(() => reworded(text, known, t));
+}
+
+/** The author's words between ours keep their own direction. */
+function reworded(text: string, [own, ...others]: readonly Phrased[], t: Wording): string {
+  if (own === undefined) return text.replace(/\S(?:.*\S)?/s, isolated);
+  const start = text.indexOf(own.text);
+  if (start === -1) return reworded(text, others, t);
+  const before = reworded(text.slice(0, start), others, t);
+  const after = reworded(text.slice(start + own.text.length), others, t);
+  return before + captionWords({ text: own.text, phrases: [own.phrase] }, t) + after;
 }
 
 const isPhrased = (data: unknown): data is Phrased =>

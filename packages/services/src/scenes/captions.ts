@@ -1,5 +1,5 @@
 /** The captions of a scene of services. Each says what a node did in one event, and what that changed. */
-import { inSeries, type Phrase, phrase, phraseText } from "@lightcone/base";
+import { inSeries, type Phrase, phrase, recordedText } from "@lightcone/base";
 import type { SceneEvent } from "@lightcone/simulation";
 import { withPhrases } from "@lightcone/simulation/parts";
 import type { Answer, Call } from "../calls.ts";
@@ -24,7 +24,7 @@ export const captionOf = withPhrases((event: Event) => {
 });
 
 const caption = (phrases: readonly Phrase[]) =>
-  phrases.length === 0 ? undefined : { text: phrases.map((each) => phraseText(each)).join(" "), phrases };
+  phrases.length === 0 ? undefined : { text: phrases.map(recordedText).join(" "), phrases };
 
 function quotedLabel(message: Call): string | Phrase {
   const { text, phrase: own } = labelOf(message);

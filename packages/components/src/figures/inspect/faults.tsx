@@ -1,4 +1,4 @@
-import { isolated, decodedPaths } from "@lightcone/base";
+import { decodedPaths, isolated } from "@lightcone/base";
 import { duration, stoppedSentence, type Execution } from "@lightcone/diagrams/executions";
 
 export type FaultsProps = {

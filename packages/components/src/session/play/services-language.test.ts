@@ -8,7 +8,7 @@ import { describeMoves, messageMenu, startOf } from "@lightcone/diagrams/game";
 import { momentAt, momentWords, stagingOf, storyOf, wordedIn, wordingFor } from "@lightcone/diagrams/scene";
 import { translationFor } from "@lightcone/lessons/catalog";
 import { executeChain } from "@lightcone/runtime";
-
+import { readFileSync } from "node:fs";
 import { beforeAll, expect, test } from "vitest";
 
 const opponent = "@lightcone/diagrams/opponent";
@@ -35,9 +35,14 @@ const run = simulateServices({ laden, lager }, { requests }).drawn({
 });
 `;
 
-function outputOf(code) {
+/** The recording of this shop by release 1.4.0, and the turns that it saves for a win. */
+const released = JSON.parse(
+  readFileSync(new URL("../../../test/fixtures/upgrades/11694b9c1-services.json", import.meta.url), "utf8"),
+);
+
+function outputOf(code, ask) {
   const { error, outputs } = executeChain(
-    { chain: [{ id: "shop/test", source: shop + code }], seed: 1, budget: 60_000 },
+    { chain: [{ id: "shop/test", source: shop + code }], seed: 1, budget: 60_000, ask },
     { library, realm: globalThis },
   );
   expect(error).toBeNull();
@@ -57,18 +62,22 @@ test.each(["en", "de"])(
   "in %s, the fingerprint, the labels and the moves are those of release 1.4.0",
   (lang) => {
     const data = outputOf("run");
-    expect(data.fingerprint).toBe("69bb0c15c1d9b74c");
-    expect(data.appearance.labels.filter(Boolean)).toEqual([
-      "POST /b%C3%BCcher: 61 bytes",
-      "aus",
-      "error: aus",
-      "empty answer",
-    ]);
+    expect(data.fingerprint).toBe(released.execution.fingerprint);
+    expect(data.appearance.labels).toEqual(released.execution.appearance.labels);
     const start = startOf(staged(data, inLanguage(lang)));
     const moves = data.envelopes.flatMap((_, envelope) => messageMenu(start, start.story.steps[0], envelope));
     expect(moves.map(({ name }) => name)).toEqual([lostCall, "Lose “aus” from lager to laden"]);
   },
 );
+
+test("a play that release 1.4.0 has saved with an encoded path still wins", () => {
+  const question = { kind: "replay", run: 0, turns: released.turns };
+  expect(outputOf("run", { shown: 0, question })).toMatchObject({
+    isWon: true,
+    script: [lostCall],
+    skipped: [],
+  });
+});
 
 test("default captions follow the language, and the author's stay as written", () => {
   const data = outputOf("run");
@@ -154,8 +163,10 @@ test.each([
   expect(languageMarkOf(t, caption).lang).toBe("en");
 });
 
-test("a recording without phrases opens in English", () => {
-  expect(captionsOf(withPhrases(undefined), inLanguage("de"))).toContain("Ines gets the error “aus”.");
+test("a recording of release 1.4.0 opens in English", () => {
+  expect(captionsOf(released.execution, inLanguage("de"))).toEqual(
+    captionsOf(outputOf("run"), inLanguage("en")),
+  );
 });
 
 test("our sentences under a failed check follow the language", () => {
@@ -170,9 +181,48 @@ test("our sentences under a failed check follow the language", () => {
   expect([account.headline, account.advice]).toMatchInlineSnapshot(`
     [
       "Die Prüfung „nichts bleibt“ schlägt fehl.",
-      "Der Zug des Gegners: „POST /bücher: 61 bytes“ von laden an lager verlieren, bei 20 ms. Ines bekommt nie eine Antwort.",
+      "Der Zug des Gegners: „POST /bücher: 61 Byte“ von laden an lager verlieren, bei 20 ms. Ines bekommt nie eine Antwort.",
     ]
   `);
   expect(mark.lang).toBe("de");
   expect(translatedFinding(finding, inLanguage("fr", { quoted: "« {text} »" }))).toEqual(finding);
+});
+
+const hebrew = `const hebrew = simulateServices(
+  {
+    shop: { "GET /go": async () => (await fetch("http://bank/ספרים")).json() },
+    bank: { state: { calls: 0 }, "GET /ספרים": ({ state }) => (state.calls++, "תודה!") },
+  },
+  { requests: [{ client: "דנה", operation: "GET /go" }] },
+).drawn({
+  goal: { text: "נסו.", moves: 1, faults: { lose: true } },
+  checks: { fair: ({ bank }) => bank.calls === 1 || "הבנק לא ענה!" },
+});
+`;
+
+test.each(["hebrew", "judgeScene(hebrew)"])("the data of %s has no isolates", (code) => {
+  const stored = JSON.stringify(outputOf(hebrew + code));
+  expect(stored).toContain("דנה");
+  expect(stored).not.toMatch(/[\u2066-\u2069]/);
+});
+
+test("text from right to left is isolated when it is shown", () => {
+  const t = inLanguage("he");
+  expect(captionsOf(outputOf(`${hebrew}hebrew`), t)).toContain("\u2067דנה\u2069 reads “\u2067תודה!\u2069”.");
+  const [finding] = outputOf(`${hebrew}judgeScene(hebrew)`).findings.map(readFinding);
+  const { headline, advice } = translatedFinding(finding, t).account;
+  expect(headline).toBe("\u2067הבנק לא ענה!\u2069");
+  expect(advice).toContain("Lose “\u2066GET /\u2067ספרים\u2069\u2069” from shop to bank");
+});
+
+test("simultaneous calls that differ only in their size keep their own steps, which solutions count", () => {
+  const data = outputOf(`const post = (count) =>
+    fetch("http://lager/bücher", { method: "POST", body: JSON.stringify(Array(count).fill(10)) });
+  const sending = (count) => ({ start: () => void setTimeout(() => post(count), 10) });
+  simulateServices({ a: sending(20), b: sending(30), lager })`);
+  delete data.appearance.narration;
+  expect(captionsOf(data, inLanguage("en")).slice(0, 2)).toEqual([
+    expect.stringMatching(/^a .*61 bytes/),
+    expect.stringMatching(/^b .*91 bytes/),
+  ]);
 });

@@ -48,8 +48,11 @@ function factOf(field: string, name: string, part: ViewPart, t: Wording): Fact {
 }
 
 /** A name from right to left continues in its value. After another name, the value keeps its own direction. */
-const factText = (name: string, value: string): string =>
-  isolated(`${name} ${isolated(name) === name ? isolated(value) : value}`.trim());
+function factText(name: string, value: string): string {
+  const isLeftToRight = isolated(name) === name;
+  const shown = isLeftToRight ? isolated(value) : value;
+  return isolated(`${name} ${shown}`.trim());
+}
 
 function valueWords(part: ViewPart, t: Wording): string {
   if (isGauge(part) && "value" in part && !isWrong(part)) return short(part.value, t);

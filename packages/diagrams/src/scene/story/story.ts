@@ -169,7 +169,8 @@ function firstStep(staging: Staging, title: string | null): Step {
   const goal = execution.appearance?.goal?.text;
   const { opening, narration } = execution.appearance ?? {};
   const told = opening === undefined ? narration?.findLast((one) => one.event <= event) : { text: opening };
-  const text = told ? captionWords(told, staging.t) : title === null ? null : sentence(title);
+  const titled = title === null ? null : sentence(title);
+  const text = told ? captionWords(told, staging.t) : titled;
   return {
     micros: start,
     event,
