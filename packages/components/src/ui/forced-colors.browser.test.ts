@@ -18,14 +18,19 @@ let lessons: Stage;
 beforeAll(async () => {
   await library.load(["@lightcone/services"]);
   scenes = await setStage(theme, "game-page.tsx");
-  lessons = await setStage(`${theme} :root { --code-paper: light-dark(#f6f4ee, #1c1d22); }`, "page.tsx", ["Monaco"]);
+  lessons = await setStage(`${theme} :root { --code-paper: light-dark(#f6f4ee, #1c1d22); }`, "page.tsx", [
+    "Monaco",
+  ]);
 });
 afterAll(() => Promise.all([scenes.close(), lessons.close()]));
 
 async function isVisible(element: Locator, attribute: string, value = "true"): Promise<boolean> {
   await element.evaluate((one, name) => one.removeAttribute(name), attribute);
   const without = await element.screenshot();
-  await element.evaluate((one, state) => one.setAttribute(state.attribute, state.value), { attribute, value });
+  await element.evaluate((one, state) => one.setAttribute(state.attribute, state.value), {
+    attribute,
+    value,
+  });
   return !without.equals(await element.screenshot());
 }
 
@@ -50,11 +55,13 @@ describe.each(["light", "dark"] as const)("with a %s palette", (colorScheme) => 
 
   test("a listing shows its marked lines, and Monaco its text", async () => {
     const { page, cell } = await openLesson(await lessons.reader(device));
-    const { root, button } = cell("sum");
-    const line = root.locator(".lc-listing pre").first();
+    const { root, button } = cell("vote");
+    const line = root.locator(".lc-listing .line").first();
     expect(await isVisible(line, "data-ran", "")).toBe(true);
     await line.evaluate((one) => one.removeAttribute("data-ran"));
-    expect(await isVisible(line, "class", "lc-marked")).toBe(true);
+    const unmarked = await line.screenshot();
+    await line.evaluate((one) => one.classList.add("lc-marked"));
+    expect(unmarked.equals(await line.screenshot())).toBe(false);
 
     await button("Edit").click();
     const background = colorScheme === "dark" ? "rgb(28, 29, 34)" : "rgb(246, 244, 238)";

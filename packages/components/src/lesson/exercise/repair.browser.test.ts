@@ -202,6 +202,22 @@ test("a won game leads to the exercise that names it, and replays the win agains
   await page.getByText("Repaired earlier").waitFor();
 });
 
+test("a game that has been played does not talk over a verdict, until the reader uses it again", async () => {
+  const { page, check, told } = await open(["game", "tries"]);
+  const game = page.locator("#cell-game");
+  const caption = game.locator(".lc-scene-caption [aria-live]");
+  await buttons(page, "Lose a message").click();
+  await expectInPage(caption).toHaveAttribute("aria-live", "polite");
+
+  await check("tries", 2);
+  await game.scrollIntoViewIfNeeded();
+  await told("Your attack no longer works.");
+  expect(await caption.getAttribute("aria-live")).toBe("off");
+
+  await game.getByRole("button", { name: "Back" }).click();
+  await expectInPage(caption).toHaveAttribute("aria-live", "polite");
+});
+
 test("a game shows the end of its own run if a check fails there", async () => {
   const { page, check, told } = await open(["tries", "game"]);
   await check("tries", 0);
