@@ -54,7 +54,7 @@ describe.each(["light", "dark"] as const)("with a %s palette", (colorScheme) => 
   });
 
   test("a listing shows its marked lines, and Monaco its text", async () => {
-    const { page, cell } = await openLesson(await lessons.reader(device));
+    const { cell } = await openLesson(await lessons.reader(device));
     const { root, button } = cell("vote");
     const line = root.locator(".lc-listing .line").first();
     expect(await isVisible(line, "data-ran", "")).toBe(true);
