@@ -52,7 +52,7 @@ const tests = {
   "a test with advice": `judge({ twice: () => fails("B hears only once.", { shows: sent(), advice: "Send again." }) })`,
   "a test that chooses cards": `judge({ twice: () => fails("B hears only once.", { shows: sent().drawn({ as: "cards" }) }) })`,
   "a wrong answer to a client": `testService(
-    { name: "forgetful", init: () => [{}], onMessage: {}, onRequest: (state, { id }) => [state, reply(id, 0)] },
+    { name: "forgetful", init: () => [{}], onMessage: {}, onTimer: {}, onRequest: (state, { id }) => [state, reply(id, 0)] },
     { specification: counter, nodes: 1, scenarios: { calm: { faults: [], seeds: 1 } } },
   )`,
   "a violated property": `judge({ quiet: () => sent({ always: { "nobody hears": (all) => all.every(({ state }) => !state.heard) } }) })`,
