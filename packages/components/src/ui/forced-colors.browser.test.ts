@@ -53,6 +53,14 @@ describe.each(["light", "dark"] as const)("with a %s palette", (colorScheme) => 
     expect(await isVisible(page.getByRole("button", { name: "Inspect" }), "aria-pressed")).toBe(true);
   });
 
+  test("an option of a question has a bar only once it is judged", async () => {
+    const { page } = await openLesson(await lessons.reader(device));
+    await page.locator("h1").evaluate((title) => {
+      title.insertAdjacentHTML("afterend", '<div class="lc-option" data-chosen="true">Retry</div>');
+    });
+    expect(await isVisible(page.locator(".lc-option"), "data-right", "false")).toBe(true);
+  });
+
   test("a listing shows its marked lines, and Monaco its text", async () => {
     const { cell } = await openLesson(await lessons.reader(device));
     const { root, button } = cell("vote");
