@@ -46,7 +46,7 @@ export function readThrown(value: unknown) {
   };
 }
 
-type During = { readonly node: string; readonly state: string; readonly message?: string | undefined };
+type During = { readonly node: string; readonly state: string; readonly message: string | null };
 
 /** The arguments of a handler that has thrown. */
 export function argumentsOf({ node, state, message }: During) {
