@@ -21,6 +21,16 @@ for (const { slug } of lessons)
     }
   });
 
+if (lessons.some(({ slug }) => slug === "cap"))
+  test("a handout has the value of a choice", async ({ course, page }) => {
+    await course.open("lessons/cap/#slide=title");
+    await page.locator(".lc-slide-bar").waitFor();
+    await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+    await page.emulateMedia({ media: "print" });
+    const choice = page.locator(".lc-sheets .lc-input", { hasText: "If A is silent" });
+    await expect(choice).toHaveText(/B will\s+guess$/, { useInnerText: true });
+  });
+
 const repairsIn = (folder: string) => [
   ...readFileSync(join(folder, "lesson.mdx"), "utf8").matchAll(/<Exercise id="([^"]+)".* scene="([^"]+)"/g),
 ];
@@ -39,6 +49,25 @@ function follow({ anchor, address }: { anchor: string; address: string }) {
 
 const slideNumber = async (page: Page) =>
   parseInt(await page.locator(".lc-slide-bar [role=status]").innerText());
+
+/** Runs in the page. */
+function clippedLabels(player: Element): string[] {
+  const labels = [...player.querySelectorAll<SVGTextElement>(".lc-floor text")];
+  const clipped = labels.filter((label) => {
+    const { left, right } = label.getBoundingClientRect();
+    const frame = label.ownerSVGElement!.getBoundingClientRect();
+    return left < frame.left - 1 || right > frame.right + 1;
+  });
+  return clipped.map(({ textContent }) => textContent);
+}
+
+/** Runs in the page. The room below the task, if the code has too little. */
+function unusedRoom(exercise: Element): number {
+  const code = exercise.querySelector(".lc-cell .lc-code")!;
+  if (code.scrollHeight <= code.clientHeight + 1) return 0;
+  const taskEnd = exercise.querySelector(".lc-task > :last-child")!.getBoundingClientRect().bottom;
+  return exercise.getBoundingClientRect().bottom - taskEnd;
+}
 
 async function expectToFit(page: Page, when: string): Promise<void> {
   const { overflowPx, typePx, text } = await page.evaluate(measure);
@@ -71,13 +100,29 @@ for (const { slug, folder } of lessons)
         ratio: 0.99,
       });
       await expectToFit(page, "after a failure");
+      expect.soft(await exercise.locator(".lc-scene-player").evaluate(clippedLabels)).toEqual([]);
 
       await page.keyboard.press("e");
       await exercise.locator("textarea").fill(fileOf("solution.ts"));
       await exercise.locator(".lc-run").click();
       await expect(exercise.locator(".lc-verdict-line.lc-passed")).toBeInViewport();
       await expectToFit(page, "after a pass");
+      expect.soft(await exercise.evaluate(unusedRoom), "the code scrolls above free room").toBeLessThan(10);
     });
+
+if (lessons.some(({ slug }) => slug === "profile-call"))
+  test("E on a long exercise without a scene shows its code and its verdict together", async ({
+    course,
+    page,
+  }) => {
+    await course.open("lessons/profile-call/#slide=exercise-the-page");
+    const exercise = page.locator("#exercise-the-page[data-on-slide]");
+    await expect(exercise).toBeVisible();
+    await page.keyboard.press("e");
+    await exercise.locator(".lc-run").click();
+    await expect(exercise.locator(".lc-findings")).toBeInViewport({ ratio: 0.99 });
+    await expectToFit(page, "after a failure");
+  });
 
 type Released = Readonly<Record<string, Readonly<Record<string, string>>>>;
 const anchorsFile = new URL("../../site/src/released-anchors.json", import.meta.url);

@@ -106,11 +106,12 @@ export function Panel({ name, staging, view, moment, stateKey, isFollowed, touch
   const scrolls = visibleHeight !== undefined;
   const drawing = useRef<HTMLDivElement>(null);
   useFollowedDepth(drawing, isFollowed ? (floor.depthAt?.(moment) ?? 0) : null);
+  // A scroll bar must not reduce the drawing, because its targets would stay in place.
+  const onSlide = { width, "--magnification": magnification };
   return (
     <div className="lc-sc-panel">
       {name !== "" && <p className={moment.hasFailed ? "lc-sc-broken" : undefined}>{withFormulas(name)}</p>}
-      {/* A scroll bar must not reduce the drawing, because its targets would stay in place. */}
-      <div ref={drawing} className="lc-scene-floor" style={scrolls ? { width } : undefined}>
+      <div ref={drawing} className="lc-scene-floor" style={scrolls ? onSlide : undefined}>
         {scrolls && <Heads floor={floor} />}
         <Back {...{ floor, staging, moment, stateKey }} />
         {nodeOf({

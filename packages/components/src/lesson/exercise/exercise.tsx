@@ -116,7 +116,6 @@ function ExerciseContent({ id, imports, children }: ExerciseProps) {
         {...t.mark()}
         id={exerciseAnchor(id)}
         data-beside={isBeside || undefined}
-        data-repair={scene !== undefined || undefined}
         aria-labelledby={titleId}
       >
         <header className="lc-exercise-head">

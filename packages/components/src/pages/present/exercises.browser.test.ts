@@ -82,3 +82,8 @@ test("a handout has the starter and its failure, although the solution is in the
 test("the address of a cell that has become an exercise opens the exercise", async () => {
   await see(await present("cell-copies.code/2")).toHaveURL(/#slide=exercise-copies$/);
 });
+
+test("a number counts in the order of the text, so it keeps its slide", async () => {
+  await see(await present("2")).toHaveURL(/#slide=exercise-copies$/);
+  await see(await present("3")).toHaveURL(/#slide=cell-story$/);
+});

@@ -3,26 +3,31 @@ import type { ExerciseData, Lesson } from "../../session/lesson.ts";
 import { cellAnchor, exerciseAnchor, questionAnchor } from "../../ui/page/anchors.ts";
 import type { Slide } from "./outline.ts";
 
-export function withExercises(slides: Slide[], { exercises = [], questions = [] }: Lesson): Slide[] {
-  return exercises.reduce((all, exercise) => {
-    const text = all.find((slide) => shows(slide, exerciseAnchor(exercise.id)));
-    if (!text?.blocks[0]!.matches(".lc-exercise") || !showsCode(text, exercise)) return all;
-    const task: Slide = { ...text, view: "exercise", inputs: [] };
-    const withTask = all.with(all.indexOf(text), task);
+export function withExercises(inTextOrder: Slide[], { exercises = [], questions = [] }: Lesson): Slide[] {
+  let slides = inTextOrder;
+  for (const exercise of exercises) {
+    const text = slides.find((slide) => shows(slide, exerciseAnchor(exercise.id)));
+    if (!text?.blocks[0]!.matches(".lc-exercise") || !showsCode(text, exercise)) continue;
+    const task = withCode(text);
+    slides = slides.with(slides.indexOf(text), task);
     const { scene } = exercise;
-    if (scene === undefined) return withTask;
-    const predictions = questions.filter(({ cell }) => cell === scene).map(({ id }) => questionAnchor(id));
-    const failure = all.filter((slide) => [cellAnchor(scene), ...predictions].some((id) => shows(slide, id)));
-    return withFailureFirst(withTask, failure, task).map((slide) =>
-      slide.view === "output" && shows(slide, cellAnchor(scene)) ? { ...slide, repair: task } : slide,
-    );
-  }, slides);
+    if (scene === undefined) continue;
+    const predictions = questions.filter(({ cell }) => cell === scene);
+    const anchors = [cellAnchor(scene), ...predictions.map(({ id }) => questionAnchor(id))];
+    const failure = slides.filter((slide) => anchors.some((anchor) => shows(slide, anchor)));
+    const isScene = (slide: Slide) => slide.view === "output" && shows(slide, cellAnchor(scene));
+    slides = withFailureFirst(slides, failure, task);
+    slides = slides.map((slide) => (isScene(slide) ? { ...slide, repair: task } : slide));
+  }
+  return slides;
 }
+
+export const withCode = (exercise: Slide): Slide => ({ ...exercise, view: "exercise", inputs: [] });
 
 const shows = ({ blocks }: Slide, anchor: string): boolean => blocks[0]!.id === anchor;
 
 /** A slide has room for this many lines of task and code, and a line of the task has this many characters. */
-const room = { lines: 22, characters: 100 };
+const room = { lines: 22, characters: 100, betweenParagraphs: 0.5 };
 
 /** A repair always shows its code. For the others it is an estimate, because every window must arrive at the same slides. */
 function showsCode({ blocks }: Slide, { scene, start }: ExerciseData): boolean {
@@ -30,10 +35,9 @@ function showsCode({ blocks }: Slide, { scene, start }: ExerciseData): boolean {
   const task = blocks[0]!.querySelector(".lc-task");
   if (!task || task.querySelector("img, video, iframe, figure, table, pre, details, .katex-display"))
     return false;
-  const lines = [...task.querySelectorAll("p, li:not(:has(p))")].reduce(
-    (sum, { textContent }) => sum + Math.ceil(textContent.length / room.characters) + 0.5,
-    start.trimEnd().split("\n").length,
-  );
+  let lines = start.trimEnd().split("\n").length;
+  for (const { textContent } of task.querySelectorAll("p, li:not(:has(p))"))
+    lines += Math.ceil(textContent.length / room.characters) + room.betweenParagraphs;
   return lines <= room.lines;
 }
 
@@ -48,5 +52,6 @@ function withFailureFirst(slides: Slide[], failure: readonly Slide[], task: Slid
     (note) => note.compareDocumentPosition(task.blocks[0]!) === Node.DOCUMENT_POSITION_FOLLOWING,
   );
   const opening = { ...first, ...(opens && { opens }), notes: [...new Set([...leadIn, ...first.notes])] };
-  return slides.filter((slide) => !moved.includes(slide)).toSpliced(place, 1, opening, ...others, laterTask);
+  const staying = slides.filter((slide) => !moved.includes(slide));
+  return staying.toSpliced(place, 1, opening, ...others, laterTask);
 }

@@ -18,6 +18,8 @@ export type View =
 export type Slide = {
   /** The name in the address. It comes from the nearest anchor, so edits of other sections keep it. */
   readonly id: string;
+  /** The slide's place before any scene has moved in front of its repair. */
+  readonly placeInText: number;
   readonly view: View;
   readonly title: Element | null;
   readonly blocks: readonly Element[];
@@ -33,7 +35,7 @@ export type Slide = {
   readonly repair?: Slide;
 };
 
-type Draft = Omit<Slide, "notes" | "inputs">;
+type Draft = Omit<Slide, "placeInText" | "notes" | "inputs">;
 
 const headings = "h1, h2, h3, h4";
 const questions = ".lc-quiz, .lc-drill, .lc-question, .lc-misconception";
@@ -57,8 +59,9 @@ export function outline(lesson: Element, data: Lesson): Slide[] {
   const slides = withoutBareHeadings(withShortProofs(numbered(drafts)), blocks);
   const notes = notesOf(slides, text);
   const inputsFor = inputLender(blocks, data);
-  const inTextOrder = slides.map((slide) => ({
+  const inTextOrder = slides.map((slide, placeInText) => ({
     ...slide,
+    placeInText,
     notes: [...notes.get(slide)!],
     inputs: slide.view === "output" || slide.view === "text" ? inputsFor(slide.blocks) : [],
   }));

@@ -40,7 +40,8 @@ export function sceneSteps(body: Element) {
       if (isPoster && by > 0) return 0;
       const last = stops - 1;
       const from = Number(waiting.get(scene) ?? step);
-      const next = Math.max(0, Math.min(last, from + by * Math.ceil(last / MOST_PRESSES)));
+      const stride = Math.ceil(last / MOST_PRESSES);
+      const next = Math.max(0, Math.min(last, from + by * stride));
       return next === from ? null : next;
     }
     if (by < 0) return null;

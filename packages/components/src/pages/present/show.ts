@@ -1,6 +1,7 @@
 /** A running presentation: where it is, how it moves, and how it follows the window, the address and live cells. */
 import { liveEvent } from "../../figures/player/context.ts";
-import { addressOf, formerSlideAt, slideAt } from "./address.ts";
+import { addressOf, placeAt } from "./address.ts";
+import { withCode } from "./exercises.ts";
 import { sceneSteps } from "./scene-steps.ts";
 import type { Slide } from "./outline.ts";
 import { isPresenting } from "../../ui/presenting.ts";
@@ -22,13 +23,12 @@ export type Show = ReturnType<typeof startShow>;
 
 export const hasCell = ({ blocks }: Slide): boolean => blocks[0]!.matches(".lc-cell, .lc-exercise");
 
-/** Whether the slide has the answer to a repair, which needs no other view to be edited. */
-const isRepair = ({ view, blocks }: Slide): boolean =>
-  view === "exercise" && blocks[0]!.matches("[data-repair]");
-
-/** The scene of a repair leads to the answer that it runs. */
-const editingOf = (slide: Slide): Slide =>
-  slide.repair ? { ...slide.repair, id: slide.id } : { ...slide, view: "edit" };
+function editingOf(slide: Slide): Slide {
+  // The scene of a repair leads to the answer that it runs.
+  if (slide.repair) return { ...slide.repair, id: slide.id };
+  if (slide.blocks[0]!.matches(".lc-exercise")) return withCode(slide);
+  return { ...slide, view: "edit" };
+}
 
 /** The notice of an error boundary has the id of the block that it replaces. */
 const isSameBlock = (a: Element, b: Element) => a === b || (a.id !== "" && a.id === b.id);
@@ -102,9 +102,11 @@ export function startShow(
     if (!hasCell(current())) return;
     readAgain();
     if (at.isEditing) return go(at.index);
-    if (!isRepair(current())) put({ isEditing: true });
+    if (current().view !== "exercise") put({ isEditing: true });
     body.scrollTop = 0;
-    if (!isRepair(current())) return;
+    if (current().view === "exercise") openAnswer();
+  }
+  function openAnswer(): void {
     // An editor takes the focus only if the focus is near it.
     const edit = current().blocks[0]!.querySelector<HTMLElement>(".lc-edit")!;
     edit.focus();
@@ -125,15 +127,7 @@ export function startShow(
   }
   function followAddress(): void {
     if (!isPresenting()) return;
-    const ids = at.slides.map(({ id }) => id);
-    const headings = at.slides.map(({ id, opens }) => opens?.id ?? id);
-    const proofs = at.slides.map(({ id, proofId }) => proofId ?? id);
-    const { hash } = location;
-    const place =
-      slideAt(hash, ids) ??
-      slideAt(hash, headings) ??
-      slideAt(hash, proofs) ??
-      formerSlideAt(hash, at.slides);
+    const place = placeAt(location.hash, at.slides);
     go(place?.index ?? 0, place?.part);
     if (place === null) put({ isLost: true });
   }
