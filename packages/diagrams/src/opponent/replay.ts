@@ -1,10 +1,12 @@
 /** Repeats an attack against other code. It finds each move by its name, because the old edits could strike other messages. */
 import type { Meter, Run } from "@lightcone/simulation";
-import { goalOf, outcomeOf } from "../game/position.ts";
-import type { Turn } from "../scene/story/change.ts";
+import { goalOf, outcomeOf, type Position } from "../game/position.ts";
+import { struckBy } from "../game/struck.ts";
+import { movesIn, type Turn } from "../scene/story/change.ts";
 import { notation } from "./notation.ts";
 import { isReplayQuestion, type Replay } from "./replay-question.ts";
 import { PATIENCE } from "./round-plays.ts";
+import { strikesSameCall } from "./same-call.ts";
 import { stepsMovedBy } from "./script-moves.ts";
 import { choiceFor } from "./script-of.ts";
 import { follow } from "./script.ts";
@@ -29,15 +31,24 @@ export function answerReplay(runs: readonly Run[], question: unknown, meter: Met
     isWon: outcome === "won",
     turns: position.turns,
     script: position.turns.map(({ name }) => name),
-    skipped: skipped.filter((name) => name !== notation.keepRunning),
+    skipped: [...skipped.filter((name) => name !== notation.keepRunning), ...missesIn(position)],
   };
 }
+
+/** A move can aim at a message that is still to come, and that a later move then prevents. */
+const missesIn = ({ turns, execution }: Position): string[] =>
+  movesIn(turns)
+    .filter(({ edits }) =>
+      edits.every(({ edit }) => "nth" in edit && struckBy(execution, edit) === undefined),
+    )
+    .map(({ name }) => name);
 
 function repeatTurns(table: Table, turns: readonly Turn[]) {
   const skipped: string[] = [];
   let position = table.start;
   for (const turn of turns) {
-    const choice = choiceFor(position, turn);
+    const choice =
+      choiceFor(position, turn) ?? choiceFor(position, turn, (offer) => strikesSameCall(offer, turn));
     const next = choice && table.move(position, choice.offer);
     if (next === null || typeof next === "string") skipped.push(turn.name);
     else position = next;

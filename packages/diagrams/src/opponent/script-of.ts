@@ -1,5 +1,5 @@
 /** Finds what to press for a play that a reader has made. */
-import { waitingIn } from "../game/offers.ts";
+import { type Offer, waitingIn } from "../game/offers.ts";
 import { outcomeOf, type Played, type Position, positionOf, startOf } from "../game/position.ts";
 import { offersAt } from "../game/step-offers.ts";
 import { firstOpenStep, restingStep, turnsAfter } from "../game/timing.ts";
@@ -31,8 +31,12 @@ export async function scriptOf(
   return outcomeOf(position) === "won" ? script : null;
 }
 
-/** The offer that repeats a turn, or else the one with its name that is nearest in time. */
-export function choiceFor(position: Position, turn: Turn): Choice | null {
+/** The offer that repeats a turn, or else the fitting one that is nearest in time. */
+export function choiceFor(
+  position: Position,
+  turn: Turn,
+  fits = ({ name }: Offer) => name === turn.name,
+): Choice | null {
   const resting = restingStep(position);
   if (turn.name === notation.keepRunning) {
     const offer = waitingIn(position);
@@ -45,7 +49,7 @@ export function choiceFor(position: Position, turn: Turn): Choice | null {
   const isAtRest = position.story.steps[resting]!.micros <= turn.now.micros;
   for (const step of isAtRest ? [resting, ...open] : open)
     for (const offer of offersAt(position, step)) {
-      if (offer.name !== turn.name || offer.reason !== null) continue;
+      if (offer.reason !== null || !fits(offer)) continue;
       const choice = { step, offer };
       if (effectsOf(offer) === effectsOf(turn)) return choice;
       if (nearest === null || distanceOf(choice) < distanceOf(nearest)) nearest = choice;

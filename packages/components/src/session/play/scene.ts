@@ -1,5 +1,5 @@
 /** What follows from a play: its runs, their positions in the game, and the story. All functions are pure. */
-import { once } from "@lightcone/base";
+import { inOneLanguage, once } from "@lightcone/base";
 import { indexIn, readExecution } from "@lightcone/diagrams/executions";
 import { type Position, positionOf, resumed, startOf } from "@lightcone/diagrams/game";
 import {
@@ -18,7 +18,7 @@ import {
   wordingFor,
 } from "@lightcone/diagrams/scene";
 import type { Cursor } from "./cursor.ts";
-import type { Changes, Part, Picture, Play, ShownPlay } from "./play.ts";
+import type { Changes, FailedAttack, Part, Picture, Play, ShownPlay } from "./play.ts";
 import { gameWording } from "./wording.ts";
 
 export type Scene = {
@@ -194,8 +194,7 @@ const withoutFirstTask = once(({ story, panels }: Scene): SharedStory => {
 function endingOf(play: Play, { isWon }: SharedStory): Step["stress"] {
   const t = gameWording(play);
   const found = stagedPlay(play);
-  if (found?.kind === "repelled")
-    return { text: t(found.owner === "reader" ? "yourAttackFails" : "attackFails"), tone: "good" };
+  if (found?.kind === "repelled") return endingOfReplay(found, t);
   if (found?.kind === "idle")
     return { text: t("missesDuty", { duty: found.duty.slice(0, 300) }), tone: "bad" };
   if (found?.kind === "unjudged") return { text: t("noVerdict"), tone: "plain" };
@@ -204,6 +203,17 @@ function endingOf(play: Play, { isWon }: SharedStory): Step["stress"] {
   if (isWon && found === undefined && play.cell.runsAnswer)
     return { text: t("codeLost", { how: t("withoutMove") }), tone: "bad" };
   return isWon ? { text: t("reachesGoal"), tone: "good" } : undefined;
+}
+
+/** A run that lacks a move of an attack does not show that the attack fails. */
+function endingOfReplay({ owner, skipped }: FailedAttack, t: ReturnType<typeof gameWording>): Step["stress"] {
+  const count = skipped.length;
+  if (count === 0) return { text: t(owner === "reader" ? "yourAttackFails" : "attackFails"), tone: "good" };
+  const text = inOneLanguage(() => {
+    const attack = t(owner === "reader" ? "yourAttack" : "authorsAttack");
+    return t("replaysWithout", { attack, moves: t("skippedMoves", { count }), count });
+  });
+  return { text, tone: "plain" };
 }
 
 /** Whether the cursor has arrived at a win of the reader. */

@@ -92,6 +92,7 @@ describe("a repair", () => {
     const { found, verdict } = await attack(page, courier(3).replaceAll("News", "Letter"));
     expect(found).toMatchObject({ owner, turns: [] });
     expect(verdict.text).toContain("without “Lose a message”, which is no longer possible.");
+    expect(stressesOf(page)).toEqual([expect.stringContaining("without 1 of its moves")]);
   });
 
   test("meets the reader's winning inputs, in the run that they won", async () => {
