@@ -8,24 +8,34 @@ import { savedEdits } from "../src/saved-work.ts";
 import { projector } from "../src/slides.ts";
 import { applyEdit } from "./editing.ts";
 import { closeUp, wholeWindow } from "./screenshot.ts";
-import { inTemporaryFolder, lightcone, root } from "./workspace.ts";
+import { inTemporaryFolder, lightcone } from "./workspace.ts";
 
-export const firstLesson = (course: Course): Promise<Buffer> =>
-  inTemporaryFolder(async (folder) => {
-    const { page } = course;
-    await lightcone(folder, "new", "my-course");
-    const served = await previewCourse({ folder: join(folder, "my-course") });
+/** Serves a new course whose first repair is an assignment. */
+const inNewCourse = (course: Course, use: (url: string, folder: string) => Promise<Buffer>) =>
+  inTemporaryFolder(async (parent) => {
+    await lightcone(parent, "new", "my-course");
+    const folder = join(parent, "my-course");
+    const file = join(folder, "course.json");
+    const settings = JSON.parse(await readFile(file, "utf8"));
+    const assignments = [{ id: "week-1", title: "Week 1", exercises: { "first-lesson/ask-again": 10 } }];
+    await writeFile(file, JSON.stringify({ ...settings, assignments }));
+    const served = await previewCourse({ folder });
     try {
-      await page.goto(`${served.url}lessons/first-lesson/`);
-      const { scene } = course.cell("lost-message");
-      await scene.wake();
-      await expect(scene.locator).toContainText("GET /lunch");
-      return await closeUp(page.locator("h1"), scene.locator);
+      return await use(served.url, folder);
     } finally {
       // An open page would report the missing server as an error.
-      await page.goto("about:blank");
+      await course.page.goto("about:blank");
       await served.close();
     }
+  });
+
+export const firstLesson = (course: Course): Promise<Buffer> =>
+  inNewCourse(course, async (url) => {
+    await course.open(`${url}lessons/first-lesson/`);
+    const { scene } = course.cell("lost-message");
+    await scene.wake();
+    await expect(scene.locator).toContainText("GET /lunch");
+    return closeUp(course.page.locator("h1"), scene.locator);
   });
 
 export async function slides(course: Course): Promise<Buffer> {
@@ -42,22 +52,30 @@ export async function assignment(course: Course): Promise<Buffer> {
 }
 
 export const feedback = (course: Course): Promise<Buffer> =>
-  inTemporaryFolder(async (folder) => {
+  inNewCourse(course, async (url, folder) => {
     const { page } = course;
-    await doHomework(course);
+    await course.open(`${url}lessons/first-lesson/`);
+    const repair = course.cell("ask-again");
+    await applyEdit(repair, {
+      before: '/lunch");',
+      after: '/lunch", { signal: AbortSignal.timeout(500) });',
+    });
+    await expect(repair.locator).toContainText("Saved");
+    await course.open(`${url}assignments/week-1/`);
+    await signAssignment(course, "0 of 10 points");
     const receipt = await downloaded(page, () => button(page, "Download").click());
     const submissions = join(folder, "submissions");
     await mkdir(submissions);
     await writeFile(join(submissions, receipt.name), receipt.buffer);
     const pages = join(folder, "feedback");
     // The exit status is 1 because an answer fails.
-    const grading = lightcone(root, "grade", submissions, "--feedback", pages);
+    const grading = lightcone(folder, "grade", submissions, "--feedback", pages);
     await expect(grading).rejects.toMatchObject({ code: 1, stdout: expect.stringContaining("has 1 page.") });
     const file = (await readdir(pages)).find((name) => name.endsWith(".html"))!;
     await page.goto("about:blank");
     await page.setContent(await readFile(join(pages, file), "utf8"));
-    await expect(page.locator("body")).toContainText("Student A: 10 of 30");
-    await expect(page.locator("h2").first()).toContainText("Sell it once");
+    await expect(page.locator("body")).toContainText("Student A: 0 of 10");
+    await expect(page.locator(".lc-failure")).toContainText("GET /lunch");
     return closeUp(page.locator("h1"), page.locator(".lc-findings").first());
   });
 
@@ -74,7 +92,11 @@ async function doHomework(course: Course): Promise<void> {
   await course.cell("tight-timeout").write("const settings = { periodMs: 200, timeoutMs: 80 };");
   await expect.poll(() => savedEdits(page)).toHaveLength(2);
   await course.open("assignments/week-1/");
-  await expect(page.locator(".lc-assignment-total")).toHaveText("10 of 30 points");
+  await signAssignment(course, "10 of 30 points");
+}
+
+async function signAssignment({ page }: Course, total: string): Promise<void> {
+  await expect(page.locator(".lc-assignment-total")).toHaveText(total);
   const name = page.getByLabel("Your name");
   await name.fill("Student A");
   await name.blur();

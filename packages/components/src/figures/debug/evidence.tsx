@@ -29,11 +29,12 @@ export function FailureScene({ finding, verdict, advice, hasAdvice, tools }: Fai
   const ask = useContext(AskRunContext);
   const hasRun = shows?.hasRun ?? false;
   const execution = failingRunOf(finding)!;
-  const words = useMemo(() => failureWords(finding, hasAdvice, t), [finding, hasAdvice, t]);
-  const headline = words.headline.text;
   const prints = readPrints(finding.prints);
   const lines = linesOf(prints, execution);
   const history = historyOf(finding);
+  const place = placeOfFailure(finding);
+  const words = useMemo(() => failureWords(finding, hasAdvice, t), [finding, hasAdvice, t]);
+  const headline = words.headline.text;
   const sentence = (
     <>
       {verdict !== null && <b className="lc-missed">{verdict} </b>}
@@ -64,7 +65,7 @@ export function FailureScene({ finding, verdict, advice, hasAdvice, tools }: Fai
           <PrintedLinesContext value={lines}>
             <Scene
               execution={execution}
-              failure={{ ...placeOfFailure(finding), says: sentence, headline, advice: help }}
+              failure={{ ...place, says: sentence, headline, advice: help }}
               shrinking="done"
               tools={tools}
             />
