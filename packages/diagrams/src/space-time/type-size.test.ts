@@ -13,3 +13,15 @@ test("a shortened number keeps its exponent", () => {
   expect(shortened("ballot: 2.9103830456733704e+22", width, "name")).toBe("ballot: 2.9…e+22");
   expect(shortened("2.9103830456733704e+22", textWidth("2.910…e+22", "name"), "name")).toBe("2.910…e+22");
 });
+
+test.each([
+  ["takes 100 ms)", ["100"]],
+  ["takes 12,500 ms)", ["12,500"]],
+  ["braucht 12.500 ms)", ["12.500"]],
+  ["the balance is 3.25", ["3.25"]],
+  ["the balance is -25", ["-25"]],
+])("no width turns the number in “%s” into another one", (text, expected) => {
+  const widths = Array.from({ length: 200 }, (_, width) => width);
+  const numbers = widths.flatMap((width) => shortened(text, width, "name").match(/-?\d[\d.,]*/g) ?? []);
+  expect([...new Set(numbers)]).toEqual(expected);
+});

@@ -1,5 +1,6 @@
 import { cutText, withIsolatesClosed, withIsolatesPerLine } from "@lightcone/base";
 import { graphemesOf } from "../words/graphemes.ts";
+import { outsideNumbers } from "../words/whole-numbers.ts";
 
 /** Font sizes in a drawing (pixels). The layout reserves space for them and the style sheet sets them. */
 export const typeSize = { name: 13, label: 11, tick: 10.5 } as const;
@@ -55,10 +56,11 @@ function advance(character: string): number {
  */
 export function shortened(text: string, width: number, size: TypeSize): string {
   if (textWidth(text, size) <= width) return text;
-  const number = /(?<=\D)(?<![\d…]e[+-])\d{1,2}\u2069*$/.exec(text)?.[0] ?? "";
+  const number = /(?<=\D)(?<![\d…]e[+-]|\d[.,]|\s[-−])\d{1,2}\u2069*$/.exec(text)?.[0] ?? "";
   const characters = graphemesOf(text.slice(0, text.length - number.length));
   for (let kept = characters.length - 1; kept > 0; kept--) {
-    const shorter = cutText(text, characters.slice(0, kept).join("").trimEnd().length) + number;
+    const cut = outsideNumbers(text, characters.slice(0, kept).join("").length);
+    const shorter = cutText(text, text.slice(0, cut).trimEnd().length) + number;
     if (textWidth(shorter, size) <= width) return withIsolatesClosed(shorter);
   }
   return "";

@@ -1,5 +1,6 @@
 import { cutText, decodedPaths, isBalanced, isolated, withIsolatesClosed } from "@lightcone/base";
 import { graphemesOf } from "./graphemes.ts";
+import { outsideNumbers } from "./whole-numbers.ts";
 
 /**
  * Makes text from a learner's code safe to display: invisible or disruptive characters (control characters,
@@ -35,11 +36,11 @@ function escaped(character: string): string {
 export function clip(text: string, limit: number): string {
   // Look only at the part of a huge string that can be shown: a code point takes at most two units.
   const characters = [...text.slice(0, 2 * limit + 2)];
-  return characters.length <= limit ? text : cutAfter(text, characters.slice(0, limit - 1));
+  return characters.length <= limit ? text : cutAt(text, characters.slice(0, limit - 1).join("").length);
 }
 
-function cutAfter(text: string, kept: readonly string[]): string {
-  const start = cutText(text, kept.join("").length);
+function cutAt(text: string, length: number): string {
+  const start = cutText(text, length);
   return isBalanced(text) ? withIsolatesClosed(start) : start;
 }
 
@@ -52,11 +53,12 @@ export function brief(text: string, limit: number): string {
 const LONGEST_CHARACTER = 12;
 
 /**
- * Like `brief`, but with decoded paths, in its own direction, and cut between whole characters. The result is only for display:
+ * Like `brief`, but with decoded paths, in its own direction, and cut between whole characters and numbers. The result is only for display:
  * the names of moves are made with `brief`.
  */
 export function readable(text: string, limit: number): string {
   const whole = visible(decodedPaths(clip(text, LONGEST_CHARACTER * limit)));
   const characters = graphemesOf(whole);
-  return isolated(characters.length <= limit ? whole : cutAfter(whole, characters.slice(0, limit - 1)));
+  if (characters.length <= limit) return isolated(whole);
+  return isolated(cutAt(whole, outsideNumbers(whole, characters.slice(0, limit - 1).join("").length)));
 }
