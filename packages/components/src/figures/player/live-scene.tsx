@@ -91,7 +91,8 @@ function PlayerView({ picture, name, tools, width, isPrinting, figure, early }: 
   const isHeld = !isSeen || hasMenu || play.request !== null;
   const cursor = useAnimation({ play, player }, isHeld);
   const isMoving = cursor.motion !== null && !isHeld;
-  const step = story.steps[cursor.step]!;
+  // Next tells its step at once, or a quick second press would skip the caption.
+  const step = story.steps[destinationOf(cursor)]!;
   usePlayInView(figure, found, isSeen);
 
   // A scene comes alive while the reader is elsewhere, and must not interrupt their screen reader.

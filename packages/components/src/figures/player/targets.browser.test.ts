@@ -208,3 +208,42 @@ test("a move brings a scene that is cut off into view, until the reader scrolls"
   await resize(90);
   expect(await page.evaluate(() => scrollY)).toBe(0);
 });
+
+test("after a move, only the chosen arrow is marked, by a ring around both lines of its label", async () => {
+  const { page, arrow, item } = await open(cellWith(""), { viewport: { width: 260, height: 740 } });
+  const marked = () =>
+    page.locator("[data-is-arrow], .lc-scene-ring").evaluateAll((all) =>
+      all
+        .filter((one) => {
+          const { outlineStyle, backgroundColor } = getComputedStyle(one);
+          return outlineStyle !== "none" || backgroundColor !== "rgba(0, 0, 0, 0)";
+        })
+        .map((one) => one.closest("button").ariaLabel),
+    );
+  await arrow(first).press("Enter");
+  // The pointer rests on the menu, above another arrow.
+  await arrow(second).hover({ force: true });
+  await item("Delay it").dispatchEvent("click");
+  const label = page.locator(".lc-sq g:has(> .lc-sq-label)", { hasText: "delayed" });
+  await label.waitFor();
+  expect(await marked()).toEqual([`Message ${first}`]);
+  const ring = await arrow(first).locator(".lc-scene-ring").boundingBox();
+  const text = await label.evaluate((one) => one.getBoundingClientRect().toJSON());
+  expect(text.top).toBeLessThan((await arrow(first).boundingBox()).y);
+  expect(text.top).toBeGreaterThan(ring.y);
+
+  await arrow(third).hover();
+  await expect.poll(marked).toEqual([`Message ${first}`, `Message ${third}`]);
+});
+
+test("each press of Next shows the caption of its step, before the message has arrived", async () => {
+  const { page, told } = await open(cellWith(""), { reducedMotion: "no-preference" });
+  await page.evaluate(() => void (globalThis.requestAnimationFrame = () => 0));
+  const next = page.getByRole("button", { name: "Next" });
+  if ((await page.locator("[data-is-poster]").count()) > 0) await next.press("Enter");
+  for (const [place, type] of ["Ask", "Answer", "Ask"].entries()) {
+    await next.press("Enter");
+    await told(`${type} arrives.`);
+    expect(await page.locator("[data-moving]").getAttribute("data-step")).toBe(String(place + 1));
+  }
+});

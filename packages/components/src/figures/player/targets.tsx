@@ -73,6 +73,8 @@ function TargetButtons({
   const ofPlayer = useMessages(playerMessages);
   const [open, setOpen] = useState<Opened | null>(null);
   const [stop, setStop] = useState<Thing | null>(null);
+  // A menu that closes leaves the pointer over a target at which nobody has aimed.
+  const [isAiming, setAiming] = useState(true);
   const isHead = ({ thing }: Target) => scrolls && floor.isSequence === true && thing.kind === "node";
   const show = (target: Target | null) => {
     const visible = visiblePartOf(root.current!);
@@ -131,6 +133,7 @@ function TargetButtons({
         : thing;
     (buttonFor(lasting) ?? root.current!.querySelector("button"))?.focus({ preventScroll: true });
     show(null);
+    setAiming(false);
   };
   const onKeyDown = (press: KeyboardEvent) => {
     const next = tabStop + 1;
@@ -161,6 +164,8 @@ function TargetButtons({
       className="lc-scene-targets"
       role="toolbar"
       {...labelOf(t("targets"))}
+      data-is-aiming={isAiming || undefined}
+      onPointerMove={() => setAiming(true)}
       onPointerDown={onPointerDown}
       onClick={() => {
         if (caught.current !== undefined) show(caught.current);
@@ -170,7 +175,7 @@ function TargetButtons({
       onBlur={onBlur}
     >
       {listed.map((target, place) => {
-        const { thing, box } = target;
+        const { thing, box, ring = box } = target;
         const key = keyOf(thing);
         const isOpen = open !== null && keyOf(open.thing) === key;
         const isArrow = hasArrows && thing.kind === "message";
@@ -199,7 +204,14 @@ function TargetButtons({
             style={{ ...position, width, height }}
             onFocus={() => setStop(thing)}
             onClick={() => show(isOpen || !hasMenu(target) ? null : target)}
-          />
+          >
+            {isArrow && (
+              <span
+                className="lc-scene-ring"
+                style={{ left: ring.x - left, top: ring.y - top, width: ring.width, height: ring.height }}
+              />
+            )}
+          </button>
         );
       })}
       {open !== null && touches.length > 0 && (

@@ -43,6 +43,8 @@ export type Target = {
   readonly box: Box;
   /** Further places without a button of their own, such as the rest of a slanting arrow. */
   readonly trail?: readonly Box[];
+  /** What the ring of the focus surrounds, if a label can reach out of `box`. */
+  readonly ring?: Box;
 };
 
 export type Floor = Size & {
@@ -215,10 +217,11 @@ export function magnified(
     width: by * box.width,
     height: by * box.height,
   });
-  const onScreen = ({ thing, box, trail = [] }: Target): Target => ({
+  const onScreen = ({ thing, box, trail = [], ring = box }: Target): Target => ({
     thing,
     box: scaledBox(box),
     trail: trail.map(scaledBox),
+    ring: scaledBox(ring),
   });
   return {
     width,

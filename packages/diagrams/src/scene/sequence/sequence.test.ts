@@ -162,6 +162,19 @@ describe("the choice of the view", () => {
 });
 
 describe("arrows", () => {
+  test.each([1, 0.8])("the ring of an arrow surrounds its label at magnification %d", (magnification) => {
+    const late = paging(1, { faults: [delay("A", "B", { nth: 1, forMs: 300 })] });
+    const size = { ...sizeOf([late], 300), width: 300 * magnification, magnification };
+    const moment = momentAt(late, storyOf(late).steps.at(-1), { since: null, subject: null }, "shown");
+    const { targets } = floorOf(late, size).front(moment);
+    const { box, ring } = targets.find(({ trail }) => trail?.length);
+    const { rows } = sequenceOf(late, 300, Math.round(size.height / magnification));
+    const label = rows.find(({ row }) => row.kind === "departure").text.box;
+    expect(ring.height).toBeGreaterThan(box.height);
+    expect(ring.y).toBeLessThan(magnification * label.y);
+    expect(ring.x + ring.width).toBeGreaterThan(magnification * (label.x + label.width));
+  });
+
   test("a message is level unless another overtakes it, and a slow one says how long it takes", () => {
     expect(arrowsIn(paging(2)).map(({ from, to }) => to.y - from.y)).toEqual([0, 0, 0, 0]);
     const late = paging(1, { faults: [delay("A", "B", { nth: 1, forMs: 300 })] });
