@@ -27,3 +27,6 @@ export const PictureIndexContext = createContext(0);
 export const OutputsContext = createContext<readonly Output[]>([]);
 
 export const OriginContext = createContext<Picture["origin"]>("cell");
+
+/** Whether a picture is in the pane beside the code of an exercise, which is no higher than the window. */
+export const IsBesideContext = createContext(false);

@@ -11,11 +11,12 @@ import {
   sizeOf,
   type Staging,
 } from "@lightcone/diagrams/scene";
-import { memo, useMemo, useRef } from "react";
+import { memo, useContext, useMemo, useRef } from "react";
 import { useIsPresenting } from "../../ui/presenting.ts";
 import { menuOf } from "../../session/play/moves.ts";
 import type { Play, Press } from "../../session/play/play.ts";
 import { originalScene, panelAtCursor, sceneOf } from "../../session/play/scene.ts";
+import { IsBesideContext } from "../context.ts";
 import { nodeOf } from "../nodes.tsx";
 import { useFollowedDepth } from "./scrolling-rows.ts";
 import { Targets, type TargetsProps } from "./targets.tsx";
@@ -42,7 +43,11 @@ export function Panels({ play, width, touching, onPress }: PanelsProps) {
   const originals = drawn.map((panel) => originalScene(play).panels[panel]!.staging);
   const shown = drawn.map((panel) => scene.panels[panel]!.staging);
   const isOnSlide = useIsPresenting();
-  const { columns, ...size } = sizeOf(originals, width, isOnSlide, shown);
+  const { columns, ...whole } = sizeOf(originals, width, isOnSlide, shown);
+  const isBeside = useContext(IsBesideContext);
+  // A failure rests at its last rows, which a pane would otherwise cut off.
+  const isInPane = isBeside && whole.isSequence === true && originalScene(play).failing !== null;
+  const size = isInPane ? { ...whole, visibleHeight: whole.height } : whole;
   const scrolls = size.visibleHeight !== undefined;
   const told = scene.story.steps[play.cursor.step]!.panel;
   return (

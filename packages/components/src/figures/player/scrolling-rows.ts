@@ -1,4 +1,4 @@
-/** On a slide, the rows of sequence diagrams scroll below the names of their actors. CSS limits the height of their box. */
+/** On a slide or beside the code, the rows of sequence diagrams scroll below the names of their actors. CSS limits the height of their box. */
 import { type RefObject, useEffect } from "react";
 import { prefersStill } from "./use-animation.ts";
 

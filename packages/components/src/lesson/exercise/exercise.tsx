@@ -2,6 +2,7 @@
 import { exerciseMessages } from "@lightcone/base";
 import { testId } from "@lightcone/notebook/exercises";
 import { useId, useRef, useState, type ReactNode } from "react";
+import { IsBesideContext } from "../../figures/context.ts";
 import { passedAnswer } from "../../session/accepted.ts";
 import { Label } from "../../ui/label.tsx";
 import { exerciseAnchor } from "../../ui/page/anchors.ts";
@@ -143,7 +144,7 @@ function ExerciseContent({ id, imports, children }: ExerciseProps) {
           tabIndex={isBeside ? 0 : undefined}
           onKeyDownCapture={(event) => onCellKeyCapture(event, actions)}
         >
-          {workbench.Dialog === null && result}
+          <IsBesideContext value={isBeside}>{workbench.Dialog === null && result}</IsBesideContext>
         </div>
       </section>
       {workbench.hasFailed && <NotLoadedDialog onClose={workbench.close} />}

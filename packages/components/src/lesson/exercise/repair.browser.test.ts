@@ -157,6 +157,18 @@ test("the pane shows the opponent's play instead of the game, until the answer p
   expect(await page.locator(".lc-scene:visible").count()).toBe(1);
 });
 
+test("a low pane shows the verdict, the names and the failing step at once", async () => {
+  const { page, check } = await open(["tries", "game"], { viewport: { width: 1280, height: 480 } });
+  // A long verdict leaves little room for the picture.
+  await page.addStyleTag({ content: ".lc-scene-verdict { min-height: 13rem }" });
+  await check("tries", "2 - 1");
+  const rows = ownPicture(page).locator(".lc-scene-rows");
+  await rows.waitFor();
+  await expect.poll(() => rows.evaluate((box) => box.scrollTop)).toBeGreaterThan(0);
+  for (const part of [".lc-scene-verdict", ".lc-scene-heads > svg", ".lc-sq-harm", ".lc-scene-bar"])
+    await expectInPage(ownPicture(page).locator(part).last()).toBeInViewport({ ratio: 0.95 });
+});
+
 test("a verdict about another run than the scene's has its own picture", async () => {
   const { page, check, told } = await open(["copies", "story"]);
   await check("copies", 6);

@@ -55,6 +55,15 @@ test("a long answer, Check and each kind of result are on the screen together, a
   await see(page.locator("#cell-story .lc-scene-caption [aria-live]")).toContainText("✓ B hears the news.");
 });
 
+test("the long report of an error takes no lines from the code", async () => {
+  const page = await present("exercise-copies");
+  await page.keyboard.press("e");
+  await check(page, `{${"\n".repeat(8)}throw new Error("No lamps. ".repeat(90)); }`);
+  await see(page.locator(".lc-exercise > .lc-result")).toContainText("No lamps.");
+  const code = page.locator(".lc-exercise .lc-code:has(textarea)");
+  expect(await code.evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0);
+});
+
 test("E on the scene opens the answer that it runs, and leads back", async () => {
   const page = await present("cell-story");
   await page.keyboard.press("e");

@@ -25,7 +25,7 @@ const WIDE = 636;
 /** The height of the name of a run. */
 const TITLE = 22;
 
-/** The height that a slide has for its sequence diagrams, as in `slide-scenes.css`. */
+/** The height that a slide has for its sequence diagrams, as in `scrolling-rows.css`. */
 const SLIDE = 290;
 
 export function floorOf(staging: Staging, size: FloorSize, view = staging.view): Floor {
