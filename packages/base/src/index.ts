@@ -79,7 +79,7 @@ export {
   recordedText,
 } from "./phrases.ts";
 export { inOneLanguage } from "./one-language.ts";
-export { dateIn, directionOf, isEnglish, listedIn, numberIn } from "./locale.ts";
+export { dateIn, directionOf, durationIn, isEnglish, listedIn, numberIn } from "./locale.ts";
 
 export { answerMessages } from "./messages/answer.ts";
 export { assignmentMessages } from "./messages/assignment.ts";

@@ -34,6 +34,10 @@ export function numberIn(tag: string, number: number, useGrouping: boolean): str
   return new NumberFormat(localesOf(tag), options).format(number);
 }
 
+/** A duration such as `1.9 s` with the decimal mark of a language. Any other text stays as it is. */
+export const durationIn = (tag: string, text: string): string =>
+  text.replace(/^\d+\.\d+(?= (?:ms|s|min|h)$)/, (amount) => numberIn(tag, Number(amount), false));
+
 export type DateFormat = Intl.DateTimeFormatOptions;
 
 export function dateIn(tag: string, timeMs: number, format: DateFormat): string {

@@ -3,6 +3,7 @@ import { isolated } from "./isolated.ts";
 import {
   type DateFormat,
   dateIn,
+  durationIn,
   isEnglish,
   listPartsIn,
   numberIn,
@@ -86,13 +87,16 @@ export function translator<Of extends Area>(
   // Sentences about runs contain names and quotations of any direction.
   const prepared = (value: Value<never>) => (isComposed ? isolatedValue(value) : value);
 
-  // The values follow the language of the message, so an English one never gets a German list.
+  // The values follow the language of the message, so an English one never gets a German list or decimal comma.
   function parts(key: string, values: Readonly<Record<string, Value<never>>> = {}) {
     const { lang } = mark(key);
     const form = formOf(hasOwn(key) ? own![key]! : english[key]!, lang, values["count"] as Count);
+    const { time } = values;
+    const local: typeof values =
+      typeof time === "string" ? { ...values, time: durationIn(lang, time) } : values;
     return (isMissing(key) ? asMissing(form, translation!.lang) : form)
       .split(/\{(\w+)\}/)
-      .flatMap((piece, place) => (place % 2 === 0 ? piece : written(prepared(values[piece]!), lang)))
+      .flatMap((piece, place) => (place % 2 === 0 ? piece : written(prepared(local[piece]!), lang)))
       .filter((piece) => piece !== "");
   }
 

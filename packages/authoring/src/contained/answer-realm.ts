@@ -81,9 +81,10 @@ function forGrading(request: TestRequest, { cell, outputs, error }: CellResult):
     return stringify({ error: error ? errorText(error, cell) : "the test returns no judgment." });
   let room = mostEvidence;
   const findings = judgment.findings.map((finding) => {
-    const { id, check, passes, says, skipped, untested } = finding;
+    const { id, check, passes, says, skipped, untested, phrased } = finding;
     const plain = { check, passes, says, ...(skipped && { skipped }), ...(untested && { id, untested }) };
-    const evidence = request.withEvidence && !passes ? stringify(finding) : null;
+    const details = passes ? phrased && { phrased } : finding;
+    const evidence = request.withEvidence && details ? stringify(details) : null;
     if (evidence === null || evidence.length > room) return plain;
     room -= evidence.length;
     return { ...plain, evidence };

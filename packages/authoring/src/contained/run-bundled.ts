@@ -26,7 +26,7 @@ const schema = z.union([
   z.object({ error: line }),
 ]);
 
-/** With `withEvidence`, each failed check also has its whole `Finding` as JSON. */
+/** With `withEvidence`, each failed check also has its whole `Finding` as JSON, and a passed one its phrases. */
 export type TestRequest = FullRequest & { readonly withEvidence?: true };
 
 /** The judgment of a test, or the reason why there is none. */

@@ -55,6 +55,18 @@ test("an answer reaches nothing of Node, and leaves nothing for the next answer"
   expect(existsSync(file)).toBe(false);
 });
 
+test("a passed check keeps the phrases by which feedback translates it", async () => {
+  const phrased = [{ text: "It holds.", phrase: { key: "holdsIn", runs: { key: "ownRun" } } }];
+  const source = `import { judge } from "lightcone/checkers/judge";
+  const judgment = judge({ it: () => true });
+  ({ ...judgment, findings: [{ ...judgment.findings[0], phrased: ${JSON.stringify(phrased)} }] });`;
+  const request = { chain: [{ id: "answer", source }], seed: 1, budget: 100, withEvidence: true } as const;
+  const options = { library, stallSeconds: 120, division: { sideBySide: 1 } };
+  expect(await runContained([request], options, bundles)).toMatchObject([
+    { findings: [{ passes: true, evidence: JSON.stringify({ phrased }) }] },
+  ]);
+});
+
 test("an endless loop is stopped", async () => {
   expect(await outcomes(["for (;;);"], 0.2)).toEqual([
     expect.stringMatching(/was stopped|too much memory or time/),

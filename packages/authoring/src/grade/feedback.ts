@@ -68,7 +68,7 @@ function reportOf(result: TestResult, judged: Judged): Part {
 
 type Check = Extract<TestResult, { findings: unknown }>["findings"][number];
 
-/** Only a failed check has evidence. It may have been too large, or the answer may have damaged it. */
+/** The evidence may have been too large, or the answer may have damaged it. */
 function wholeFinding({ evidence = "{}", check, passes, says, skipped, untested }: Check) {
   const verdict = { check, passes, skipped, untested };
   try {

@@ -110,6 +110,7 @@ export const cellMessages = {
     foreignInline: "does not follow code from a link or a file",
     oldInline: "out of date",
     drawingBehind: "This drawing does not show your changes yet.",
+    editorLabel: "Code of {name}",
     showImports: "Show the imports",
     usedCells: "Folded code that it uses:",
   },

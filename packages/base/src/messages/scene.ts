@@ -101,6 +101,27 @@ export const sceneMessages = {
     noAnswerYet: "{client} has no answer yet.",
     neverAnswered: "{client} never gets an answer.",
 
+    // Passed and untested checks of a scene
+    holdsIn: "It holds in {runs}.",
+    holdsInPlays: {
+      one: "It holds in {runs}, and in {count} play of the opponent.",
+      other: "It holds in {runs}, and in {count} plays of the opponent.",
+    },
+    ownRun: "the scene's run",
+    ownRunAndOthers: {
+      one: "the scene's run and {count} other",
+      other: "the scene's run and {count} others",
+    },
+    stoppedEarly: "The opponent stopped early, because another check had failed. Correct that one first.",
+    reachedLimit: {
+      one: "The opponent reached its limit after {count} play, and has not broken this check so far.",
+      other: "The opponent reached its limit after {count} plays, and has not broken this check so far.",
+    },
+    needFewerPlays: "Code that sends fewer messages and sets fewer timers needs fewer plays.",
+    couldNotMove: "The opponent could not make the move “{move}” against this code.",
+    nothingToMove: "No move was possible, so nothing has tested this check.",
+    nodesOnlyStart: "The nodes only start, and then nothing happens, so nothing has tested this check.",
+
     // The network
     linkCut: "The link between {nodes} was cut.",
     linkRepaired: "The link between {nodes} was repaired.",

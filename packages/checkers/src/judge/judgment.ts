@@ -68,6 +68,8 @@ export type Finding = {
    * to say.
    */
   readonly says: string | null;
+  /** For a passed or untested check of a scene: the sentences of `says` that a page translates. @internal */
+  readonly phrased?: readonly Phrased[];
   /**
    * The kind of failure without details that differ between answers: the violated property, or the reason that the test
    * gives. Null if the check passes or can fail in one way only.

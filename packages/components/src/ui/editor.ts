@@ -69,6 +69,8 @@ export type EditorOptions = {
   readonly source: string;
   /** The accessible name. */
   readonly label: string;
+  /** Screen readers pronounce the name in this language, although the editor's menus are English. */
+  readonly labelLanguage?: string | undefined;
   /** The id of the element that explains how to leave the editor by keyboard. */
   readonly describedBy: string;
   readonly project: Project;

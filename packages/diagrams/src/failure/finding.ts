@@ -20,6 +20,8 @@ export type Finding = {
   readonly prints?: object;
   readonly thrown?: object;
   readonly account?: Account;
+  /** Our sentences in `says`, if there is no account. */
+  readonly phrased?: object;
   /** The language of `says` and of the account, unless that is English. */
   readonly mark?: Pick<Translation, "lang" | "dir">;
   readonly shows: {
@@ -79,6 +81,7 @@ export function readFinding(value: unknown): Finding {
     prints,
     thrown,
     account,
+    phrased,
   }: Fields = isObject(value) ? value : {};
   const { type, data, story, event, hasRun }: Fields = isObject(shows) ? shows : {};
   return {
@@ -91,6 +94,7 @@ export function readFinding(value: unknown): Finding {
     ...(isObject(prints) && { prints }),
     ...(isObject(thrown) && { thrown }),
     ...(isObject(account) && { account: accountOf(account) }),
+    ...(Array.isArray(phrased) && { phrased }),
     check: textOr(check, "?"),
     passes: passes === true,
     says: typeof says === "string" ? explained(says, account) : null,

@@ -1,13 +1,13 @@
-/** The failure of a scene's check in the language of the lesson. */
+/** The result of a scene's check in the language of the lesson. */
 import { languageMarkOf } from "@lightcone/base";
-import { withOwnSentences } from "../words/phrases.ts";
+import { isOnlyOwnSentences, withOwnSentences } from "../words/phrases.ts";
 import { isTranslated, type Wording } from "../words/wording.ts";
 import type { Finding } from "./finding.ts";
 
 /** Any other finding is the report of a checker, which stays English. */
 export function translatedFinding(finding: Finding, t: Wording): Finding {
   const { says, account } = finding;
-  if (account?.phrased === undefined) return finding;
+  if (account?.phrased === undefined) return withTranslatedRemark(finding, t);
   const { headline, advice, clues, phrased } = account;
   const translated = (text: string) => withOwnSentences(text, phrased, t);
   const isEnglish = (text = "") => languageMarkOf(t, translated(text)).lang === "en";
@@ -22,4 +22,13 @@ export function translatedFinding(finding: Finding, t: Wording): Finding {
     },
     ...(isTranslated(t) && ![headline, advice, clues].some(isEnglish) && { mark: t.mark() }),
   };
+}
+
+/** What a passed or untested check says. With advice for the author, all of it stays English. */
+function withTranslatedRemark(finding: Finding, t: Wording): Finding {
+  const { says, phrased } = finding;
+  if (says === null || !isOnlyOwnSentences(says, phrased)) return finding;
+  const translated = withOwnSentences(says, phrased, t);
+  const isEnglish = !isTranslated(t) || languageMarkOf(t, translated).lang === "en";
+  return { ...finding, says: translated, ...(!isEnglish && { mark: t.mark() }) };
 }

@@ -1,13 +1,5 @@
 /** Describes how a play breaks a check: the sentence, the run, and the opponent's moves. */
-import {
-  decodedPaths,
-  inSeries,
-  type Phrase,
-  phrase,
-  type Phrased,
-  recordedText,
-  withPeriod,
-} from "@lightcone/base";
+import { decodedPaths, inSeries, type Phrase, phrase, withPeriod } from "@lightcone/base";
 import { Failure } from "@lightcone/checkers/findings";
 import { type Execution, type Meter, replay, type Run } from "@lightcone/simulation";
 import {
@@ -27,6 +19,7 @@ import { limitReachedBy, limitWords } from "./run-limits.ts";
 import { describeMoves } from "./script-moves.ts";
 import { pendingIn } from "./settle.ts";
 import { runAfter, wholeExecutionOf } from "./table.ts";
+import { phrasedIn, textOf } from "./sentences.ts";
 
 type Check = { readonly id: string; readonly place: number };
 
@@ -73,18 +66,6 @@ export function failureOf(runs: readonly Run[], breach: Breach, check: Check, me
   if (limit === "characters") return new Failure(sentence, { reason }, reason, source);
   return new Failure(sentence, { reason, shows: run, event }, reason, { ...source, origin: { run } });
 }
-
-/** A text is the author's, or quotes an error. */
-type Sentence = string | Phrase;
-
-const textOf = (sentences: readonly Sentence[]): string =>
-  sentences
-    .map((each) => (typeof each === "string" ? each : recordedText(each)))
-    .filter(Boolean)
-    .join(" ");
-
-const phrasedIn = (sentences: readonly Sentence[]): Phrased[] =>
-  sentences.flatMap((each) => (typeof each === "string" ? [] : { text: recordedText(each), phrase: each }));
 
 function wordsOf(breach: Breach, { place }: Check, run: Run, execution: Execution): CheckFailure {
   if (run.exception !== null) {

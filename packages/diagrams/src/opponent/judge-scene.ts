@@ -1,7 +1,8 @@
 /** Marks an answer by the checks of the scene that runs it. */
-import { counted, listed } from "@lightcone/base";
+import { counted, listed, phrase } from "@lightcone/base";
 import {
   Failure,
+  type Finding,
   findingOf,
   type Judgment,
   judgmentOf,
@@ -14,6 +15,7 @@ import { listChecks, originOf, withOrigin } from "@lightcone/simulation/parts";
 import { messageType } from "../words/message.ts";
 import { attackChecks, type ChecksAttack } from "./attack-checks.ts";
 import { failureOf } from "./breach-failure.ts";
+import { phrasedIn, type Sentence, textOf } from "./sentences.ts";
 
 /**
  * One finding for each check, as from `judge`. The search has its own limit, so it spends nothing of the meter.
@@ -27,10 +29,9 @@ export function judgeScene(run: Run, meter: Meter): Judgment {
   const attacked = attackChecks(scene, progress);
   const findings = listChecks(scene.protocol.picture!.checks!).map(({ id, sentence }, check) => {
     const breach = attacked.breaches[check];
-    const outcome = breach
-      ? failureOf(attacked.runs, breach, { id, place: check }, progress)
-      : unbroken(attacked);
-    const finding = findingOf(id, sentence, outcome);
+    const finding = breach
+      ? findingOf(id, sentence, failureOf(attacked.runs, breach, { id, place: check }, progress))
+      : unbroken(id, sentence, attacked);
     // The id replaces a missing reason only for matching. The page then offers feedback as a guess.
     return finding.reason === id ? withOrigin({ ...finding, reason: null }, originOf(finding)) : finding;
   });
@@ -58,33 +59,41 @@ export function taskIn(value: unknown): Run {
   return goal.attack === false ? run.drawn({ goal: rules }) : run;
 }
 
-/** The result of a check that no play has broken. */
-function unbroken({ runs, breaches, survival }: ChecksAttack): Outcome {
-  const { tried, moves, isFinished, impossibleMove } = survival;
-  const { plays } = tried.everything;
-  if (!isFinished && breaches.some(Boolean))
-    return untested([
-      "The opponent stopped early, because another check had failed. Correct that one first.",
-    ]);
-  if (!isFinished)
-    return unfinished(
-      `The opponent reached its limit after ${counted(plays, "play")}, and has not broken this check so far. Code that sends fewer messages and sets fewer timers needs fewer plays.`,
-    );
-  if (impossibleMove !== undefined)
-    return untested([`The opponent could not make the move “${impossibleMove}” against this code.`]);
-  if (plays === 0 && moves > 0)
-    return untested(["No move was possible, so nothing has tested this check.", ...unknownTypeWords(runs)]);
-  if (plays === 0 && runs.every(onlyStarts))
-    return untested(["The nodes only start, and then nothing happens, so nothing has tested this check."]);
-  const where =
-    runs.length === 1 ? "the scene's run" : `the scene's run and ${counted(runs.length - 1, "other")}`;
-  const attacks = plays > 0 ? `, and in ${counted(plays, "play")} of the opponent` : "";
-  return new Passed(`It holds in ${where}${attacks}.`);
+/** The finding for a check that no play has broken. */
+function unbroken(id: string, check: string, attacked: ChecksAttack): Finding {
+  const { sentences, outcomeOf } = resultOf(attacked);
+  const finding = findingOf(id, check, outcomeOf(textOf(sentences)));
+  return withOrigin({ ...finding, phrased: phrasedIn(sentences) }, originOf(finding));
 }
 
+type Result = { readonly sentences: readonly Sentence[]; readonly outcomeOf: (says: string) => Outcome };
+
+function resultOf({ runs, breaches, survival }: ChecksAttack): Result {
+  const { tried, moves, isFinished, impossibleMove } = survival;
+  const { plays } = tried.everything;
+  if (!isFinished && breaches.some(Boolean)) return notTested(phrase("stoppedEarly"));
+  if (!isFinished) return unfinished(phrase("reachedLimit", { count: plays }), phrase("needFewerPlays"));
+  if (impossibleMove !== undefined) return notTested(phrase("couldNotMove", { move: impossibleMove }));
+  if (plays === 0 && moves > 0) return notTested(phrase("nothingToMove"), ...unknownTypeWords(runs));
+  if (plays === 0 && runs.every(onlyStarts)) return notTested(phrase("nodesOnlyStart"));
+  const where = runs.length === 1 ? phrase("ownRun") : phrase("ownRunAndOthers", { count: runs.length - 1 });
+  return holds(
+    plays > 0 ? phrase("holdsInPlays", { runs: where, count: plays }) : phrase("holdsIn", { runs: where }),
+  );
+}
+
+const holds = (...sentences: Sentence[]): Result => ({ sentences, outcomeOf: (says) => new Passed(says) });
+
+const notTested = (...sentences: Sentence[]): Result => ({
+  sentences,
+  outcomeOf: (says) => untested([says]),
+});
+
 /** An untested check whose reason tells `lightcone check` that a smaller game would help. */
-const unfinished = (says: string): Failure =>
-  new Failure(says, { reason: "unfinished search" }, "untested", { untested: {} });
+const unfinished = (...sentences: Sentence[]): Result => ({
+  sentences,
+  outcomeOf: (says) => new Failure(says, { reason: "unfinished search" }, "untested", { untested: {} }),
+});
 
 /** Explains the types in the goal's `lose` and `delay` that no node handles or sends. */
 function unknownTypeWords(runs: readonly Run[]): string[] {

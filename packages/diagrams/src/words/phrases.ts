@@ -50,6 +50,11 @@ export function withOwnSentences(text: string, sentences: unknown, t: Wording): 
   return inOneLanguage(() => reworded(text, known, t));
 }
 
+export const isOnlyOwnSentences = (text: string, sentences: unknown): boolean =>
+  Array.isArray(sentences) &&
+  sentences.every(isPhrased) &&
+  sentences.map((each) => each.text).join(" ") === text;
+
 /** The author's words between ours keep their own direction. */
 function reworded(text: string, [own, ...others]: readonly Phrased[], t: Wording): string {
   if (own === undefined) return text.replace(/\S(?:.*\S)?/s, isolated);

@@ -113,6 +113,11 @@ export const examples: Notes = {
   "Ann gets an empty answer.": ["scene.getsNothing", "scene.emptyLabel"],
   "error: sold out": ["scene.errorLabel"],
   "app: waits for: bank": ["scene.waitsField"],
+  "It holds in the scene's run.": ["scene.holdsIn", "scene.ownRun"],
+  "It holds in the scene's run and 2 others, and in 26 plays of the opponent.": [
+    "scene.holdsInPlays",
+    "scene.ownRunAndOthers",
+  ],
   "The opponent's moves: Crash A; Restart A.": ["scene.opponentMoves"],
 
   // Moves
@@ -284,6 +289,7 @@ export const examples: Notes = {
   "Seed: next": ["cell.nextSeed"],
   "Cell: The server": ["cell.name"],
   "Code of The server": ["editing.codeOf"],
+  "Code of The client": ["cell.editorLabel"],
   "Result of The game": ["editing.resultOf"],
   "onMessage, line 12": ["editing.definition"],
   "Workbench: The server": ["editing.workbenchOf"],

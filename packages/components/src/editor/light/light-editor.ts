@@ -23,7 +23,10 @@ import { drawStepBand, scrollToBand } from "../step-band.ts";
 export const lightEditor: EditorKind<Editor & { view(): View }> = {
   leaving: "leaveLightEditor",
 
-  mount(element, { source, label, describedBy, fillsPane, onChange, onEnterFold, onBlur, onLeave }) {
+  mount(
+    element,
+    { source, label, labelLanguage, describedBy, fillsPane, onChange, onEnterFold, onBlur, onLeave },
+  ) {
     const area = document.createElement("textarea");
     Object.assign(area, {
       value: source,
@@ -36,6 +39,7 @@ export const lightEditor: EditorKind<Editor & { view(): View }> = {
     area.setSelectionRange(0, 0); // start at the top
     area.setAttribute("autocorrect", "off");
     area.setAttribute("aria-label", label);
+    if (labelLanguage) area.lang = labelLanguage;
     area.setAttribute("aria-describedby", describedBy);
 
     const copy = document.createElement("pre");

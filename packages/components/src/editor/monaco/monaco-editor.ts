@@ -110,7 +110,10 @@ export function adoptHistories(project: Project, histories: ReadonlyMap<string, 
 export const monacoEditor: EditorKind<Editor & { resume(view: View): void }> = {
   leaving: isMac ? "leaveEditorOnMac" : "leaveEditor",
 
-  mount(element, { cell, label, describedBy, project, fillsPane, onEnterFold, onBlur, onLeave }) {
+  mount(
+    element,
+    { cell, label, labelLanguage, describedBy, project, fillsPane, onEnterFold, onBlur, onLeave },
+  ) {
     followTheme(element);
     const virtual = openProject(project);
     const model = virtual.modelOf(cell)!;
@@ -128,6 +131,7 @@ export const monacoEditor: EditorKind<Editor & { resume(view: View): void }> = {
       ariaLabel: label,
     });
     const field = editor.getDomNode()?.querySelector("textarea");
+    if (labelLanguage) field?.setAttribute("lang", labelLanguage);
     field?.setAttribute("aria-describedby", describedBy);
     field?.addEventListener("beforeinput", (event) => outdent(event, editor, model));
     const marks = editor.createDecorationsCollection();

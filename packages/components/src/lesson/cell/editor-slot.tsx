@@ -63,7 +63,8 @@ export function EditorSlot({
     const options: EditorOptions = {
       cell,
       source,
-      label: `Code of ${name}`, // the editor is marked as English
+      label: t("editorLabel", { name }),
+      labelLanguage: t.mark("editorLabel").lang,
       describedBy: hint,
       project,
       fillsPane,

@@ -53,6 +53,15 @@ test.each([
   expect(await spoken.evaluate(({ childNodes }) => childNodes.length)).toBe(1);
 });
 
+test.each([
+  ["spanish", "Editar", /^Código de /, "es"],
+  ["partial", "Edit", /^Code of /, "en"],
+])("the name of the editor is marked with its language: %s", async (course, edit, name, lang) => {
+  await showNew(page, course);
+  await page.getByRole("button", { name: edit, exact: true }).click();
+  expect(await page.getByRole("textbox", { name }).getAttribute("lang")).toBe(lang);
+});
+
 const button = (name: string) => page.getByRole("button", { name, exact: true });
 
 test("a short answer stays in the column, and its result comes into view", async () => {

@@ -188,6 +188,52 @@ test("our sentences under a failed check follow the language", () => {
   expect(translatedFinding(finding, inLanguage("fr", { quoted: "« {text} »" }))).toEqual(finding);
 });
 
+const judgedWith = (options) => readFinding(outputOf(`judgeScene(run.drawn(${options}))`).findings[0]);
+
+test.each([
+  ["lose: true", "de", "Das gilt im Ablauf der Szene sowie in 2 Partien des Gegners."],
+  ["lose: true", "es", "Se cumple en la ejecución de la escena, y en 2 partidas del adversario."],
+  ["lose: true", "fr", "It holds in the scene's run, and in 2 plays of the opponent."],
+  ["", "de", "Das gilt im Ablauf der Szene."],
+  [
+    'lose: true, between: ["lager", "Omar"]',
+    "de",
+    "Es war kein Zug möglich, deshalb wurde diese Prüfung nicht auf die Probe gestellt.",
+  ],
+])("the remark on an unbroken check with the faults {%s} follows the language %s", (faults, lang, says) => {
+  const finding = judgedWith(
+    `{ goal: { text: "", moves: 1, faults: { ${faults} } }, checks: { ok: () => true } }`,
+  );
+  const translated = translatedFinding(finding, inLanguage(lang));
+  expect([translated.says, translated.mark?.lang]).toEqual([says, lang === "fr" ? undefined : lang]);
+});
+
+test("a remark with advice for the author stays English as a whole", () => {
+  const finding = judgedWith(
+    '{ goal: { text: "", moves: 1, faults: { lose: ["Typo"] } }, checks: { ok: () => true } }',
+  );
+  expect(finding.says).toContain("No message has the type “Typo”.");
+  expect(translatedFinding(finding, inLanguage("de"))).toEqual(finding);
+});
+
+test.each([
+  ["de", "1,9 s später"],
+  ["en", "1.9 s later"],
+  ["fr", "1.9 s later"],
+])("in %s, a time has the decimal mark of its message", (lang, text) => {
+  expect(inLanguage(lang)("later", { time: "1.9 s" })).toBe(text);
+});
+
+test.each([
+  ["de", "lager stürzt ab.", "lager startet neu."],
+  ["es", "lager se cae.", "lager se reinicia."],
+])("in %s, faults are told in the present tense, like calls", (lang, ...captions) => {
+  const data = outputOf(`import { crash, restart } from "lightcone/simulation";
+  simulateServices({ laden, lager }, { requests, faults: [crash("lager", { atMs: 500 }), restart("lager", { atMs: 900 })] })`);
+  const told = storyOf(staged(data, inLanguage(lang))).steps.map(({ words }) => words());
+  for (const caption of captions) expect(told.join(" ")).toContain(caption);
+});
+
 const hebrew = `const hebrew = simulateServices(
   {
     shop: { "GET /go": async () => (await fetch("http://bank/ספרים")).json() },

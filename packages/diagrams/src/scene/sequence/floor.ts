@@ -76,7 +76,7 @@ function floorFor(
       ...(future === "shown" ? [] : haloAt(moment)),
       ...layer(arrows, hasLeft, (arrow) => drawArrow(staging, arrow)),
       ...layer(rows, hasHappened, (row) => drawText(staging, size, row)),
-      ...layer(timed, hasHappened, (row) => drawTime(diagram, row)),
+      ...layer(timed, hasHappened, (row) => drawTime(staging, diagram, row)),
       omitted > 0 && footnote(note(), height),
     ]);
   }

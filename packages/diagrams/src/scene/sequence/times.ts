@@ -1,7 +1,9 @@
 /** The times at the left edge of a sequence diagram. */
+import { durationIn } from "@lightcone/base";
 import type { SvgElement } from "../../svg/element.ts";
 import { roughDuration } from "../../words/duration.ts";
 import { write } from "../floor/marks.ts";
+import type { Staging } from "../staging.ts";
 import type { Diagram, PlacedRow } from "./layout.ts";
 
 /** The least distance between two times. */
@@ -24,5 +26,10 @@ export function timedRows({ rows, columns }: Diagram): PlacedRow[] {
   return chosen;
 }
 
-export const drawTime = ({ columns }: Diagram, { row, y }: PlacedRow): SvgElement =>
-  write(roughDuration(row.micros), { x: columns.left - 4, y }, "small", "lc-sc-right lc-sc-quiet");
+export const drawTime = ({ t }: Staging, { columns }: Diagram, { row, y }: PlacedRow): SvgElement =>
+  write(
+    durationIn(t.mark().lang, roughDuration(row.micros)),
+    { x: columns.left - 4, y },
+    "small",
+    "lc-sc-right lc-sc-quiet",
+  );
