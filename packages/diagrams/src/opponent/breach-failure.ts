@@ -19,7 +19,7 @@ import { limitReachedBy, limitWords } from "./run-limits.ts";
 import { describeMoves } from "./script-moves.ts";
 import { pendingIn } from "./settle.ts";
 import { runAfter, wholeExecutionOf } from "./table.ts";
-import { phrasedIn, textOf } from "./sentences.ts";
+import { phrasedIn, type Sentence, textOf } from "./sentences.ts";
 
 type Check = { readonly id: string; readonly place: number };
 

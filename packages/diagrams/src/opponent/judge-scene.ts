@@ -2,7 +2,6 @@
 import { counted, listed, phrase } from "@lightcone/base";
 import {
   Failure,
-  type Finding,
   findingOf,
   type Judgment,
   judgmentOf,
@@ -60,7 +59,7 @@ export function taskIn(value: unknown): Run {
 }
 
 /** The finding for a check that no play has broken. */
-function unbroken(id: string, check: string, attacked: ChecksAttack): Finding {
+function unbroken(id: string, check: string, attacked: ChecksAttack) {
   const { sentences, outcomeOf } = resultOf(attacked);
   const finding = findingOf(id, check, outcomeOf(textOf(sentences)));
   return withOrigin({ ...finding, phrased: phrasedIn(sentences) }, originOf(finding));
