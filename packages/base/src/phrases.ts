@@ -67,8 +67,12 @@ export function phraseText(given: Phrase, t: Wording, shown = (text: string) => 
   }
   const values = placeholdersOf(key).map((name) => [name, written(name, given[name]!)]);
   const text = (t as (key: string, values: object) => string)(key, Object.fromEntries(values));
-  return hasArticles && "actor" in given ? text.replace(/^the /, "The ") : text;
+  const sentence = text.replace(quotedPeriod, "$1");
+  return hasArticles && "actor" in given ? sentence.replace(/^the /, "The ") : sentence;
 }
+
+/** A quotation that ends with a period also ends the sentence. */
+const quotedPeriod = /(\.\p{Cf}*[”“»])\.$/u;
 
 /** Marks a text as English for `languageMarkOf`, and makes the sentence that quotes it English too. */
 export const asEnglish = (text: string, t: Wording): string =>
