@@ -15,13 +15,18 @@ export async function openRepairs(
   blocks: readonly string[],
   device: BrowserContextOptions = {},
   questions: readonly QuestionData[] = [],
+  exercises = repairs.exercises,
 ) {
   await library.load(["@lightcone/simulation", "@lightcone/diagrams/opponent"]);
   const results = recordedChains.map((chain) => execute({ chain, seed: 1, budget: 100_000 }));
   const recorded = Object.fromEntries(results.map((result) => [result.cell, result]));
   const page = await (await stage.reader(device)).newPage();
   await page.exposeFunction("runChain", execute);
-  await page.exposeFunction("repairPage", () => ({ lesson: { ...repairs, questions }, recorded, blocks }));
+  await page.exposeFunction("repairPage", () => ({
+    lesson: { ...repairs, questions, exercises },
+    recorded,
+    blocks,
+  }));
   await page.goto("/");
   return onPage(page);
 }

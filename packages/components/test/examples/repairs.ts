@@ -86,6 +86,14 @@ export const repairs = {
   silentCells: ["network", "spares"],
 };
 
+/** Its protocol has the options of its picture, as a service does, so a run that throws is drawn too. */
+export const drawnFromStart = {
+  ...repairs.exercises[0]!,
+  test: `import { judgeScene } from "@lightcone/diagrams/opponent";
+import { simulate, steady } from "@lightcone/simulation";
+judgeScene(simulate({ ...courier(copies), picture: { ${checks} } }, { nodes: 2, model: steady({ latencyMs: 10, loss: 0 }) }));`,
+};
+
 /** The chains from which the scenes are recorded. */
 export const recordedChains = Object.entries(scenes).map(([id, source]) => [
   inputCell(delay),

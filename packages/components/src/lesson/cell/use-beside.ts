@@ -52,12 +52,13 @@ export function useBeside(
   useLayoutEffect(() => {
     if (!isBeside) return undefined;
     const element = frame.current!;
-    const ended = new AbortController();
     centerInWindow(element);
-    addEventListener("resize", () => centerInWindow(element), { signal: ended.signal });
+    // The column moves with the window, and when the slides give the page back.
+    const observer = new ResizeObserver(() => centerInWindow(element));
+    for (const outer of [document.documentElement, element.parentElement!]) observer.observe(outer);
     // By then, a borrowed result has left its place, which may be above the frame.
     requestAnimationFrame(() => element.contains(document.activeElement) && showFrameAround(element));
-    return () => ended.abort();
+    return () => observer.disconnect();
   }, [frame, isBeside]);
   return isBeside;
 }
@@ -94,6 +95,6 @@ function centerInWindow(frame: HTMLElement): void {
   const { left, width } = frame.getBoundingClientRect();
   frame.style.setProperty(
     "--shift",
-    `${Math.round((document.documentElement.clientWidth - width) / 2 - left)}px`,
+    `${Math.round((document.documentElement.clientWidth - width) / 2 - left - scrollX)}px`,
   );
 }

@@ -2,7 +2,7 @@
 import { expect as expectPage, type Page } from "@playwright/test";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { barriers } from "../../../test/barriers.ts";
-import { answerWith } from "../../../test/examples/repairs.ts";
+import { answerWith, drawnFromStart, repairs } from "../../../test/examples/repairs.ts";
 import { openRepairs } from "../../../test/open-repairs.ts";
 import { setStage, type Stage, theme } from "../../../test/stage.ts";
 
@@ -15,8 +15,9 @@ beforeAll(async () => {
 afterAll(() => stage.close());
 
 /** The text has the exercise before its scene, as the tutorial does. */
-async function present(slide: string): Promise<Page> {
-  const { page } = await openRepairs(stage, ["copies", "story"], { viewport: { width: 1280, height: 720 } });
+async function present(slide: string, exercises = repairs.exercises): Promise<Page> {
+  const device = { viewport: { width: 1280, height: 720 } };
+  const { page } = await openRepairs(stage, ["copies", "story"], device, [], exercises);
   await page.locator(".lc-exercise").waitFor();
   await page.evaluate((id) => void (location.hash = `#slide=${id}`), slide);
   await page.locator(".lc-slide-bar").waitFor();
@@ -62,6 +63,39 @@ test("the long report of an error takes no lines from the code", async () => {
   await see(page.locator(".lc-exercise > .lc-result")).toContainText("No lamps.");
   const code = page.locator(".lc-exercise .lc-code:has(textarea)");
   expect(await code.evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0);
+});
+
+test("the picture of an error fits beside its report", async () => {
+  const page = await present("exercise-copies", [drawnFromStart]);
+  await page.keyboard.press("e");
+  await check(page, '{ throw new Error("No lamps. ".repeat(20)); }');
+  const player = page.locator(".lc-answer-outputs .lc-scene-player");
+  await see(player).toBeInViewport({ ratio: 0.99 });
+  await see(page.locator(".lc-verdict-line", { hasText: "No lamps." })).toBeInViewport({ ratio: 0.99 });
+});
+
+test("a long line wraps in the editor", async () => {
+  const page = await present("exercise-copies");
+  await page.keyboard.press("e");
+  const editor = page.locator("textarea:focus");
+  await editor.fill(answerWith(`${"0 + ".repeat(40)}2`));
+  const hidden = () =>
+    editor.evaluate((box) => [box.scrollWidth - box.clientWidth, box.scrollHeight - box.clientHeight]);
+  await expect.poll(hidden).toEqual([0, 0]);
+});
+
+test("an answer that is still open after the slides is in the middle of the window", async () => {
+  const page = await present("cell-story");
+  await page.addStyleTag({ content: "html:not([data-presenting]) main { width: 700px; margin: auto; }" });
+  await page.keyboard.press("e");
+  await check(page, 2);
+  await see(page.locator(".lc-verdict-line", { hasText: "Correct" })).toBeVisible();
+  await page.getByRole("button", { name: "Back to the slide" }).click();
+  await page.keyboard.press("Escape");
+  await see(page.locator("html")).not.toHaveAttribute("data-presenting");
+  const frame = page.locator(".lc-exercise[data-beside]");
+  await expect.poll(() => frame.boundingBox()).toMatchObject({ x: 16, width: 1248 });
+  await see(frame).toBeInViewport({ ratio: 0.99 });
 });
 
 test("E on the scene opens the answer that it runs, and leads back", async () => {

@@ -181,7 +181,9 @@ export function startShow(
       if (isPresenting()) return;
       lesson.querySelector<HTMLElement>(".lc-present")?.focus({ preventScroll: true });
       const linked = location.hash === "" ? null : document.querySelector(":target");
-      (linked ?? current().blocks[0]!).scrollIntoView({ behavior: "instant" });
+      // An open answer has borrowed the picture of its scene.
+      const answer = current().repair?.blocks[0]!.closest("[data-beside]");
+      (linked ?? answer ?? current().blocks[0]!).scrollIntoView({ behavior: "instant" });
     },
   };
 }

@@ -78,7 +78,8 @@ function applyAction(play: Play, action: Action): Play {
       return { ...play, view: { ...play.view, [action.part]: !play.view[action.part] } };
     case "presented": {
       const { story, initialStep } = sceneOf(play);
-      const step = action.isOnSlide ? story.opening : initialStep;
+      // The picture of an error has no ending to give away.
+      const step = action.isOnSlide && play.picture.origin !== "error" ? story.opening : initialStep;
       return cursor.isResting && step !== cursor.step ? { ...play, cursor: restingAt(story, step) } : play;
     }
     case "restored":

@@ -80,6 +80,7 @@ test("slides hold back the ending, and a story that nobody has begun rests again
   expect(captionIn(onSlide)).toBe("A is at 0.");
   expect(captionIn(presented(onSlide, false))).toBe("Bob adds 1.");
   expect(captionIn(presented(after(onSlide, { kind: "step", step: 1 }), false))).toBe("Ann adds 1.");
+  expect(captionIn(presented(open("told()", { origin: "error" }), true))).toBe("Bob adds 1.");
 });
 
 test("a fault in a resting story strikes at the start, and otherwise at the reader's step", () => {
