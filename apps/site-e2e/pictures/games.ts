@@ -14,9 +14,8 @@ export async function openGame(course: Course): Promise<Cell> {
 
 export async function game(course: Course): Promise<Buffer> {
   const { scene } = await openGame(course);
-  await openMenuOfCopy(scene);
-  await expect(scene.item("Lose it")).toBeVisible();
-  return closeUp(scene.locator, scene.locator.getByRole("menu"));
+  await loseCopy(scene);
+  return closeUp(scene.locator);
 }
 
 export async function opponent(course: Course): Promise<Buffer> {
@@ -43,14 +42,10 @@ export async function inspect(course: Course): Promise<Buffer> {
   return closeUp(scene.locator);
 }
 
-async function openMenuOfCopy(scene: Scene): Promise<void> {
+async function loseCopy(scene: Scene): Promise<void> {
   await scene.button("Next").click();
   await expect(scene.caption).toContainText("A has the photo");
   await scene.button(/^Message Copy/).click();
-}
-
-async function loseCopy(scene: Scene): Promise<void> {
-  await openMenuOfCopy(scene);
   await scene.item("Lose it").click();
   await expect(scene.caption).toContainText("the only copy is on A");
 }

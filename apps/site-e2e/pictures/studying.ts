@@ -19,14 +19,13 @@ export async function lesson(course: Course): Promise<Buffer> {
 }
 
 export async function cell(course: Course): Promise<Buffer> {
-  await course.open("lessons/system-models/");
-  const monitor = course.cell("two-networks");
-  await monitor.scene.wake();
-  await monitor.button("Code").click();
-  await applyEdit(monitor, { before: "asynchronous(), 90", after: "asynchronous(), 60" });
-  await monitor.run();
-  await expect(monitor.button("Reset")).toBeVisible();
-  return closeUp(monitor.locator);
+  await course.open("lessons/method/");
+  const tickets = course.cell("two-tickets");
+  await tickets.scene.wake();
+  await applyEdit(tickets, { before: "morning(157)", after: "morning(158)" });
+  await tickets.run();
+  await expect(tickets.button("Reset")).toBeVisible();
+  return closeUp(tickets.locator);
 }
 
 /** Sending the copy first does not help, because it can still be lost. So the picture does not give the solution away. */

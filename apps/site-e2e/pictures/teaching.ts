@@ -39,11 +39,14 @@ export const firstLesson = (course: Course): Promise<Buffer> =>
   });
 
 export async function slides(course: Course): Promise<Buffer> {
-  await course.page.setViewportSize(projector);
-  await course.open("lessons/raft/#slide=cell-repair");
-  await expect(course.page.locator(".lc-slide-bar")).toBeVisible();
-  await expect(course.cell("repair").scene.player).toBeInViewport();
-  return wholeWindow(course.page);
+  const { page } = course;
+  await page.setViewportSize(projector);
+  await course.open("lessons/fallacies/#slide=exercise-checkout");
+  await expect(page.locator(".lc-slide-bar")).toBeVisible();
+  const repair = page.locator("#exercise-checkout");
+  await button(repair, "Check").click();
+  await expect(repair.locator(".lc-scene-player[data-step] > .lc-sc-picture")).toBeInViewport();
+  return wholeWindow(page);
 }
 
 export async function assignment(course: Course): Promise<Buffer> {
