@@ -2,7 +2,8 @@
 let count = 0;
 
 async function lookUp(item: string) {
-  if (count++ % 2 === 1) return new Response("busy", { status: 503 });
+  count++;
+  if (count % 2 === 0) return new Response("busy", { status: 503 });
   const signal = AbortSignal.timeout(2_000);
   const url = `http://stock/items/${item}`;
   const response = await fetch(url, { signal });
