@@ -122,6 +122,16 @@ test("a handout has the starter and its failure, although the solution is in the
   await see(page.locator("#cell-story .lc-scene-paper")).toContainText("✓ B hears the news.");
 });
 
+test("a handout has the starter of an exercise whose slide has no room for it", async () => {
+  const { scene: _, ...exercise } = repairs.exercises[0]!;
+  const start = `${exercise.start}\n${"// a long starter\n".repeat(30)}// its last line`;
+  const page = await present("exercise-copies", [{ ...exercise, start }]);
+  await see(page.locator(".lc-task")).toBeVisible();
+  await see(page.locator("#cell-copies .lc-code")).toBeHidden();
+  await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+  expect(await page.locator(".lc-sheets").textContent()).toContain("// its last line");
+});
+
 test("the address of a cell that has become an exercise opens the exercise", async () => {
   await see(await present("cell-copies.code/2")).toHaveURL(/#slide=exercise-copies$/);
 });

@@ -7,7 +7,7 @@ export function withExercises(inTextOrder: Slide[], { exercises = [], questions 
   let slides = inTextOrder;
   for (const exercise of exercises) {
     const text = slides.find((slide) => shows(slide, exerciseAnchor(exercise.id)));
-    if (!text?.blocks[0]!.matches(".lc-exercise") || !showsCode(text, exercise)) continue;
+    if (text === undefined || !isExercise(text) || !showsCode(text, exercise)) continue;
     const task = withCode(text);
     slides = slides.with(slides.indexOf(text), task);
     const { scene } = exercise;
@@ -21,6 +21,8 @@ export function withExercises(inTextOrder: Slide[], { exercises = [], questions 
   }
   return slides;
 }
+
+export const isExercise = ({ blocks }: Slide): boolean => blocks[0]!.matches(".lc-exercise");
 
 export const withCode = (exercise: Slide): Slide => ({ ...exercise, view: "exercise", inputs: [] });
 

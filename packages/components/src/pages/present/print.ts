@@ -1,3 +1,4 @@
+import { isExercise, withCode } from "./exercises.ts";
 import type { Slide } from "./outline.ts";
 import type { Screen, Size } from "./screen.ts";
 import { placeMessage, type SlideTranslator } from "./place.ts";
@@ -11,7 +12,9 @@ export function sheetsOf(screen: Screen, slides: readonly Slide[], t: SlideTrans
   const sheets = Object.assign(document.createElement("div"), { className: "lc-sheets" });
   screen.resize(paper);
   screen.lesson.toggleAttribute("data-paper", true);
-  slides.forEach((slide, index) => {
+  // Paper has no key that opens the code of a long exercise.
+  const printed = slides.map((slide) => (isExercise(slide) ? withCode(slide) : slide));
+  printed.forEach((slide, index) => {
     screen.show(slide);
     const parts = screen.divide(slide);
     for (const part of parts.keys()) {

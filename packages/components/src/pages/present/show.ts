@@ -1,7 +1,7 @@
 /** A running presentation: where it is, how it moves, and how it follows the window, the address and live cells. */
 import { liveEvent } from "../../figures/player/context.ts";
 import { addressOf, placeAt } from "./address.ts";
-import { withCode } from "./exercises.ts";
+import { isExercise, withCode } from "./exercises.ts";
 import { sceneSteps } from "./scene-steps.ts";
 import type { Slide } from "./outline.ts";
 import { isPresenting } from "../../ui/presenting.ts";
@@ -26,7 +26,7 @@ export const hasCell = ({ blocks }: Slide): boolean => blocks[0]!.matches(".lc-c
 function editingOf(slide: Slide): Slide {
   // The scene of a repair leads to the answer that it runs.
   if (slide.repair) return { ...slide.repair, id: slide.id };
-  if (slide.blocks[0]!.matches(".lc-exercise")) return withCode(slide);
+  if (isExercise(slide)) return withCode(slide);
   return { ...slide, view: "edit" };
 }
 
@@ -48,7 +48,10 @@ export function startShow(
   let sheets: Element | null = null;
   let frame = 0;
   let isDragging = false;
-  const current = (): Slide => (at.isEditing ? editingOf(at.slides[at.index]!) : at.slides[at.index]!);
+  function current(): Slide {
+    const slide = at.slides[at.index]!;
+    return at.isEditing ? editingOf(slide) : slide;
+  }
 
   function layOut(): void {
     if (sheets !== null || !isPresenting()) return;
