@@ -20,12 +20,13 @@ export function pathsThrough(
   const paths = plans.filter(
     ({ kind, steps }) => kind === "path" && steps.some(({ slug }) => slug === lesson),
   );
+  const others = plans.filter((plan) => !paths.includes(plan));
   return {
     paths: paths.map(({ id, title, steps }) => ({
       id,
       title,
       slugs: steps.flatMap(({ slug }) => slug ?? []),
     })),
-    otherPlans: [noPlan, ...plans.filter((plan) => !paths.includes(plan)).map(({ id }) => id)],
+    otherPlans: [noPlan, ...others.map(({ id }) => id)],
   };
 }

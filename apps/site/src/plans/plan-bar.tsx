@@ -16,14 +16,14 @@ export function PlanBar({
 }: Translated & { readonly plans: readonly Plan[]; readonly path: string }) {
   const t = messagesOf(siteMessages, translation);
   if (!guidedPages.test(path)) return null;
+  const isLesson = path.startsWith("/lessons/");
   return plans.map((plan) => {
     const { id, kind, title, language } = plan;
     const step = stepAt(plan, path);
-    const outside = path.startsWith("/lessons/")
-      ? t.node("skipsLesson")
-      : kind === "path" && t.node("yourPlan");
+    const isPath = kind === "path";
+    const outside = isLesson ? t.node("skipsLesson") : isPath && t.node("yourPlan");
     return (
-      <LeavableBar key={id} id={id} kind={kind} label={kind === "path" ? t("yourPlan") : title}>
+      <LeavableBar key={id} id={id} kind={kind} label={isPath ? t("yourPlan") : title}>
         <p>
           <a href={address((step ?? plan).overview)} {...inLanguage(language)}>
             {title}

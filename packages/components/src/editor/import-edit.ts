@@ -57,9 +57,8 @@ export function importEdit(source: string, { name, isType, module }: Importing):
     };
   }
   const line = `import ${isType ? "type " : ""}{ ${name} } from "${module}";\n`;
-  const last = [
-    ...withoutLongText(source).matchAll(/^[ \t]*import\b[^"']*["'][^"'\n]*["'];?[^\n]*(?:\n|$)/gm),
-  ].at(-1);
+  const anyImport = /^[ \t]*import\b[^"']*["'][^"'\n]*["'];?[^\n]*(?:\n|$)/gm;
+  const last = [...withoutLongText(source).matchAll(anyImport)].at(-1);
   if (last === undefined) return { start: 0, length: 0, text: line };
   const end = last.index + last[0].length;
   return last[0].endsWith("\n")

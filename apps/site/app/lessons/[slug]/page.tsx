@@ -84,15 +84,19 @@ export default async function LessonPage({ params }: Props) {
 }
 
 /** The references belong to the whole lesson, even if the author has written their heading. */
-const extraSections = ({ extras, headings, translation }: LessonIR): readonly string[] =>
-  extras?.headings.slice(0, endsWithReferences(headings, translation) ? -1 : undefined) ?? [];
+function extraSections({ extras, headings, translation }: LessonIR): readonly string[] {
+  const sections = extras?.headings ?? [];
+  return endsWithReferences(headings, translation) ? sections.slice(0, -1) : sections;
+}
 
 /** The ids of the exercises in each section, by the id of its heading. An extra never counts for a section of the lesson itself. */
 function bySection({ exercises, extras }: LessonIR): Record<string, string[]> {
   const found: Record<string, string[]> = {};
-  for (const { id, section } of exercises)
-    if (section !== null && extras?.exercises.includes(id) === extras?.headings.includes(section))
-      (found[section] ??= []).push(id);
+  for (const { id, section } of exercises) {
+    if (section === null) continue;
+    const isOnSameSide = extras?.exercises.includes(id) === extras?.headings.includes(section);
+    if (isOnSameSide) found[section] = [...(found[section] ?? []), id];
+  }
   return found;
 }
 

@@ -30,10 +30,10 @@ export function keepCaretInPane(area: HTMLTextAreaElement, copy: HTMLElement, pa
 export function keepAboveKeyboard(area: HTMLTextAreaElement, copy: HTMLElement): () => void {
   const code = area.closest<HTMLElement>(".lc-code");
   const program = code?.parentElement;
-  // A win replaces the bar of a game's code, even while its editor is open.
-  const bar = () => program!.querySelector<HTMLElement>(":scope > .lc-bar")!;
   const view = visualViewport;
-  if (!code || !program || !bar() || !view) return () => {};
+  if (!code || !program?.querySelector(":scope > .lc-bar") || !view) return () => {};
+  // A win replaces the bar of a game's code, even while its editor is open.
+  const bar = () => program.querySelector<HTMLElement>(":scope > .lc-bar")!;
   const ended = new AbortController();
   const listening = { signal: ended.signal };
   const isBarFloating = () => bar().getBoundingClientRect().top < code.getBoundingClientRect().bottom - 1;

@@ -43,6 +43,7 @@ export function RequestedRun({ request, result, says, onClose }: RequestedRunPro
   const [last, setLast] = useState<Answered | null>(null);
   const [retries, setRetries] = useState(0);
   const { title, of = {}, at } = request;
+  const isChosen = says === undefined ? undefined : true; // false would say that the run stalls there
   const load = useEffectEvent(async (): Promise<Answered["answer"]> => {
     const run = readOpenedRun(await ask!({ kind: "open", of, ...(at && { at }) }));
     if (run.kind === "refused" || at === undefined || !("request" in at)) return run;
@@ -99,11 +100,7 @@ export function RequestedRun({ request, result, says, onClose }: RequestedRunPro
         <InnerRun of={of}>
           <Scene
             execution={answer.execution}
-            failure={
-              answer.failure
-                ? { ...answer.failure, isChosen: says === undefined ? undefined : true }
-                : undefined
-            }
+            failure={answer.failure ? { ...answer.failure, isChosen } : undefined}
             shrinking={answer.shrinking}
             followed={answer.followed}
             name={name}

@@ -112,11 +112,11 @@ export function Panel({ name, staging, view, moment, stateKey, isFollowed, touch
   const drawing = useRef<HTMLDivElement>(null);
   useFollowedDepth(drawing, isFollowed ? (floor.depthAt?.(moment) ?? 0) : null);
   // A scroll bar must not reduce the drawing, because its targets would stay in place.
-  const onSlide = { width, "--magnification": magnification };
+  const fixedWidth = { width, "--magnification": magnification };
   return (
     <div className="lc-sc-panel">
       {name !== "" && <p className={moment.hasFailed ? "lc-sc-broken" : undefined}>{withFormulas(name)}</p>}
-      <div ref={drawing} className="lc-scene-floor" style={scrolls ? onSlide : undefined}>
+      <div ref={drawing} className="lc-scene-floor" style={scrolls ? fixedWidth : undefined}>
         {scrolls && <Heads floor={floor} />}
         <Back {...{ floor, staging, moment, stateKey }} />
         {nodeOf({

@@ -76,10 +76,14 @@ function TargetButtons({
   // A menu that closes leaves the pointer over a target at which nobody has aimed.
   const [isAiming, setAiming] = useState(true);
   const isHead = ({ thing }: Target) => scrolls && floor.isSequence === true && thing.kind === "node";
-  const show = (target: Target | null) => {
+  function opened(target: Target): Opened {
+    const { thing, box } = target;
     const visible = visiblePartOf(root.current!);
-    const lowered = target && visible && isHead(target) ? Math.max(0, visible.top) : 0;
-    setOpen(target && { thing: target.thing, box: { ...target.box, y: target.box.y + lowered }, visible });
+    const lowered = visible && isHead(target) ? Math.max(0, visible.top) : 0;
+    return { thing, box: { ...box, y: box.y + lowered }, visible };
+  }
+  const show = (target: Target | null) => {
+    setOpen(target && opened(target));
     onMenu(target !== null);
   };
   const hasMenu = ({ thing }: Target) => menuOf(thing).length > 0;

@@ -70,8 +70,10 @@ function OutputContent({ id, recorded, title, inputs, code }: CellOutputProps) {
   const { run } = state.cells[id]!;
   const isRunning = run.phase === "running";
   const steady = useSteady(recorded);
-  const isHandout = useIsPrinting() && isPresenting() && runsEditedAnswer(state, id);
-  const { outputs, error, isOld, isInterrupted } = (isHandout ? recordedOf : shownOf)(state, id, steady);
+  const isPrinting = useIsPrinting();
+  const isHandout = isPrinting && isPresenting() && runsEditedAnswer(state, id);
+  const contentOf = isHandout ? recordedOf : shownOf;
+  const { outputs, error, isOld, isInterrupted } = contentOf(state, id, steady);
   const hasContent = outputs.length > 0 || (error !== null && !isInterrupted);
   const origin = hasContent && isLesson(session) && !isHandout ? originOf(state, id) : null;
   // An output that only waits for the reader's code stays readable, and its note says so.

@@ -77,14 +77,13 @@ function CellContent({ id, recorded, imports, isFolded, children }: CellProps) {
   const { attack, checks, onRepair, end: endRound } = useRound(id, section);
   const running = useRunActions(id, section);
   const isRepairing = attack?.isSecondRound === true;
+  function close() {
+    endRound();
+    running.close?.();
+  }
   const actions = {
     ...running,
-    close:
-      running.close &&
-      (() => {
-        endRound();
-        running.close!();
-      }),
+    close: running.close && close,
     onRepair,
     ...(isRepairing && { run: attack.start, runWithoutAttack: running.run }),
     ...versions,
@@ -111,14 +110,15 @@ function CellContent({ id, recorded, imports, isFolded, children }: CellProps) {
   const games = useGames(session, cell.editing || (hasFold && isOpen));
   const repairCell = games.find((one) => one.cell === id)?.repairCell ?? id;
   const game = games.find((one) => one.repairCell === id && one.cell !== id);
+  const isCodeShown = isOpen || !hasFold;
   const isChecked = checks > 0 && attack !== null;
-  const isInRound = (isRepairing || isChecked) && (isOpen || !hasFold);
+  const isInRound = (isRepairing || isChecked) && isCodeShown;
   const gameOfRound = isInRound && attack.game.cell !== id ? attack.game.cell : undefined;
-  const figure =
-    gameOfRound ??
-    (isSilent && cell.editing ? (game?.cell ?? nearestFigure(state, session.lesson, id)) : undefined);
+  const needsFigure = isSilent && cell.editing;
+  const figureOfCode = needsFigure ? (game?.cell ?? nearestFigure(state, session.lesson, id)) : undefined;
+  const figure = gameOfRound ?? figureOfCode;
   const isBeside = useBeside(section, {
-    isEditing: cell.editing && written !== undefined && (isOpen || !hasFold),
+    isEditing: cell.editing && written !== undefined && isCodeShown,
     isResultElsewhere: figure !== undefined || isInRound,
     close: actions.close,
   });

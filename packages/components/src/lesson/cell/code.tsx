@@ -36,8 +36,7 @@ export function Code({ id, name, imports, fold, onLeave }: CodeProps) {
   const isCovered = useIsCovered();
   const [source, setSource] = useState(cell.source);
   if (!isCovered && source !== cell.source) setSource(cell.source);
-  const { cells, checks } = state;
-  const marks = useMarks({ cells, checks }, id);
+  const marks = useMarks(state, id);
   const foldedLines = foldedLinesOf({ source, original: cell.original }, imports, marks);
   const [wanted, setWanted] = useState<WantedPlace | null>(null);
   const [shown, setShown] = useState<WantedPlace | null>(null);

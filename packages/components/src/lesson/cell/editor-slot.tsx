@@ -40,8 +40,7 @@ export function EditorSlot({
 }: EditorSlotProps) {
   const t = useMessages(cellMessages);
   const { session, project, state } = useNotebook(cell);
-  const { cells, checks } = state;
-  const marks = useMarks({ cells, checks }, cell);
+  const marks = useMarks(state, cell);
   const step = useStepMark(cell, source);
   const isPrinting = useIsPrinting();
   const host = useRef<HTMLDivElement>(null);

@@ -10,7 +10,8 @@ export function Place({ error, cell }: PlaceProps) {
   const { line } = error;
   const name = cellName(useNamedCells(cell), error.cell, cell);
   if (error.cell === cell && line === null) return null;
-  const place = error.cell === cell ? `Line ${line}` : `In ${name}${line === null ? "" : `, line ${line}`}`;
+  const elsewhere = line === null ? `In ${name}` : `In ${name}, line ${line}`;
+  const place = error.cell === cell ? `Line ${line}` : elsewhere;
   return (
     <b>
       <LineLink cell={error.cell} line={line}>

@@ -54,6 +54,7 @@ export function Exception({
     if (id !== cell) return ` of ${cellName(cells, id, cell)}`;
     return isScenery(id) ? " of the folded code" : "";
   };
+  const withSeed = hasSeed ? ` with seed ${during?.seed}` : "";
   const lacksHandler = stack[0] === undefined || startsRuns.test(stack[0].code);
   const find = useLoaded(
     during !== undefined,
@@ -80,7 +81,7 @@ export function Exception({
           at node {during.node},{" "}
           {during.timeMs === undefined
             ? "during the exploration"
-            : `at ${during.timeMs.toFixed(1)} ms${hasSeed ? ` with seed ${during.seed}` : ""}`}
+            : `at ${during.timeMs.toFixed(1)} ms${withSeed}`}
           .
         </p>
       )}

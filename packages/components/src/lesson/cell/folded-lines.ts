@@ -16,7 +16,8 @@ export function foldedLinesOf(
   if (imports === undefined || marks.some(({ line }) => line <= imports.lines)) return 0;
   const folded = original.split("\n", imports.lines).join("\n");
   if (!source.startsWith(`${folded}\n`)) return 0;
-  return source !== original && importsIn(source) > importsIn(original) ? 0 : imports.lines;
+  const hasNewImport = source !== original && importsIn(source) > importsIn(original);
+  return hasNewImport ? 0 : imports.lines;
 }
 
 /** It counts the colored keywords, because pasted code may not parse, and the parser may not have loaded. */

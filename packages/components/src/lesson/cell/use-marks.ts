@@ -6,10 +6,7 @@ import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 import { marksOf } from "./marks.ts";
 
 /** The failed lines of a cell. Each has the words of its hint if there is one, and else those of its error. */
-export function useMarks(
-  { cells, checks }: Pick<LessonState, "cells" | "checks">,
-  id: string,
-): readonly Mark[] {
+export function useMarks({ cells, checks }: LessonState, id: string): readonly Mark[] {
   const { project } = useNotebook(null);
   const marks = useMemo(() => marksOf({ cells, checks }, id), [cells, checks, id]);
   const help = useLoaded(marks.length > 0, () => import("./language-help.tsx"));

@@ -43,7 +43,8 @@ function showVerdict(frame: HTMLElement): void {
   const below = (element: Element) => element.getBoundingClientRect().bottom + margin - innerHeight;
   const above = (selector: string) => frame.querySelector(selector)!.getBoundingClientRect().top - margin;
   const needed = verdict === null ? 0 : Math.min(below(verdict), above(".lc-bar"));
-  const distance = Math.max(needed, Math.min(Math.max(0, below(result)), above(".lc-code")));
+  const wanted = Math.min(Math.max(0, below(result)), above(".lc-code"));
+  const distance = Math.max(needed, wanted);
   if (distance > 0 || verdict === caption) scrollBy({ top: distance, behavior: "instant" });
 }
 

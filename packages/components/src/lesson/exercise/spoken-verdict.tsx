@@ -49,13 +49,11 @@ export function SpokenVerdict({
 }
 
 function phrasesOf(failure: Finding, hasAdvice: boolean, t: Translator<typeof verdictMessages>): Phrase[] {
-  if (failingRunOf(failure) === null)
-    return [
-      {
-        text: failure.account?.headline ?? failure.says ?? `The check “${failure.check}” fails.`,
-        ...(failure.mark && { mark: failure.mark }),
-      },
-    ];
+  if (failingRunOf(failure) === null) {
+    const { account, says, mark } = failure;
+    const text = account?.headline ?? says ?? `The check “${failure.check}” fails.`;
+    return [mark ? { text, mark } : { text }];
+  }
   const { headline, check, advice } = failureWords(failure, hasAdvice, t);
   return [headline, check, advice].filter((phrase) => phrase !== null);
 }

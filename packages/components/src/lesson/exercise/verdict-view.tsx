@@ -85,11 +85,12 @@ export function VerdictView({ exercise: given, test = testId(given.id), run, ans
   const headline = headlineOf(judgment, t, common);
   const hasOutputs = run.phase === "ended" && outputsOfAnswer(run.result).length > 0;
   const oldNote = isOld && <p className="lc-remark">{t.node("old")}</p>;
+  const errorHint = error?.hint;
   const details = (
     <>
-      {error?.hint && !hints.some(({ message }) => message.includes(error.hint!)) && (
+      {errorHint && !hints.some(({ message }) => message.includes(errorHint)) && (
         <p className="lc-remark">
-          <WithLinks text={error.hint} here={exercise.id} />
+          <WithLinks text={errorHint} here={exercise.id} />
         </p>
       )}
       {error !== null && <ErrorLinks error={error} />}

@@ -5,12 +5,8 @@ const MOST_PRESSES = 30;
 
 /** A live scene replaces the player of the served picture, so we look it up each time. */
 function stateOf(scene: Element) {
-  const {
-    stops,
-    step = 0,
-    playing,
-    isPoster,
-  } = scene.querySelector<HTMLElement>(".lc-scene-player")!.dataset;
+  const player = scene.querySelector<HTMLElement>(".lc-scene-player")!;
+  const { stops, step = 0, playing, isPoster } = player.dataset;
   return {
     stops: Number(stops),
     step: Number(step),
