@@ -44,7 +44,7 @@ export {
   isBareViolation,
   isSandboxUnreachable,
   pauseMsIn,
-  readServiceTimer,
+  readConnectionEnd,
   readSite,
   replaceHandler,
   replaceSites,

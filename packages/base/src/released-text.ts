@@ -70,10 +70,10 @@ export function readSite(site: string): { readonly cell: string; readonly line: 
   return cell === undefined ? null : { cell, line: Number(line) };
 }
 
-/** Reads the name of a service's timer, such as "timeout line 3" or "reset by bank (call 2)". */
-export function readServiceTimer(name: string) {
+/** Finds "reset by bank" in the name of a service's timer, such as "reset by bank (call 2)". Null for any other timer. */
+export function readConnectionEnd(name: string): string | null {
   const isConnectionEnd = /^(?:refused|reset|closed|abandoned) by /.test(name);
-  return { connectionEnd: isConnectionEnd ? name.replace(/ \(call \d+\)$/, "") : null };
+  return isConnectionEnd ? name.replace(/ \(call \d+\)$/, "") : null;
 }
 
 /** Rewrites the places that a mistake of a service names, such as "at line 3 of shop". */

@@ -84,19 +84,19 @@ export function translator<Of extends Area>(
   const mark = (key?: string) =>
     hasOwn(key) ? { lang: translation!.lang, dir: translation!.dir } : englishMark;
 
-  // Sentences about runs contain names and quotations of any direction.
-  const prepared = (value: Value<never>) => (isComposed ? isolatedValue(value) : value);
-
   // The values follow the language of the message, so an English one never gets a German list or decimal comma.
   function parts(key: string, values: Readonly<Record<string, Value<never>>> = {}) {
     const { lang } = mark(key);
     const form = formOf(hasOwn(key) ? own![key]! : english[key]!, lang, values["count"] as Count);
-    const { time } = values;
-    const local: typeof values =
-      typeof time === "string" ? { ...values, time: durationIn(lang, time) } : values;
+    function filled(name: string) {
+      const given = values[name]!;
+      const local = name === "time" && typeof given === "string" ? durationIn(lang, given) : given;
+      // Sentences about runs contain names and quotations of any direction.
+      return written(isComposed ? isolatedValue(local) : local, lang);
+    }
     return (isMissing(key) ? asMissing(form, translation!.lang) : form)
       .split(/\{(\w+)\}/)
-      .flatMap((piece, place) => (place % 2 === 0 ? piece : written(prepared(local[piece]!), lang)))
+      .flatMap((piece, place) => (place % 2 === 0 ? piece : filled(piece)))
       .filter((piece) => piece !== "");
   }
 

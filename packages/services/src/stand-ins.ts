@@ -2,7 +2,9 @@
 const sources = new WeakMap<object, () => object>();
 
 /** `source` gives the running node's object. */
-export const addStandIn = (standIn: object, source: () => object): void => void sources.set(standIn, source);
+export function addStandIn(standIn: object, source: () => object): void {
+  sources.set(standIn, source);
+}
 
 export const isStandIn = (value: unknown): boolean => sources.has(value as object);
 

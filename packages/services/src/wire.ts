@@ -32,9 +32,10 @@ function isInferred([name, value]: Pair, body: string | undefined, isRequest: bo
 export function contentOf(message: Request | Response): Content {
   const content: { body?: string; headers?: Record<string, string> } = {};
   if (message.body !== null) content.body = Stream.take(message.body);
-  requireAwaited(content.body ?? "", message instanceof Request ? "the body" : "the answer");
+  const isRequest = message instanceof Request;
+  requireAwaited(content.body ?? "", isRequest ? "the body" : "the answer");
   for (const [name, value] of headersIn(message)) {
-    if (isInferred([name, value], content.body, message instanceof Request)) continue;
+    if (isInferred([name, value], content.body, isRequest)) continue;
     requireAwaited(value, `the header ${name}`);
     const headers = (content.headers ??= {});
     headers[name] = Object.hasOwn(headers, name) ? `${headers[name]}\n${value}` : value;

@@ -43,6 +43,7 @@ export { neighborsUnder } from "./model/topology.ts";
 export { missingAssumptions } from "./protocol/assumptions.ts";
 export { checkProtocol } from "./protocol/define-protocol.ts";
 export { type AnyProtocol, type Tagged } from "./protocol/protocol.ts";
+export { DEFAULT_SEED } from "./engine/options.ts";
 export { hasLoadedDraw, loadedSeeds } from "./engine/live/loaded-dice.ts";
 export { asLive, isLive, resumedAtIn, type Surroundings, surroundingsOf } from "./protocol/live.ts";
 export type { ConnectionEnd } from "./engine/live/connections.ts";
@@ -56,7 +57,7 @@ export { canonicalText, Digest, flawOfArray, freezeValue, freezeValue as seal } 
 export { sceneEvents } from "./views/scene-event.ts";
 export { readView } from "./views/read-view.ts";
 export { type Allowed, allowedBy } from "./views/allowed.ts";
-export { casesOf } from "./views/cases.ts";
+export { casesOf, writtenCases } from "./views/cases.ts";
 export { goalWithChecks } from "./views/checked-goal.ts";
 export { type CheckFailure, type CheckResult, listChecks, unansweredIn } from "./views/checks.ts";
 export { shownRunOf } from "./trace/shown-run.ts";

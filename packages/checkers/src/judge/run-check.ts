@@ -1,6 +1,7 @@
 import { Mistake, type Run, runOf } from "@lightcone/simulation";
 import {
   capturePrints,
+  DEFAULT_SEED,
   type Echo,
   isSameException,
   originOf,
@@ -53,7 +54,7 @@ function wordsOfError(error: unknown, shrink: typeof shrinkRun): Words {
   const origin = originOf(error) ?? {};
   const { seed } = run.options;
   // A check that simulates once with the default seed repeats this very run each time.
-  const isSeedChosen = origin.rerun !== undefined || seed !== 1;
+  const isSeedChosen = origin.rerun !== undefined || seed !== DEFAULT_SEED;
   const source = { ...(isSeedChosen && { seed }), origin, retell: toldByException };
   try {
     return wordsOfOutcome(new Failure(says, { reason, shows: run, isSame }, reason, source), shrink);

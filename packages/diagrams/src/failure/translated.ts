@@ -10,7 +10,7 @@ export function translatedFinding(finding: Finding, t: Wording): Finding {
   if (account?.phrased === undefined) return withTranslatedRemark(finding, t);
   const { headline, advice, clues, phrased } = account;
   const translated = (text: string) => withOwnSentences(text, phrased, t);
-  const isEnglish = (text = "") => languageMarkOf(t, translated(text)).lang === "en";
+  const parts = [headline, advice ?? "", clues ?? ""].map(translated);
   return {
     ...finding,
     says: says && translated(says),
@@ -20,7 +20,7 @@ export function translatedFinding(finding: Finding, t: Wording): Finding {
       ...(advice && { advice: translated(advice) }),
       ...(clues && { clues: translated(clues) }),
     },
-    ...(isTranslated(t) && ![headline, advice, clues].some(isEnglish) && { mark: t.mark() }),
+    ...markFor(parts, t),
   };
 }
 
@@ -29,6 +29,11 @@ function withTranslatedRemark(finding: Finding, t: Wording): Finding {
   const { says, phrased } = finding;
   if (says === null || !isOnlyOwnSentences(says, phrased)) return finding;
   const translated = withOwnSentences(says, phrased, t);
-  const isEnglish = !isTranslated(t) || languageMarkOf(t, translated).lang === "en";
-  return { ...finding, says: translated, ...(!isEnglish && { mark: t.mark() }) };
+  return { ...finding, says: translated, ...markFor([translated], t) };
+}
+
+/** A finding has the language of the lesson only if none of its texts has stayed English. */
+function markFor(texts: readonly string[], t: Wording): Pick<Finding, "mark"> {
+  const hasEnglish = texts.some((text) => languageMarkOf(t, text).lang === "en");
+  return isTranslated(t) && !hasEnglish ? { mark: t.mark() } : {};
 }

@@ -9,13 +9,17 @@ import {
 import type { Finding } from "./finding.ts";
 import { failureHeadline } from "./headline.ts";
 
-export type Phrase = { readonly text: string; readonly mark?: Partial<Pick<Translation, "lang" | "dir">> };
+/** A text, and its language unless that is English. */
+export type MarkedText = {
+  readonly text: string;
+  readonly mark?: Partial<Pick<Translation, "lang" | "dir">>;
+};
 
 type FailureWords = {
-  readonly headline: Phrase;
+  readonly headline: MarkedText;
   /** The name of the check, if the headline may need it to make sense. */
-  readonly check: Phrase | null;
-  readonly advice: Phrase | null;
+  readonly check: MarkedText | null;
+  readonly advice: MarkedText | null;
   /** They follow the scene, and may be empty. */
   readonly clues: string;
   /** Whether the clues take the place of the advice. Otherwise they are folded. */
@@ -34,12 +38,9 @@ export function failureWords(
   const { check, says, shows, account = { headline: says ?? "This check fails." }, thrown } = finding;
   const { text, writtenBy } = failureHeadline(account, shows, t);
   const ownMark = finding.mark && { mark: finding.mark };
+  const headlineMark = writtenBy === "page" ? { mark: { ...t.mark(), ...languageMarkOf(t, text) } } : ownMark;
   const words = {
-    headline: {
-      text,
-      ...ownMark,
-      ...(writtenBy === "page" && { mark: { ...t.mark(), ...languageMarkOf(t, text) } }),
-    },
+    headline: { text, ...headlineMark },
     check: null,
     advice: null,
     clues: [hasAdvice && account.advice, account.clues].filter(Boolean).join(" "),

@@ -9,7 +9,7 @@ import { type AttackQuestion, isAttackQuestion } from "./question.ts";
 import { roundRulesOf, withRules } from "./round-rules.ts";
 import { attackRepair } from "./round.ts";
 import { follow } from "./script.ts";
-import { type Observer, tableFor } from "./table.ts";
+import { freeOfCharge, type Observer, tableFor } from "./table.ts";
 
 /** Null if the question is about no game among these runs. */
 export function answerAttack(
@@ -20,8 +20,7 @@ export function answerAttack(
   if (!isAttackQuestion(question)) return null;
   const shown = runs[question.run];
   if (shown === undefined) return null;
-  const { moves } = question;
-  const run = moves === undefined ? shown : withRules(shown, { moves });
+  const run = withRules(shown, question.rules);
   const { checksDuty, triesOtherSeeds } = question;
   if (triesOtherSeeds)
     return attackWithOtherSeeds(run, { meter, checksDuty, effort: shareOf(SEEDS_EFFORT, run, question) });
@@ -29,7 +28,9 @@ export function answerAttack(
   let isRandom = hasDrawn(run);
   const observer: Observer = {
     spend: (...progress) => meter.spend(...progress),
-    onRun: (played) => (isRandom ||= hasDrawn(played)),
+    onRun(played) {
+      if (hasDrawn(played)) isRandom = true;
+    },
   };
   const usual = attackWithOwnSeed(run, question, observer);
   const attacked = usual && checksDuty ? andLongDelays(usual, run, { meter: observer }) : usual;
@@ -63,7 +64,7 @@ function leadsToExercise({ protocol }: Run): boolean {
 }
 
 function authorsWin(run: Run, meter: Meter): Attack | null {
-  const table = tableFor(run, { spend: () => meter.spend(0) });
+  const table = tableFor(run, freeOfCharge(meter));
   const { position, script } = follow(table, goalOf(table.start)?.solution ?? []);
   return outcomeOf(position) === "won" ? { kind: "won", turns: position.turns, script } : null;
 }

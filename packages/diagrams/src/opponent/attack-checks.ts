@@ -100,7 +100,8 @@ class Search {
   attackWithLongDelays(): void {
     for (const [place, run] of this.runs.entries()) {
       if (this.breaches[0] !== undefined) return;
-      const result = attackWithLongDelays(run, { meter: afterPlays(this.observerOf(place), this.plays) });
+      const meter = afterPlays(this.observerOf(place), this.plays);
+      const result = attackWithLongDelays(run, { meter });
       if (result?.kind === "survived") this.furtherPlays += playsOfSearch(result);
       else this.note(place, result);
     }
@@ -109,12 +110,10 @@ class Search {
   /** Returns the number of seeds that every random run has survived. */
   attackWithOtherSeeds(): number {
     const counts: number[] = [];
-    const options = { checksDuty: true, effort: EFFORT.seeds / this.randomRuns.size };
+    const effort = EFFORT.seeds / this.randomRuns.size;
     for (const place of [...this.randomRuns].sort((a, b) => a - b)) {
-      const result = attackWithOtherSeeds(this.runs[place]!, {
-        ...options,
-        meter: afterPlays(this.meter, this.plays),
-      });
+      const meter = afterPlays(this.meter, this.plays);
+      const result = attackWithOtherSeeds(this.runs[place]!, { meter, checksDuty: true, effort });
       if (result.kind !== "unrefuted") {
         this.note(place, result);
         return 0;
@@ -128,16 +127,21 @@ class Search {
   private open(place: number, isCoarse: boolean): Round {
     const run = this.runs[place]!;
     const observer = progressOf(this.observerOf(place), () => this.plays);
-    observer.onRun!(run);
-    this.rounds.push(new Round(run, roundRulesOf(run)!, observer, isCoarse));
-    return this.rounds.at(-1)!;
+    this.noteDraws(place, run);
+    const round = new Round(run, roundRulesOf(run)!, observer, isCoarse);
+    this.rounds.push(round);
+    return round;
   }
 
   private observerOf(place: number): Observer {
     return {
       spend: (...progress) => this.meter.spend(...progress),
-      onRun: (run) => hasDrawn(run) && this.randomRuns.add(place),
+      onRun: (run) => this.noteDraws(place, run),
     };
+  }
+
+  private noteDraws(place: number, run: Run): void {
+    if (hasDrawn(run)) this.randomRuns.add(place);
   }
 
   private get isOver(): boolean {

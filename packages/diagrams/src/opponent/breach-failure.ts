@@ -40,31 +40,33 @@ export function failureOf(runs: readonly Run[], breach: Breach, check: Check, me
   const moves = moveWords(breach, execution);
   const longestMs = longestDelayFor(breach, scene);
   // A bad call is the likely cause, so it comes first. Clues may be folded or left out, and no menu can repeat a long delay.
-  const sentences = [...refusalIn(execution), complaint, ...(longestMs ? moves : [])];
-  const says = textOf(sentences);
+  const sentences = [...refusalIn(execution), complaint];
+  const remarks: Sentence[] = [];
+  if (longestMs === undefined) remarks.push(...moves);
+  else {
+    sentences.push(...moves);
+    remarks.push(phrase("longestDelay", { time: duration(longestMs * 1_000) }));
+  }
+  if (choiceSeed !== undefined) remarks.push(seedWords(choiceSeed, played));
   const limit = limitReachedBy(execution);
   const hasOwnEnd = played.exception === null && limit === undefined;
-  const remarks = [
-    ...(longestMs === undefined ? moves : [phrase("longestDelay", { time: duration(longestMs * 1_000) })]),
-    ...(choiceSeed === undefined ? [] : [seedWords(choiceSeed, played)]),
-    ...(hasOwnEnd ? endWords(played, execution) : []),
-  ];
+  if (hasOwnEnd) remarks.push(...endWords(played, execution));
+  const says = textOf(sentences);
   const clues = textOf(remarks);
   // The picture of a failure is not a game, but its checks still judge the faults that a reader adds.
   const run = played.drawn({ game: false, checks: scene.protocol.picture!.checks! });
   const event = played.exception?.event ?? lastDeedIn(execution);
   const told = {
+    headline: played.exception === null ? says : undefined,
     advice,
     ...(clues && { clues }),
-    ...(played.exception && { headline: undefined }),
     // Errors about code stay English, and so do the sentences around them.
     ...(hasOwnEnd && { phrased: [...own, ...phrasedIn([...sentences, ...remarks])] }),
   };
   const sentence = advice === undefined ? says : `${says} ${advice}`;
-  const source = { told: { headline: says, ...told } };
   // Such a run may be too large to leave the sandbox, and would take the verdict with it.
-  if (limit === "characters") return new Failure(sentence, { reason }, reason, source);
-  return new Failure(sentence, { reason, shows: run, event }, reason, { ...source, origin: { run } });
+  if (limit === "characters") return new Failure(sentence, { reason }, reason, { told });
+  return new Failure(sentence, { reason, shows: run, event }, reason, { told, origin: { run } });
 }
 
 function wordsOf(breach: Breach, { place }: Check, run: Run, execution: Execution): CheckFailure {
@@ -88,7 +90,8 @@ function wordsOf(breach: Breach, { place }: Check, run: Run, execution: Executio
 
 function moveWords({ script, turns }: Breach, execution: Execution): Phrase[] {
   const { t, phraseOf } = phrasing();
-  const moves = script.length === 0 ? [] : describeMoves(script, wordedIn(t, stagingOf(execution)), turns);
+  if (script.length === 0) return [];
+  const moves = describeMoves(script, wordedIn(t, stagingOf(execution)), turns);
   if (moves.length === 0) return [];
   return [phrase("opponentMoves", { count: moves.length, moves: inSeries(moves.map(phraseOf)) })];
 }
@@ -111,11 +114,11 @@ function endWords(run: Run, execution: Execution): Sentence[] {
   const [error] = Object.values(run.services?.errors ?? {});
   const [client] = unansweredIn(run.history);
   const goesOn = pendingIn(execution).length > 0;
-  return [
-    ...(error ? [withPeriod(`In this run, ${error.words}`)] : []),
-    ...(goesOn ? [phrase("stillGoesOn", { time: duration(execution.endedAt) })] : []),
-    ...(client === undefined ? [] : [phrase(goesOn ? "noAnswerYet" : "neverAnswered", { client })]),
-  ];
+  const sentences: Sentence[] = [];
+  if (error) sentences.push(withPeriod(`In this run, ${error.words}`));
+  if (goesOn) sentences.push(phrase("stillGoesOn", { time: duration(execution.endedAt) }));
+  if (client !== undefined) sentences.push(phrase(goesOn ? "noAnswerYet" : "neverAnswered", { client }));
+  return sentences;
 }
 
 /** The statuses that mean a mistake in the call itself. */

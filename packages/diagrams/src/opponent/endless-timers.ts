@@ -5,7 +5,7 @@ import { timerEnds } from "../space-time/timer-ends.ts";
 import { taskIn } from "./judge-scene.ts";
 import { PATIENCE } from "./round-plays.ts";
 import { settle } from "./settle.ts";
-import { tableFor } from "./table.ts";
+import { freeOfCharge, tableFor } from "./table.ts";
 
 /** The names of the services that still have a timer when the opponent gives up waiting, in the scene or in a case with a goal. */
 export function answerEndlessTimers([shown]: readonly Run[], _question: unknown, meter: Meter): string[] {
@@ -17,13 +17,14 @@ export function answerEndlessTimers([shown]: readonly Run[], _question: unknown,
 }
 
 function restlessServices(run: Run, meter: Meter): string[] {
-  const table = tableFor(run, { spend: () => meter.spend(0) });
+  const table = tableFor(run, freeOfCharge(meter));
   const { execution } = settle(table, table.start, PATIENCE.plain, { hasClocks: true, endsWhenSteady: true });
   // The opponent does not extend a run that is large already, so its timers cost nothing.
   if (execution.endedAt === table.start.execution.endedAt) return [];
   const { timers, nodes, clients } = execution;
   const ends = timerEnds(execution);
   return timers
-    .filter(({ node }, timer) => node < nodes.length - clients && ends[timer]!.outcome === "pending")
+    .filter((_, timer) => ends[timer]!.outcome === "pending")
+    .filter(({ node }) => node < nodes.length - clients)
     .map(({ node }) => nodes[node]!);
 }

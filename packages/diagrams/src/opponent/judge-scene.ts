@@ -76,9 +76,8 @@ function resultOf({ runs, breaches, survival }: ChecksAttack): Result {
   if (plays === 0 && moves > 0) return notTested(phrase("nothingToMove"), ...unknownTypeWords(runs));
   if (plays === 0 && runs.every(onlyStarts)) return notTested(phrase("nodesOnlyStart"));
   const where = runs.length === 1 ? phrase("ownRun") : phrase("ownRunAndOthers", { count: runs.length - 1 });
-  return holds(
-    plays > 0 ? phrase("holdsInPlays", { runs: where, count: plays }) : phrase("holdsIn", { runs: where }),
-  );
+  if (plays === 0) return holds(phrase("holdsIn", { runs: where }));
+  return holds(phrase("holdsInPlays", { runs: where, count: plays }));
 }
 
 const holds = (...sentences: Sentence[]): Result => ({ sentences, outcomeOf: (says) => new Passed(says) });

@@ -11,6 +11,7 @@ import {
 } from "@lightcone/base";
 import type { Attack } from "./attack.ts";
 import type { SeedsResult } from "./other-seeds.ts";
+import type { OtherRules } from "./round-rules.ts";
 
 export type AttackQuestion = {
   readonly kind: "attack";
@@ -24,8 +25,8 @@ export type AttackQuestion = {
   readonly prefersSolution: boolean;
   /** Asks for the search with other seeds, whose answer is a `SeedsResult`. */
   readonly triesOtherSeeds?: true;
-  /** Replaces the number of moves that the goal allows. */
-  readonly moves?: number;
+  /** Replaces these options of the goal. */
+  readonly rules?: OtherRules | undefined;
 };
 
 const isCount: Predicate = (value) => isInteger(value) && (value as number) >= 0;
@@ -37,7 +38,7 @@ export const isAttackQuestion = (question: unknown): question is AttackQuestion 
     checksDuty: isBoolean,
     prefersSolution: isBoolean,
     triesOtherSeeds: orAbsent(isBoolean),
-    moves: orAbsent(isCount),
+    rules: orAbsent(record({ moves: orAbsent(isCount) })),
   })(question);
 
 /** The sandbox checks the details of the edits when the page replays them. */

@@ -11,14 +11,14 @@ import { stepsMovedBy } from "./script-moves.ts";
 import { choiceFor } from "./script-of.ts";
 import { follow } from "./script.ts";
 import { settle } from "./settle.ts";
-import { type Table, tableFor } from "./table.ts";
+import { freeOfCharge, type Table, tableFor } from "./table.ts";
 
 /** Null if the question is about no game among these runs, or if the play gets no verdict. */
 export function answerReplay(runs: readonly Run[], question: unknown, meter: Meter): Replay | null {
   if (!isReplayQuestion(question)) return null;
   const run = runs[question.run];
   if (run === undefined) return null;
-  const table = tableFor(run, { spend: () => meter.spend(0) });
+  const table = tableFor(run, freeOfCharge(meter));
   if (goalOf(table.start) === undefined) return null;
   const { position: played, skipped } =
     question.turns === null ? repeatSolution(table) : repeatTurns(table, question.turns);

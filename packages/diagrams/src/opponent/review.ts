@@ -1,6 +1,6 @@
 /** Plays a scene for `lightcone check`. It only collects facts, because a verdict needs all runs and all values of inputs. */
 import { type Execution, executionOf, type Meter, type Run } from "@lightcone/simulation";
-import { casesOf } from "@lightcone/simulation/parts";
+import { casesOf, writtenCases } from "@lightcone/simulation/parts";
 import { goalOf, type Outcome, outcomeOf } from "../game/position.ts";
 import { dutyOf, neglectOf } from "./duty.ts";
 import { type Survey, SURVEY_EFFORT, survey } from "./endings.ts";
@@ -8,8 +8,7 @@ import { type Inventory, openInventory } from "./inventory.ts";
 import { checkLinkNames } from "./link-names.ts";
 import { type OtherRules, roundRulesOf, withRules } from "./round-rules.ts";
 import { follow, type Play } from "./script.ts";
-import { type Table, tableFor } from "./table.ts";
-import { writtenCases } from "./written-cases.ts";
+import { freeOfCharge, type Table, tableFor } from "./table.ts";
 
 export type ReviewQuestion = {
   readonly kind: "review";
@@ -55,15 +54,16 @@ export type Review = {
 
 /** One review for each run. */
 export const answerReview = (runs: readonly Run[], question: ReviewQuestion, meter: Meter): Review[] =>
-  runs.map((run) => review(withRules(run, question.rules), question, { spend: () => meter.spend(0) }));
+  runs.map((run) => review(withRules(run, question.rules), question, freeOfCharge(meter)));
 
 function review(run: Run, { checksDuty, share, listsEndings }: ReviewQuestion, meter: Meter): Review {
   roundRulesOf(run); // throws if the second round names an unknown move
   const table = tableFor(run, meter);
   const { nodes } = table.start.execution;
-  // A case takes the scene's links, even if it lacks their nodes.
   const cases = casesOf(run);
-  for (const one of [run, ...cases]) checkLinkNames(one, one === run ? nodes : [...nodes, ...one.names]);
+  checkLinkNames(run, nodes);
+  // A case takes the scene's links, even if it lacks their nodes.
+  for (const one of cases) checkLinkNames(one, [...nodes, ...one.names]);
   const failures = new Map<string | null, Failure>();
   let win: Review["win"] = null;
   const warnings = new Map<string, Warnings[number]>();
@@ -107,7 +107,7 @@ function review(run: Run, { checksDuty, share, listsEndings }: ReviewQuestion, m
 }
 
 function unheardIn(run: Run, cases: readonly Execution[]): Unheard[] {
-  const names = writtenCases(run).map(({ name }) => name);
+  const names = writtenCases(run.protocol.picture).map(({ name }) => name);
   return cases.flatMap(({ envelopes, messages, nodes, clients }, place) =>
     envelopes
       .filter(({ from, fate }) => fate === "to-crashed" && from >= nodes.length - clients)

@@ -66,7 +66,8 @@ export class RoundPlays {
 
   /** A move needs the labels, and may choose its node by a role, which needs the views. Verdicts need neither. */
   private get viewed(): Table {
-    return (this.viewedTable ??= this.countingTable(this.run));
+    this.viewedTable ??= this.countingTable(this.run);
+    return this.viewedTable;
   }
 
   /** The outcome of these turns. */

@@ -19,6 +19,9 @@ export type Table = {
 /** A meter that may also want to see each run of a table. */
 export type Observer = Meter & { readonly onRun?: ((run: Run) => void) | undefined };
 
+/** For work that has a limit of its own: the host learns only that it goes on. */
+export const freeOfCharge = (meter: Meter): Meter => ({ spend: () => meter.spend(0) });
+
 /** As much of a run as a page gets. */
 export const wholeExecutionOf = (run: Run): Execution =>
   executionOf(run, { limit: RUN_LIMITS.events, size: RUN_LIMITS.characters });

@@ -1,12 +1,11 @@
 /** Tells `lightcone check` what `longestDelayMs` would change in a scene that allows delays without it. */
 import type { Goal, Meter, Run } from "@lightcone/simulation";
-import { allowedBy, casesOf } from "@lightcone/simulation/parts";
+import { allowedBy, casesOf, writtenCases } from "@lightcone/simulation/parts";
 import { lateMs } from "../game/menus.ts";
 import { taskIn } from "./judge-scene.ts";
 import { attackWithLongDelays } from "./long-delays.ts";
 import { roundRulesOf } from "./round-rules.ts";
-import { tableFor } from "./table.ts";
-import { writtenCases } from "./written-cases.ts";
+import { freeOfCharge, tableFor } from "./table.ts";
 
 export type LongDelaysQuestion = { readonly kind: "longDelays"; readonly longestDelayMs: number };
 
@@ -27,18 +26,15 @@ export function answerLongDelays(
   meter: Meter,
 ): LongDelaysTrial[] {
   const scene = taskIn(shown);
-  const names = [
-    undefined,
-    ...writtenCases(scene).map(({ name, run }) => (run.protocol.picture?.goal ? name : undefined)),
-  ];
+  const cases = writtenCases(scene.protocol.picture);
+  const names = [undefined, ...cases.map(({ name, run }) => (run.protocol.picture?.goal ? name : undefined))];
   return [scene, ...casesOf(scene)].flatMap((run, place) => {
     if (!lacksLongDelays(run) || !exceedsMenus(longestDelayMs, run)) return [];
     const given = run.protocol.picture!.goal!;
     const goal = typeof given === "string" ? { text: given } : given;
     const faults = { ...(goal.faults ?? defaultFaults(run)), longestDelayMs };
-    const attack = attackWithLongDelays(run.drawn({ goal: { ...goal, faults } }), {
-      meter: { spend: () => meter.spend(0) },
-    });
+    const changed = run.drawn({ goal: { ...goal, faults } });
+    const attack = attackWithLongDelays(changed, { meter: freeOfCharge(meter) });
     return { case: names[place], faults, isRefuted: attack!.kind !== "survived" };
   });
 }
@@ -50,7 +46,8 @@ function lacksLongDelays(run: Run): boolean {
   const listed = listsAttacks ? plans.flat(2).flatMap(({ actions }) => actions) : [];
   if (listed.some(({ kind }) => kind === "delay")) return false;
   const { delay = false, longestDelayMs }: Faults = goal.faults ?? { delay: true };
-  return longestDelayMs === undefined && (delay === true || (delay !== false && delay.length > 0));
+  if (longestDelayMs !== undefined) return false;
+  return typeof delay === "boolean" ? delay : delay.length > 0;
 }
 
 /** In a run with long timers, the delays of the menus are long already. */

@@ -11,7 +11,7 @@ import {
   failureWords,
   historyCaption,
   markOf,
-  type Phrase,
+  type MarkedText,
   withoutRepeatedError,
 } from "../failure/words.ts";
 import { fittedHistory } from "../history/fitted.ts";
@@ -57,7 +57,7 @@ export function findingsView(given: readonly Finding[], translation?: Translatio
     const isOpen = scene === null && finding === firstDrawn;
     const ownScene = sceneOf(finding, language);
     const picture = ownScene ?? historyView(finding, historyCaption(finding));
-    const shown = isOpen ? picture : picture && foldedAs("showFailure", language.t, picture);
+    const shown = isOpen || picture === null ? picture : foldedAs("showFailure", language.t, picture);
     const exception = ownScene === null ? exceptionOf(line) : [];
     return lineOf(line, [...exception, shown], language);
   });
@@ -183,7 +183,7 @@ const foldedAs = (
   content: Markup,
 ): Markup => closed(html("span", t.mark(key), t(key)), content);
 
-const marked = ({ text, mark = {} }: Phrase): Markup => html("span", mark, ...withCode(text));
+const marked = ({ text, mark = {} }: MarkedText): Markup => html("span", mark, ...withCode(text));
 
 /** Sets the parts between backticks as code. */
 const withCode = (text: string): Child[] =>

@@ -2,9 +2,14 @@
 import { once } from "@lightcone/base";
 import type { Execution, ExecutionEnvelope } from "@lightcone/simulation";
 import { heldUntil } from "../space-time/held.ts";
+import type { Staging } from "./staging.ts";
 
 export const isDelayed = (execution: Execution, envelope: number): boolean =>
   delayedIn(execution).has(envelope);
+
+/** The end of a text about a message: " (delayed)", or nothing. */
+export const delayRemark = ({ execution, t }: Staging, envelope: number): string =>
+  isDelayed(execution, envelope) ? ` (${t("delayed")})` : "";
 
 /** The time that a message takes, in microseconds; 0 if it is lost. */
 export const delayOf = ({ sentAt, arrivesAt }: ExecutionEnvelope): number => (arrivesAt ?? sentAt) - sentAt;

@@ -13,7 +13,7 @@ import { labelOf, operationWords, partWords } from "./part-words.ts";
 import { partIn } from "../state/rows.ts";
 import { fieldName, labelIn } from "../words/phrases.ts";
 import { arrowLabel } from "./sequence/messages.ts";
-import { isDelayed } from "./delays.ts";
+import { delayRemark } from "./delays.ts";
 import { type Speech, speechOf, isOfClient } from "./speech.ts";
 import type { Staging } from "./staging.ts";
 
@@ -219,8 +219,7 @@ function describeMoment(staging: Staging, { members, flights, links }: Moment): 
     links.filter(({ isCut }) => isCut).map(({ a, b }) => t("linkIsCut", { nodes: [name(a), name(b)] })),
     flights.map(({ envelope, label, from, to, isLost }) => {
       const message = t("messageBetween", { message: label, from: name(from), to: name(to) });
-      const remark = isDelayed(staging.execution, envelope) ? ` (${t("delayed")})` : "";
-      return t(isLost ? "isLost" : "isOnItsWay", { message }) + remark;
+      return t(isLost ? "isLost" : "isOnItsWay", { message }) + delayRemark(staging, envelope);
     }),
   ]
     .flatMap((sentences) => sentences.slice(0, MOST))

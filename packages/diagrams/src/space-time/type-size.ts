@@ -74,8 +74,10 @@ export function wrap(text: string, width: number, size: TypeSize, most = Infinit
   const lines: string[] = [];
   for (const word of text.split(" ")) {
     for (const [place, piece] of piecesOf(word).entries()) {
-      const longer = `${lines.at(-1) ?? ""}${place === 0 ? " " : ""}${piece}`;
-      if (lines.length === 0 || (lines.length < most && textWidth(longer, size) > width)) lines.push(piece);
+      const space = place === 0 ? " " : "";
+      const longer = (lines.at(-1) ?? "") + space + piece;
+      const overflows = lines.length < most && textWidth(longer, size) > width;
+      if (lines.length === 0 || overflows) lines.push(piece);
       else lines[lines.length - 1] = longer;
     }
   }

@@ -41,9 +41,8 @@ function clientCaption({ node: actor, call, sent, timeMs }: Event): Phrase[] {
   if (first !== undefined) {
     const request = shortened(operationWords(first.message["operation"]), LONGEST_QUOTE);
     const values = { actor, request, peer: first.to };
-    return [
-      timeMs < 1_000 ? phrase("sends", values) : phrase("sendsLater", { ...values, time: duration(timeMs) }),
-    ];
+    if (timeMs < 1_000) return [phrase("sends", values)];
+    return [phrase("sendsLater", { ...values, time: duration(timeMs) })];
   }
   if (call === null) return [];
   if (call.outcome === "info") return [phrase("givesUp", { actor })];

@@ -13,6 +13,8 @@ import { isLoadedSeed } from "./live/loaded-dice.ts";
 import { readVersions, type Versions } from "./versions.ts";
 import { nameNodes } from "../protocol/node-names.ts";
 
+export const DEFAULT_SEED = 1;
+
 /** The options of a run. */
 export type SimulateOptions = {
   /** The number of nodes ("A", "B", "C", ...), or their names. */
@@ -95,7 +97,7 @@ const known = Object.keys(rules);
 export function readOptions(options: SimulateOptions): ReadOptions {
   refuseUnknownKeys(options, known, "simulate");
   checkedOptions("simulate", options, rules);
-  const { model, faults = [], seed = 1, until = {}, trace = true, workload = null } = options;
+  const { model, faults = [], seed = DEFAULT_SEED, until = {}, trace = true, workload = null } = options;
   refuseUnknownKeys(until, ["timeMs", "events"], "simulate({ until })");
   const { timeMs = 10_000, events = 100_000 } = until;
   requireNumber(timeMs, "simulate({ until: { timeMs } })", 0);

@@ -210,7 +210,8 @@ export class World {
   /** The same for a draw that `choiceSeed` can load. Returns its end, if it is loaded. @internal */
   noteLoadableDraw(entity: Entity): End | null {
     if (isEnvironment(entity)) return null;
-    const draw = this.loadableDraws++;
+    const draw = this.loadableDraws;
+    this.loadableDraws++;
     if (this.trace !== null) this.trace.draws.loadable++;
     return endOfDraw(this.options.choiceSeed ?? 0, draw);
   }

@@ -1,5 +1,5 @@
 /** The words of a story for the events of services: calls as HTTP, the user's lines, and the facts that have changed. */
-import { readServiceTimer } from "@lightcone/base";
+import { readConnectionEnd } from "@lightcone/base";
 import { resumedAtIn } from "../protocol/live.ts";
 import { canonicalText } from "../values/canonical.ts";
 import { isRecord } from "../values/is-record.ts";
@@ -18,7 +18,7 @@ export function httpText(message: unknown): string | null {
 
 /** What happens to a node at a timer that its code did not set; null for its own timers. */
 export function hiddenTimerText(name: string): string | null {
-  if (readServiceTimer(name).connectionEnd) return `finds its connection ${name}`;
+  if (readConnectionEnd(name)) return `finds its connection ${name}`;
   return name.startsWith("store") ? "hears from its store" : null;
 }
 
@@ -28,7 +28,7 @@ export function timerDeedOf(execution: Execution, event: number): string | null 
   if (timer === undefined || resumedAtIn(execution.states[after]) === undefined) return null;
   const deed = execution.appearance?.deeds?.find((each) => each.event === event);
   if (deed) return deed.text;
-  const { connectionEnd } = readServiceTimer(timer);
+  const connectionEnd = readConnectionEnd(timer);
   if (connectionEnd) return `found its connection ${connectionEnd}`;
   if (timer.startsWith("store")) return "heard from its store";
   if (isIdleTimer(execution, event)) return "did nothing visible";

@@ -13,8 +13,10 @@ export function shownRunOf(run: Run): Run {
   if (brokenIn(run, places).length > 0) return run;
   const shortest: (Run | undefined)[] = places.map(() => undefined);
   for (const one of casesOf(run)) {
-    for (const place of brokenIn(one, places))
-      if (one.trace.length < (shortest[place]?.trace.length ?? Infinity)) shortest[place] = one;
+    for (const place of brokenIn(one, places)) {
+      const best = shortest[place];
+      if (best === undefined || one.trace.length < best.trace.length) shortest[place] = one;
+    }
     if (shortest.every(Boolean)) break; // the judge stops here too
   }
   return shortest.find(Boolean) ?? run;

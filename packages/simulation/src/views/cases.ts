@@ -32,16 +32,17 @@ export const readCases: Shape<SceneCases> = (value, where) => {
   return value as SceneCases;
 };
 
-const runsIn = ({ cases = {} }: PictureOptions) =>
+/** The cases as the author wrote them, in the order of `casesOf`. */
+export const writtenCases = ({ cases = {} }: PictureOptions = {}) =>
   Object.entries(cases).flatMap(([name, runs]) => [runs].flat().map((run) => ({ name, run })));
 
 /** Throws a `Mistake` if the cases do not fit their scene. */
 export function checkCases(scene: PictureOptions): void {
-  for (const { name, run } of runsIn(scene)) {
+  for (const { name, run } of writtenCases(scene)) {
     if (scene.checks === undefined)
       throw new Mistake(`The scene has the case “${name}”, but no checks to judge it by: add checks.`);
     const own = run.protocol.picture ?? {};
-    if (runsIn(own).length > 0)
+    if (writtenCases(own).length > 0)
       throw new Mistake(`The case “${name}” has cases of its own: move them to the scene's cases.`);
     const wanted = Object.keys(scene.checks);
     const given = Object.keys(own.checks ?? scene.checks);
@@ -56,7 +57,7 @@ export function checkCases(scene: PictureOptions): void {
 /** Each case as a scene of its own, with the checks, the goal and the buttons that it takes from this one. */
 export function casesOf({ protocol: { picture: scene = {} } }: Run): Run[] {
   checkCases(scene);
-  return runsIn(scene).map(({ name, run }) => {
+  return writtenCases(scene).map(({ name, run }) => {
     const own = run.protocol.picture ?? {};
     const given: SceneChecks = own.checks ?? scene.checks!;
     const checks = Object.fromEntries(Object.keys(scene.checks!).map((key) => [key, given[key]!]));

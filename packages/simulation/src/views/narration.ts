@@ -44,9 +44,11 @@ export function narrationOf(seen: SceneEvents, narrate: (event: SceneEvent<Field
   for (const [event, described] of seen) {
     // The last caption is often the verdict, so it always has room.
     if (told.length >= MOST.captions - 1 && !described.isLast) continue;
-    const caption = throws(described) ? undefined : write(described);
-    if (caption?.text)
-      told.push({ event, ...caption, text: text(caption.text, "The caption").slice(0, MOST.characters) });
+    if (throws(described)) continue;
+    const caption = write(described);
+    if (!caption?.text) continue;
+    const shortened = text(caption.text, "The caption").slice(0, MOST.characters);
+    told.push({ event, ...caption, text: shortened });
   }
   return told;
 }

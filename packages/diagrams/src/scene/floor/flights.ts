@@ -7,7 +7,7 @@ import type { SvgElement } from "../../svg/element.ts";
 import { nodeName } from "../../words/message.ts";
 import { MOST_FLIGHTS } from "../drawn.ts";
 import { isOfClient } from "../speech.ts";
-import { isDelayed } from "../delays.ts";
+import { delayRemark, isDelayed } from "../delays.ts";
 import type { Staging } from "../staging.ts";
 import { actorClass } from "./colors.ts";
 import {
@@ -139,16 +139,13 @@ function needsLabel({ execution, focus }: Staging, { envelope, isLost, share }: 
   return !isSpoken && !isLeftOver;
 }
 
-function wordsOf(
-  { execution, stateView, servers, t }: Staging,
-  { flight, route }: Traveler,
-  frame: Box,
-): string {
+function wordsOf(staging: Staging, { flight, route }: Traveler, frame: Box): string {
+  const { execution, stateView, servers, t } = staging;
   const { from, to, isLost } = flight;
   const fittedLabel = () => fitted(flight.label, Math.min(200, 0.6 * frame.width), "small");
   if (isLost) return `✗ ${inOneLanguage(() => t("lostLabel", { message: fittedLabel() }))}`;
   const name = isDelayed(execution, flight.envelope)
-    ? inOneLanguage(() => `${fittedLabel()} (${t("delayed")})`)
+    ? inOneLanguage(() => fittedLabel() + delayRemark(staging, flight.envelope))
     : fittedLabel();
   if (isLoop(flight)) return `↻ ${name}`;
   // Between several rows, a direction would not say who gets a message.

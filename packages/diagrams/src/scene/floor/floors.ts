@@ -1,7 +1,7 @@
 /** The sizes of a scene's drawings. The height depends only on the runs and on the width. */
 import { once } from "@lightcone/base";
 import { sequenceFloor } from "../sequence/floor.ts";
-import { sequenceSize, sizeWithin } from "../sequence/size.ts";
+import { mostColumns, sequenceSize, sizeWithin } from "../sequence/size.ts";
 import type { Staging } from "../staging.ts";
 import { BAND, clientsBySide, takenSides } from "./clients.ts";
 import { type Floor, type FloorSize, seatingIn, stateFloor } from "./floor.ts";
@@ -64,17 +64,17 @@ export function sizeOf(
   return { ...size, magnification: Math.min(...needed), columns };
 }
 
-const sequenceOnDesktop = (stagings: readonly Staging[]) =>
-  sequenceSize(stagings, stagings, { width: stillWidths.wide, typical: stillWidths.wide, isUpright: false });
-
 /** Whether a desktop draws the runs as sequence diagrams. Slides and paper then do the same. */
-export const areSequences = (stagings: readonly Staging[]): boolean => sequenceOnDesktop(stagings) !== null;
+export function areSequences(stagings: readonly Staging[]): boolean {
+  const desktop = { width: stillWidths.wide, typical: stillWidths.wide, isUpright: false };
+  return sequenceSize(stagings, stagings, desktop) !== null;
+}
 
 function sequenceOnSlide(originals: readonly Staging[], shown: readonly Staging[], width: number) {
   if (!areSequences(originals)) return null;
   const count = originals.length;
   // A slide is low, so its runs are side by side if they can be drawn that narrow.
-  for (const columns of new Set([count === 4 ? 2 : count, 1])) {
+  for (const columns of new Set([mostColumns(count), 1])) {
     const visibleHeight = Math.floor((SLIDE * columns) / count) - (count > 1 ? TITLE : 0);
     const room = { width: Math.floor(width / columns), height: visibleHeight };
     const size = sizeWithin([...originals, ...shown], room);
@@ -85,7 +85,7 @@ function sequenceOnSlide(originals: readonly Staging[], shown: readonly Staging[
 
 /** Runs are side by side if each still has room for its cast from left to right. */
 function columnsFor(stagings: readonly Staging[], width: number, isOnSlide: boolean): number {
-  const columns = stagings.length === 4 ? 2 : stagings.length;
+  const columns = mostColumns(stagings.length);
   const fits = (staging: Staging) => {
     const { view, servers, clients } = staging;
     if (view === "space-time") return false;

@@ -36,10 +36,10 @@ const FALL = 20;
 /** The size of the text, and the space that is added between rows. */
 export type Density = { readonly size: Size; readonly air: number };
 
-type Run = RunRows & { readonly columns: Columns };
+type ArrangedRun = RunRows & { readonly columns: Columns };
 
 /** The diagram of each run. A row that several runs have goes as high as it can in all of them. */
-export function layOutRows(runs: readonly Run[], density: Density): Diagram[] {
+export function layOutRows(runs: readonly ArrangedRun[], density: Density): Diagram[] {
   const sheets = runs.map((run) => sheetFor(run, density));
   const ordered = runs.map(({ staging, rows, columns }) => ({ staging, rows: staggered(rows, columns) }));
   for (const level of levelsOf(ordered)) {
@@ -51,7 +51,7 @@ export function layOutRows(runs: readonly Run[], density: Density): Diagram[] {
 }
 
 /** A diagram that gets its rows one after the other. */
-function sheetFor({ staging, rows, columns }: Run, { size, air }: Density) {
+function sheetFor({ staging, rows, columns }: ArrangedRun, { size, air }: Density) {
   const { top } = columns;
   const all = rows.flatMap((row) => ("arrows" in row ? row.arrows : []));
   const walls = new Map(staging.execution.cuts.map((cut) => [cut, wallOf(staging, columns, all, cut)]));
@@ -71,7 +71,8 @@ function sheetFor({ staging, rows, columns }: Run, { size, air }: Density) {
       return row.micros === placed.at(-1)?.row.micros ? reached : reached + APART.later + air;
     const isTapped = "arrows" in row && isInPlay(staging, row.arrows[0]!.envelope);
     const fallen = row.kind === "arrival" && row.arrow.isDelayed ? departures.get(row.arrow)!.y + FALL : 0;
-    return Math.max(fallen, reached + 2 + air, lastArrow + (isTapped ? APART.inPlay : APART.usual) + 2 * air);
+    const apart = isTapped ? APART.inPlay : APART.usual;
+    return Math.max(fallen, reached + 2 + air, lastArrow + apart + 2 * air);
   }
 
   function shapeOf(row: Row) {
@@ -137,8 +138,10 @@ function waysOf(setting: Setting, arrows: readonly Arrow[]): PlacedArrow[] {
 }
 
 /** How far an arrow falls within its own row. A delayed message that is still on its way has no row for its arrival. */
-const dropOf = ({ from, to, end, isDelayed }: Arrow): number =>
-  from === to ? LOOP.height : isDelayed && end === "open" ? FALL : 0;
+function dropOf({ from, to, end, isDelayed }: Arrow): number {
+  if (from === to) return LOOP.height;
+  return isDelayed && end === "open" ? FALL : 0;
+}
 
 /** A message that does not arrive ends at the wall that stops it, or shortly before its receiver. */
 function tipOf({ staging, columns, walls }: Setting, { envelope, from, to, end }: Arrow): number {

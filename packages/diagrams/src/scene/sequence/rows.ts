@@ -109,9 +109,9 @@ function withoutEchoes(rows: readonly Row[]): Row[] {
   const kept: Row[] = [];
   let lastWait = "";
   for (const row of rows) {
-    const isEcho =
-      row.kind === "wait" ? row.words() === lastWait : row.kind === "state" && repeatsHarm(kept, row);
-    if (!isEcho) kept.push(row);
+    if (row.kind === "state" && repeatsHarm(kept, row)) continue;
+    if (row.kind === "wait" && row.words() === lastWait) continue;
+    kept.push(row);
     if (row.kind === "wait") lastWait = row.words();
   }
   return kept;

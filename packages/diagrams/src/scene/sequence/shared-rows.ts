@@ -38,12 +38,11 @@ function keyOf({ execution: { nodes, envelopes } }: Staging, row: Row): string {
 function merged(a: readonly KeyedLevel[], b: readonly KeyedLevel[]): KeyedLevel[] {
   // The number of levels that the rest of `a` from i and the rest of `b` from j can share.
   const common = Array.from({ length: a.length + 1 }, () => new Uint16Array(b.length + 1));
+  const shared = (i: number, j: number) => common[i]![j]!;
   for (let i = a.length - 1; i >= 0; i--)
     for (let j = b.length - 1; j >= 0; j--)
       common[i]![j] =
-        a[i]!.key === b[j]!.key
-          ? 1 + common[i + 1]![j + 1]!
-          : Math.max(common[i + 1]![j]!, common[i]![j + 1]!);
+        a[i]!.key === b[j]!.key ? 1 + shared(i + 1, j + 1) : Math.max(shared(i + 1, j), shared(i, j + 1));
   const levels: KeyedLevel[] = [];
   let i = 0;
   let j = 0;
@@ -56,8 +55,11 @@ function merged(a: readonly KeyedLevel[], b: readonly KeyedLevel[]): KeyedLevel[
       j++;
     } else {
       // If both orders share as much, time decides, so that a further run can have both rows.
-      const lead = common[i + 1]![j]! - common[i]![j + 1]! || right.micros - left.micros;
-      levels.push(lead >= 0 ? a[i++]! : b[j++]!);
+      const gain = shared(i + 1, j) - shared(i, j + 1);
+      const lead = gain === 0 ? right.micros - left.micros : gain;
+      levels.push(lead >= 0 ? left : right);
+      if (lead >= 0) i++;
+      else j++;
     }
   }
   return [...levels, ...a.slice(i), ...b.slice(j)];

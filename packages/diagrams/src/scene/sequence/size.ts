@@ -60,7 +60,9 @@ export function sequenceSize(
   const columns = columnsFor(originals, typical);
   const rows = originals.length / columns;
   const isChosen = originals.every(({ execution }) => execution.appearance?.as === "sequence");
-  const most = (isChosen ? MOST.chosen : isUpright ? MOST.upright : MOST.wide) * (rows > 1 ? 1.4 / rows : 1);
+  const byDefault = isUpright ? MOST.upright : MOST.wide;
+  const share = rows > 1 ? 1.4 / rows : 1;
+  const most = (isChosen ? MOST.chosen : byDefault) * share;
   const usual = Math.max(LEAST_HEIGHT, heightOf(originals, typical / columns, most));
   if (usual > most) return null;
   const height = Math.max(usual, heightOf([...originals, ...shown], width / columns, most));
@@ -90,8 +92,11 @@ function heightOf(stagings: readonly Staging[], width: number, most: number): nu
   );
 }
 
+/** The number of columns for runs side by side. Four runs form a square. */
+export const mostColumns = (runs: number): number => (runs === 4 ? 2 : runs);
+
 function columnsFor(stagings: readonly Staging[], width: number): number {
-  const columns = stagings.length === 4 ? 2 : stagings.length;
+  const columns = mostColumns(stagings.length);
   const fits = ({ servers, clients }: Staging) =>
     ACTOR * (servers.length + clients.length) <= width / columns;
   return columns > 1 && stagings.every(fits) ? columns : 1;

@@ -48,10 +48,10 @@ export function textOf(setting: Setting, row: Row): Text | null {
     case "wait":
     case "fold":
       return around(row.nodes.map(xOf), row.kind === "fold" ? `⋮ ${row.words()}` : row.words());
-    case "failure":
-      return row.nodes.length > 0
-        ? around(row.nodes.map(xOf), `✗ ${row.words()}`)
-        : across(`✗ ${row.words()}`);
+    case "failure": {
+      const words = `✗ ${row.words()}`;
+      return row.nodes.length > 0 ? around(row.nodes.map(xOf), words) : across(words);
+    }
     case "gst":
       return across(row.words());
     case "cut": {

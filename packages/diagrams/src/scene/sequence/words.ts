@@ -1,5 +1,6 @@
 /** The rows of a sequence diagram as sentences, for readers who do not see it. */
 import { nodeName } from "../../words/message.ts";
+import { delayRemark } from "../delays.ts";
 import type { Staging } from "../staging.ts";
 import type { Arrow } from "./arrows.ts";
 import { cutWords } from "./cuts.ts";
@@ -47,7 +48,7 @@ function arrowWords(staging: Staging, arrow: Arrow): string {
   const remark = arrow.remark();
   const message = nameOf(staging, arrow);
   if (end === "lost" || (end === "vain" && isLevel)) return t("isLost", { message });
-  if (end === "open") return t("isOnItsWay", { message }) + (arrow.isDelayed ? ` (${t("delayed")})` : "");
+  if (end === "open") return t("isOnItsWay", { message }) + delayRemark(staging, arrow.envelope);
   const told = isLevel ? message : t("isOnItsWay", { message });
   const whole = remark === "" ? told : `${told} (${remark})`;
   // A check also fails at an answer that is only late.
