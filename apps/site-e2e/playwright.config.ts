@@ -20,7 +20,7 @@ const lessons = [
 ];
 const published = "published.spec.ts";
 /** The tests that visit the real course in Firefox and WebKit. */
-const lessonsInEngines = ["engines/recorded.spec.ts", "engines/first-course.spec.ts"];
+const lessonsInEngines = ["engines/recorded.spec.ts", "engines/courses.spec.ts"];
 
 /** Set if Nx runs the tests. */
 const target = process.env["NX_TASK_TARGET_TARGET"];

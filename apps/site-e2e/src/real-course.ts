@@ -11,7 +11,8 @@ import { type Site, withRealCourse } from "./sites.ts";
 const content = fileURLToPath(new URL("../../../content", import.meta.url));
 
 type Lesson = { readonly slug: string; readonly path: string };
-type Table = { readonly parts: readonly { readonly lessons: readonly Lesson[] }[] };
+type Part = { readonly id?: string; readonly lessons: readonly Lesson[]; readonly ending?: object };
+type Table = { readonly parts: readonly Part[] };
 
 export const test = base.extend<object, { site: Site }>({
   site: [async ({}, use) => withRealCourse(use), { scope: "worker" }],
@@ -28,5 +29,7 @@ export const lessons = parts
   .filter(({ slug }) => chosen?.includes(slug) ?? true)
   .map(withFolder);
 
-/** All lessons of the first course, whether they are chosen or not. */
-export const firstCourse = parts[0]!.lessons.map(withFolder);
+/** The parts that end in a finale, with all their lessons, whether they are chosen or not. */
+export const courses = parts
+  .filter(({ ending }) => ending !== undefined)
+  .map((part) => ({ id: part.id!, lessons: part.lessons.map(withFolder) }));

@@ -1,33 +1,45 @@
-/** One reader takes the first course of the real site, from the home page to the finale. */
+/** One reader for each course of the real site takes it from the home page to its finale. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { exercisesIn } from "../answers.ts";
 import { gamesIn, solutionOf } from "../games.ts";
-import { firstCourse, lessons } from "../real-course.ts";
+import { courses, lessons as chosen } from "../real-course.ts";
 import { expect, test } from "./fixtures.ts";
 import { lastingErrors } from "./lasting-errors.ts";
 import { shortcutKey, type Tab } from "./tab.ts";
 
-const course = firstCourse.map(({ slug, folder }) => ({
-  slug,
-  folder,
-  games: gamesIn(folder),
-  exercises: exercisesIn(folder).map(({ id }) => id),
-}));
-type Lesson = (typeof course)[number];
+type Lesson = ReturnType<typeof withTasks>;
 
-/** The games or exercises that come before the extras of their lessons. */
-const required = (kind: "games" | "exercises"): string[] =>
-  course.flatMap((lesson) => {
-    const [text = ""] = readFileSync(join(lesson.folder, "lesson.mdx"), "utf8").split("<Takeaways ends>");
-    return lesson[kind].filter((id) => new RegExp(`(?:cell id=|<Exercise id=")${id}["\\s]`).test(text));
-  });
-
-// because LIGHTCONE_E2E_LESSONS can limit a run to other lessons
-test.skip(!lessons.some(({ slug }) => slug === course[0]!.slug), "The first lesson is not chosen.");
 test.use({ hasServiceWorker: true });
 
-test("a reader takes the first course", async ({ newReader: tab }) => {
+for (const { id, lessons } of courses)
+  test.describe(() => {
+    // because LIGHTCONE_E2E_LESSONS can limit a run to other lessons
+    test.skip(!chosen.some(({ slug }) => slug === lessons[0]!.slug), "The first lesson is not chosen.");
+    test(`a reader takes ${id}`, ({ newReader }) => takeCourse(newReader, id, lessons.map(withTasks)));
+  });
+
+/** Adds the games and exercises in the order of the page, and the text before the extras. */
+function withTasks({ slug, folder }: (typeof chosen)[number]) {
+  const text = readFileSync(join(folder, "lesson.mdx"), "utf8");
+  const inOrder = (ids: readonly string[]) =>
+    ids.toSorted((one, other) => text.search(tagOf(one)) - text.search(tagOf(other)));
+  return {
+    slug,
+    folder,
+    games: inOrder(gamesIn(folder)),
+    exercises: inOrder(exercisesIn(folder).map(({ id }) => id)),
+    mainText: text.split("<Takeaways ends>")[0]!,
+  };
+}
+
+const tagOf = (id: string) => new RegExp(`(?:cell id=|<Exercise id=")${id}["\\s]`);
+
+/** The number of games or exercises that come before the extras of their lessons. */
+const required = (course: readonly Lesson[], kind: "games" | "exercises"): number =>
+  course.flatMap((lesson) => lesson[kind].filter((id) => tagOf(id).test(lesson.mainText))).length;
+
+async function takeCourse(tab: Tab, id: string, course: readonly Lesson[]): Promise<void> {
   test.slow();
   await test.step("the home page unfolds a part", async () => {
     await tab.open("");
@@ -36,19 +48,22 @@ test("a reader takes the first course", async ({ newReader: tab }) => {
     await tab.pointOf(".home-part[open] .lesson-entry > a");
   });
 
+  const entries = `[id="part:${id}"] .lesson-entry`;
+  // The main button begins the first course, and the unfolded part is the second one.
+  const entrance = id === courses[0]!.id ? ".begin" : `${entries} > a`;
   for (const [place, lesson] of course.entries())
     await test.step(lesson.slug, async () => {
-      await follow(tab, place === 0 ? ".begin" : ".next-step", `/lessons/${lesson.slug}/`);
+      await follow(tab, place === 0 ? entrance : ".next-step", `/lessons/${lesson.slug}/`);
       if (place % 2 === 1) await tab.saveData(); // every second lesson has the light editor
       for (const game of lesson.games) await test.step(`win ${game}`, () => win(tab, lesson, game));
       await solveExercises(tab, lesson);
-      // In the first lesson, only the hidden setup cells have imports.
-      if (place > 0) await test.step("unfold imports", () => unfoldImports(tab));
+      // In the introduction, only the hidden setup cells have imports.
+      if (lesson.slug !== "introduction") await test.step("unfold imports", () => unfoldImports(tab));
     });
 
   await test.step("the finale has everything done", async () => {
-    const games = required("games").length;
-    const exercises = required("exercises").length;
+    const games = required(course, "games");
+    const exercises = required(course, "exercises");
     await tab.text(".lesson-ending").toContain(`You have won ${games} of ${games} games.`);
     await tab.text(".lesson-ending").toContain(`You have solved ${exercises} of ${exercises} exercises.`);
     await tab.count(".ending-lesson [data-done=true]").toBe(games + exercises);
@@ -57,9 +72,9 @@ test("a reader takes the first course", async ({ newReader: tab }) => {
   await test.step("the home page shows the work after a reload", async () => {
     await follow(tab, "header a[href='/']", "/");
     await tab.reload();
-    await tab.count(".first-course .lc-progress[data-done=true]").toBe(course.length);
+    await tab.count(`${entries} .lc-progress[data-done=true]`).toBe(course.length);
   });
-});
+}
 
 /** Clicks a link to another page. WebKit forgets the errors of a page that has left, so they are checked first. */
 async function follow(tab: Tab, link: string, path: string): Promise<void> {
@@ -77,8 +92,10 @@ async function win(tab: Tab, { folder }: Lesson, game: string): Promise<void> {
   await tab.driver.moveTo(await tab.pointOf(`${cell} .lc-scene-caption`));
   await tab.count(`${cell} .lc-scene-player[data-step]`).toBe(1);
   const caption = `${cell} .lc-scene-caption [aria-live]`;
-  for (const move of solutionOf(folder, game)) {
-    if (typeof move !== "string") throw new Error(`This test cannot set the inputs of ${game}.`);
+  for (const step of solutionOf(folder, game)) {
+    if (typeof step !== "string") throw new Error(`This test cannot set the inputs of ${game}.`);
+    const [move = "", sent] = step.split(" @sent ");
+    if (sent !== undefined) await stepUntilSent(tab, cell, sent);
     const [before] = await tab.texts(caption);
     expect(before).not.toContain("You win");
     await makeMove(tab, cell, move);
@@ -86,6 +103,29 @@ async function win(tab: Tab, { folder }: Lesson, game: string): Promise<void> {
     await tab.count(`${cell} .lc-scene-player[aria-busy=false]`).toBe(1);
   }
   await tab.text(caption).toContain("You win");
+}
+
+/** A sequence diagram opens with all its arrows. From the first step on, it dims those that have not been sent. */
+async function stepUntilSent(tab: Tab, cell: string, message: string): Promise<void> {
+  const player = `${cell} .lc-scene-player`;
+  const stepNow = () =>
+    tab.driver.evaluate((one) => document.querySelector(one)!.getAttribute("data-step"), player);
+  do {
+    const step = await stepNow();
+    await tab.click([`${cell} button`, "Next"]);
+    await expect.poll(stepNow).not.toBe(step);
+  } while (await tab.driver.evaluate(isDimmed, player, message));
+}
+
+/** Runs in the page. A message such as "call from A to B" may share its label with others, so their order decides. */
+function isDimmed(player: string, message: string): boolean {
+  const all = (selector: string) => [...document.querySelectorAll(`${player} ${selector}`)];
+  const [label] = message.split(" from ");
+  const namesakes = all(`[aria-label^="Message ${label} from "]`);
+  const place = namesakes.findIndex((each) => each.matches(`[aria-label^="Message ${message}"]`));
+  if (place < 0) throw new Error(`The diagram has no message “${message}”.`);
+  const dimmed = all(".lc-sq-future text").filter((each) => each.textContent === label);
+  return place >= namesakes.length - dimmed.length;
 }
 
 /** Presses a button, or else an item in the menu of an arrow or a node in the last run. */
@@ -133,7 +173,7 @@ async function failWithComment(tab: Tab, exercise: string): Promise<void> {
   await tab.count(`${exercise} svg.lc-floor`).toBeGreaterThan(0);
 }
 
-/** No starter code of this course has imports, so the reader opens the first cell in the text that has some. */
+/** The reader opens the first cell in the text that has some. */
 async function unfoldImports(tab: Tab): Promise<void> {
   const id = await tab.driver.evaluate(
     () => document.querySelector(".lc-cell:not([data-out-of-text]):has(.lc-imports)")!.id,
