@@ -3,7 +3,8 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { runInNewContext } from "node:vm";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { bundleDocument } from "./bundle.mjs";
 
 let folder: string;
@@ -66,10 +67,15 @@ describe("DOC-3 the document", () => {
     expect((await read()).html.match(/<\/script>/g)).toHaveLength(2);
   });
 
-  test("refuses a worker with the beginning of an HTML comment", async () => {
+  test("escapes the beginning of an HTML comment, and the code means the same", async () => {
     const tricky = join(folder, "tricky.ts");
-    await writeFile(tricky, 'console.log("<!--");');
-    await expect(bundleDocument({ worker: tricky, outDir: folder })).rejects.toThrow("<!--");
+    await writeFile(tricky, 'report("a<!--b".replace(/<!--/, "+"), "<!--");');
+    await bundleDocument({ worker: tricky, outDir: folder });
+    const { html, workerCode } = await read();
+    expect(html).not.toContain("<!--");
+    const report = vi.fn();
+    runInNewContext(workerCode, { report });
+    expect(report).toHaveBeenCalledWith("a+b", "<!--");
   });
 });
 

@@ -84,7 +84,8 @@ async function bundle(input, dev) {
   });
   const [script] = outputFiles ?? [];
   if (script === undefined) throw new Error("esbuild returned no script.");
-  return script.text;
+  // Acorn has `<!--` in a regular expression. The escape means the same there and in strings, and HTML does not see it.
+  return script.text.replaceAll("<!--", "<!-\\x2d");
 }
 
 /** The frame often shares the page's thread. So the worker's code is plain text, which that thread neither hashes nor compiles. */

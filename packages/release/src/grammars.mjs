@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 
 /** The version of `tm-grammars` that the notice comes from. A test compares it with Shiki's. */
-export const noticeVersion = "1.32.22";
+export const noticeVersion = "1.34.0";
 
 /** A grammar is forbidden even if only a part of its project has such a license. */
 const copyleft =

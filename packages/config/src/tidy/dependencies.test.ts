@@ -11,7 +11,7 @@ test("reports a version other than the pinned one, with the reason for the pin",
   const files = [json("packages/a/package.json", { dependencies: { typescript: "^7.0.0", nx: "23.3.0" } })];
   expect(pinProblems(files)).toEqual([
     "packages/a/package.json: typescript ^7.0.0, but ^6\\.0\\.\\d+$ is pinned: 7 has no JavaScript API, which Nx and the editors need",
-    "packages/a/package.json: nx 23.3.0, but ^23\\.3\\.3$ is pinned: the test of the caches imports its internal modules",
+    "packages/a/package.json: nx 23.3.0, but ^24\\.2\\.1$ is pinned: the test of the caches imports its internal modules",
   ]);
 });
 

@@ -119,3 +119,8 @@ test("questions and notebooks read escaped parentheses as the whole lesson does"
   const question = "After \\(GST\\), do \\(n\\) agree?";
   expect(markdownHtml(question, lessonOf(`Wait \\(\\Delta\\). ${question}`))).toContain(">n</annotation>");
 });
+
+test("a formula may have a symbol that KaTeX's fonts lack", () => {
+  const text = "$a \\origof b$";
+  expect(markdownHtml(text, lessonOf(text))).toContain("<mo>⊶</mo>");
+});

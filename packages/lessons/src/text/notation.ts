@@ -23,8 +23,9 @@ export function optionsWith(macros: Notation["macros"] = [], format?: "markdown"
   return options;
 }
 
-/** As in MathJax, `\\` ends a line. */
-const strictness = (code: string) => (code === "newLineInDisplayMode" ? "ignore" : "error");
+/** As in MathJax, `\\` ends a line, and a symbol that KaTeX's fonts lack comes from another font. */
+const strictness = (code: string) =>
+  ["newLineInDisplayMode", "symbolNotInFont"].includes(code) ? "ignore" : "error";
 
 /** The field for a lesson, which is missing if the lesson defines nothing. */
 export function notationField(notation: Notation) {
