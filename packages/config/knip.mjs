@@ -43,7 +43,7 @@ const notImported = {
   components: { entry: ["test/{page,*-page,grammar,pictures}.tsx", "test/sandbox-worker.ts"] },
   config: {
     entry: ["lint/plugin.mjs", "src/*.setup.ts", "src/covered-reporter.ts", "src/*/print-*.ts"],
-    ignoreDependencies: ["@oxc-node/core", "typescript-native"],
+    ignoreDependencies: ["@oxc-node/core"],
   },
   content: { entry: ["**/claims.ts"], ignoreDependencies: ["@lightcone/matrix", "@lightcone/services"] },
   diagrams: frozenLists,
@@ -63,7 +63,7 @@ const notImported = {
   },
   "site-builder": {
     entry: ["src/render/server.mjs", "src/service-worker/main.ts"],
-    ignoreDependencies: ["@lightcone/cell-library", "monaco-editor"],
+    ignoreDependencies: ["monaco-editor"],
   },
   "site-e2e": { ignoreDependencies: ["@lightcone/site"] },
 };
@@ -82,7 +82,7 @@ export default {
     "{content,apps/site-e2e/course}/**/{drills,exercises,labs,repairs}/**",
   ],
   // All projects get their tools through this package.
-  ignoreDependencies: ["fast-check", "tsx", "vitest"],
+  ignoreDependencies: ["fast-check", "nx", "tsx", "typescript-native", "vitest"],
   ignoreBinaries: ["gcc", "oxfmt", "oxlint", "pandoc", "spin", "typecheck", "vitest"],
   workspaces: {
     ".": { entry: ["vitest.config.*"], ignoreDependencies: ["@lightcone/config"] },

@@ -9,6 +9,11 @@ export const pins: readonly { readonly name: RegExp; readonly version: RegExp; r
     version: /^6\.0\.\d+$/,
     why: "7 has no JavaScript API, which Nx and the editors need",
   },
+  {
+    name: /^typescript-native$/,
+    version: /^npm:typescript@7\.0\.\d+$/,
+    why: "7.1 leaves destructured exports in the declarations, and API Extractor cannot read them",
+  },
   { name: /^nx$/, version: /^24\.2\.1$/, why: "the test of the caches imports its internal modules" },
   { name: /^next$/, version: /^16\.5\.3$/, why: "tested with this React" },
   { name: /^(react|react-dom)$/, version: /^19\.3\.1$/, why: "tested with this Next" },
