@@ -1,7 +1,8 @@
 import type { LessonCell, LessonIR } from "@lightcone/lessons";
 import { codeOnly, withoutComments } from "@lightcone/notebook";
 import type { Setting } from "@lightcone/notebook/input-values";
-import { inCell, placeAt } from "./in-cell.ts";
+import { placeAt } from "@lightcone/notebook/patterns";
+import { inCell } from "./in-cell.ts";
 import type { Problem } from "../course/problem.ts";
 
 /** A problem of a scene. `at` leads to its place in the source: an option, and optionally a quoted name after it. */

@@ -3,11 +3,6 @@ import type { Problem } from "../course/problem.ts";
 
 export type Place = { readonly line: number; readonly column: number };
 
-export function placeAt(source: string, offset: number): Place {
-  const lines = source.slice(0, offset).split("\n");
-  return { line: lines.length, column: lines.at(-1)!.length + 1 };
-}
-
 type Words = Omit<Problem, "file" | keyof Place>;
 
 /** A problem in a cell, with its position in the file of the lesson. */

@@ -1,4 +1,5 @@
 import { codeOnly, withoutComments } from "@lightcone/notebook";
+import { placeAt } from "@lightcone/notebook/patterns";
 import type { CellResult } from "@lightcone/runtime";
 import { readExecution } from "@lightcone/simulation";
 
@@ -28,9 +29,9 @@ export function lostCaptions(source: string, outputs: CellResult["outputs"]) {
     if (event !== null) return [];
     const quoted = text === "" ? -1 : withStrings.indexOf(text);
     const isUnique = quoted >= 0 && quoted === withStrings.lastIndexOf(text);
-    const lines = source.slice(0, isUnique ? quoted : (keys?.[place] ?? Math.max(0, first))).split("\n");
+    const offset = isUnique ? quoted : (keys?.[place] ?? Math.max(0, first));
     return {
-      place: { line: lines.length, column: lines.at(-1)!.length + 1 },
+      place: placeAt(source, offset),
       message: `caption ${number} finds no event${text === "" ? "" : `: ${JSON.stringify(text)}`}`,
       details: error === undefined ? [] : [`It threw ${error}`],
       hint: "Correct its `when`, or move it: a caption searches only after the event of the previous one.",

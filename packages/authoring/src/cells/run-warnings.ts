@@ -1,10 +1,11 @@
 /** The warnings that the runs of a lesson have about their code, such as a route that will never fit. */
 import type { LessonCell, LessonIR } from "@lightcone/lessons";
 import { withoutComments } from "@lightcone/notebook";
+import { placeAt } from "@lightcone/notebook/patterns";
 import type { CellResult } from "@lightcone/runtime";
 import type { Execution } from "@lightcone/simulation";
 import { foldByCause, type Problem } from "../course/problem.ts";
-import { inCell, placeAt } from "./in-cell.ts";
+import { inCell } from "./in-cell.ts";
 import { drawnRuns } from "./lost-captions.ts";
 
 type RunWarning = NonNullable<NonNullable<Execution["appearance"]>["warnings"]>[number];

@@ -19,7 +19,7 @@ import { scenesIn } from "../games/ask-with-answer.ts";
 import { notesOnEndlessTimers } from "../games/endless-timers.ts";
 import { longDelayWarnings } from "../games/long-delays.ts";
 import { explainMisjudged } from "../games/misjudged.ts";
-import { withUnheard } from "../games/unheard.ts";
+import { type Unheard, withUnheard } from "../games/unheard.ts";
 import { answersOf, checkRepairs } from "../games/check-repairs.ts";
 import { openCourseAt } from "../course/load.ts";
 import { foldByCause, type Problem } from "../course/problem.ts";
@@ -99,19 +99,20 @@ export async function reviewLesson(context: OpenContext, entry: CourseLesson): P
     ...atStage("recording", lesson, drift.problems),
   ];
   const scenes = scenesIn(context, lesson, results);
-  const explained = await explainMisjudged(scenes, withUnheard(games.unheard, found));
-  const problems = foldByCause(withoutConsequences(lesson, results, explained));
-  for (const scene of run.ok ? scenes : [])
-    if (!problems.some((problem) => problem.scene === scene.exercise.scene && !problem.isUnrecorded))
-      problems.push(...(await longDelayWarnings(scene)));
+  const problems = await explained(context, lesson, { results, problems: found }, games.unheard);
+  for (const scene of scenes) {
+    const isFaulty = problems.some((one) => one.scene === scene.exercise.scene && !one.isUnrecorded);
+    if (run.ok && !isFaulty) problems.push(...(await longDelayWarnings(scene)));
+  }
   const isWhole = isRecordable && run.ok && repairs.length === (lesson.repairs ?? []).length;
   // Other courses must still pass after an upgrade, which outdates all their checksums.
   if (isWhole && isOwnCourse(reader) && !lesson.isGuide && !problems.some(isError))
     problems.push(...(await checksumProblems(reader, lesson)));
-  const mayHideEndings = isWhole && !context.endings && !isIncluded(entry.path) && !problems.some(isError);
-  const notes = [...drift.notes, ...(mayHideEndings ? await notesOnEndings(reader, lesson, results) : [])];
-  if (isWhole && !isIncluded(entry.path) && !problems.some(isError))
+  const notes = [...drift.notes];
+  if (isWhole && !isIncluded(entry.path) && !problems.some(isError)) {
+    if (!context.endings) notes.push(...(await notesOnEndings(reader, lesson, results)));
     for (const scene of scenes) notes.push(...(await notesOnEndlessTimers(scene)));
+  }
   return {
     problems: inReadingOrder(problems, lesson.file),
     ...(isWhole && { passed: { ...run, notes } }),
@@ -163,9 +164,19 @@ async function causesOf(context: OpenContext, lesson: LessonIR, { results, probl
   );
   const scenes = results.filter(({ cell }) => misjudging.some(({ scene }) => scene === cell));
   const games = await checkGames(context, lesson, scenes);
-  const found = withUnheard(games.unheard, [...games.problems, ...problems]);
-  const explained = await explainMisjudged(scenesIn(context, lesson, results), found);
-  return foldByCause(withoutConsequences(lesson, results, explained));
+  return explained(context, lesson, { results, problems: [...games.problems, ...problems] }, games.unheard);
+}
+
+/** One problem for each cause, with the best message that the scenes allow. */
+async function explained(
+  context: OpenContext,
+  lesson: LessonIR,
+  { results, problems }: Pick<FailedRun, "results" | "problems">,
+  unheard: Unheard,
+): Promise<Problem[]> {
+  const scenes = scenesIn(context, lesson, results);
+  const reworded = await explainMisjudged(scenes, withUnheard(unheard, problems));
+  return foldByCause(withoutConsequences(lesson, results, reworded));
 }
 
 /** Runs a lesson and, if nothing is wrong, records the outputs of its cells and the verdicts on its exercises. */

@@ -26,8 +26,10 @@ function playOf({ account, says }: Finding): string | null {
 /** The results and the last states. A check compares them with something, and its own sentence may hide the difference. */
 function endOf(finding: Finding): string | null {
   const run = runOf(finding);
-  const text = run === null ? "" : [...repliesIn(run), ...lastStatesIn(run)].join(" ");
-  return text.length > 300 ? cutText(text, 300) : text || null;
+  if (run === null) return null;
+  const text = [...repliesIn(run), ...lastStatesIn(run)].join(" ");
+  if (text === "") return null;
+  return text.length > 300 ? cutText(text, 300) : text;
 }
 
 const repliesIn = ({ envelopes, messages, nodes }: Execution): string[] =>

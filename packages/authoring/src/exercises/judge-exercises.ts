@@ -119,7 +119,8 @@ export async function judgeExercises(
   const early = await run(tried.filter((trial) => !waits(trial)));
   const isSolved = ({ exercise }: Trial) =>
     early.some((one) => one.exercise === exercise && judgmentIn(one.result)?.passes);
-  const results = [...early, ...(await run(tried.filter(waits).filter(isSolved)))];
+  const late = await run(tried.filter(waits).filter(isSolved));
+  const results = [...early, ...late];
   const judged: JudgedExercise[] = [];
   const problems: Problem[] = [];
   for (const { exercise, before } of exercises) {

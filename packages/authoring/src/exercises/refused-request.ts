@@ -62,7 +62,8 @@ export function refusalProblem(
     return line === null ? [] : { file: answer.file, line, column: 1 };
   });
   const caller = callers.find((one) => one.file === file);
-  const line = (caller ? null : lineWith(scene.source, request)) ?? lineOfTable(scene, node);
+  const requestLine = caller ? null : lineWith(scene.source, request);
+  const line = requestLine ?? lineOfTable(scene, node);
   const inScene = { file: lesson.file, line: scene.position.line + line - 1, column: scene.position.column };
   const when = file === undefined ? "" : ` when the scene \`${scene.id}\` runs ${file}`;
   const where = caller ? ` on line ${caller.line} of that file` : "";

@@ -4,6 +4,8 @@ import { notebook } from "@lightcone/notebook";
 import type { CellResult } from "@lightcone/runtime";
 import { cellRequests } from "../cells/cell-requests.ts";
 import { executeOptions, type OpenContext } from "../cells/context.ts";
+import { type Finding, placed } from "../cells/finding.ts";
+import type { Problem } from "../course/problem.ts";
 import { ask } from "./game.ts";
 
 export type Scene = {
@@ -19,6 +21,12 @@ export const scenesIn = (context: OpenContext, lesson: LessonIR, results: readon
     const result = results.find(({ cell }) => cell === exercise.scene);
     return result ? { context, lesson, exercise, outputs: result.outputs } : [];
   });
+
+/** The problem at the place of a finding in the scene's cell. */
+export function inScene({ lesson, exercise }: Scene, finding: Finding): Problem {
+  const cells = lesson.cells.filter(({ id }) => id === exercise.scene);
+  return placed(lesson, cells, finding);
+}
 
 /** Null if the scene cannot be played with this answer. */
 export async function askWithAnswer<Answer extends object>(

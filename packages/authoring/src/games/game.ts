@@ -1,5 +1,5 @@
 /** Finds the games among a cell's outputs, and asks their runs questions in the threads of the cells. */
-import type { Review } from "@lightcone/diagrams/opponent";
+import type { Review, ReviewQuestion } from "@lightcone/diagrams/opponent";
 import type { LessonInput } from "@lightcone/lessons";
 import type { Setting } from "@lightcone/notebook/input-values";
 import type { CellResult, RunRequest } from "@lightcone/runtime";
@@ -47,6 +47,20 @@ export const gamesIn = (outputs: CellResult["outputs"]): GamePicture[] =>
       const firstCheck = appearances[goals.indexOf(goal)]?.checks?.[0];
       return goal === undefined && moves.length === 0 ? [] : { shown, goals, goal, moves, firstCheck };
     });
+
+/** The kinds of faults in a goal, each with its targets. */
+export function faultKindsOf(goal: StoredGoal | undefined) {
+  const { between: _link, longestDelayMs: _length, ...kinds } = goal?.faults ?? {};
+  return Object.entries(kinds);
+}
+
+/** Asks for a win, and for nothing that takes further searches. */
+export const winQuestion: ReviewQuestion = {
+  kind: "review",
+  checksDuty: false,
+  share: 1,
+  listsEndings: false,
+};
 
 type Asked = { readonly changed: Setting; readonly question: { readonly kind: string } };
 

@@ -1,9 +1,8 @@
 /** Advises `longestDelayMs` to the author of an exercise whose scene allows only short delays. */
 import type { LongDelaysQuestion, LongDelaysTrial } from "@lightcone/diagrams/opponent";
 import { isIncluded } from "@lightcone/lessons";
-import { placed } from "../cells/finding.ts";
 import type { Problem } from "../course/problem.ts";
-import { askWithAnswer, type Scene } from "./ask-with-answer.ts";
+import { askWithAnswer, inScene, type Scene } from "./ask-with-answer.ts";
 
 const question: LongDelaysQuestion = { kind: "longDelays", longestDelayMs: 10_000 };
 
@@ -39,14 +38,13 @@ async function survivedTrials(scene: Scene): Promise<LongDelaysTrial[]> {
   return trials.some(({ isRefuted }) => isRefuted) ? [] : trials;
 }
 
-function adviceOn({ lesson, exercise }: Scene, trial: LongDelaysTrial, message: string): Problem {
-  const cells = lesson.cells.filter(({ id }) => id === exercise.scene);
+function adviceOn(scene: Scene, trial: LongDelaysTrial, message: string): Problem {
   const { longestDelayMs: _, ...faults } = trial.faults;
   const fields = Object.entries(faults).map(
     ([kind, targets]) => `${kind}: ${JSON.stringify(targets).replaceAll('","', '", "')}`,
   );
   const goal = trial.case === undefined ? "the goal" : `the goal of the case “${trial.case}”`;
-  return placed(lesson, cells, {
+  return inScene(scene, {
     at: trial.case === undefined ? ["goal"] : ["cases", trial.case],
     message,
     hint: `Say how late a message can be. In ${goal}, write \`faults: { ${fields.join(", ")}, longestDelayMs: 10_000 }\`.`,

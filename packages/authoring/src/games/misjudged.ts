@@ -1,9 +1,9 @@
 /** If a scene misjudges an answer, further searches may show that its goal or one of its cases is the cause. */
 import type { AttackQuestion } from "@lightcone/diagrams/game";
-import type { Attack, Breach, Review, ReviewQuestion } from "@lightcone/diagrams/opponent";
-import { placed } from "../cells/finding.ts";
+import type { Attack, Breach, Review } from "@lightcone/diagrams/opponent";
 import type { Problem } from "../course/problem.ts";
-import { askWithAnswer, type Scene } from "./ask-with-answer.ts";
+import { askWithAnswer, inScene, type Scene } from "./ask-with-answer.ts";
+import { winQuestion } from "./game.ts";
 import { tooShortDelays } from "./long-delays.ts";
 
 /** The same problems, some of them with a better message. */
@@ -11,7 +11,8 @@ export async function explainMisjudged(scenes: readonly Scene[], problems: reado
   const explained: Problem[] = [];
   for (const problem of problems) {
     const scene = scenes.find(({ exercise }) => exercise.scene === problem.scene);
-    explained.push({ ...problem, ...(scene && (await causeOf(scene, problem))) });
+    const cause = scene && (await causeOf(scene, problem));
+    explained.push({ ...problem, ...cause });
   }
   return explained;
 }
@@ -24,27 +25,26 @@ async function causeOf(scene: Scene, problem: Problem): Promise<Partial<Problem>
   return (await tooManyMoves(scene, attack, problem)) ?? inCase(attack, problem);
 }
 
-function attackSolution(scene: Scene, rules: { readonly moves?: number } = {}) {
+function attackSolution(scene: Scene, rules?: AttackQuestion["rules"]) {
   const question: AttackQuestion = {
     kind: "attack",
     run: 0,
     searches: 1,
     checksDuty: true,
     prefersSolution: false,
-    ...rules,
+    rules,
   };
   return askWithAnswer<Attack>(scene, scene.exercise.solution, question);
 }
 
 async function tooManyMoves(scene: Scene, { turns }: Breach, problem: Problem): Promise<Problem | null> {
   if (turns.length < 2) return null;
-  const { lesson, exercise } = scene;
-  const question: ReviewQuestion = { kind: "review", checksDuty: false, share: 1, listsEndings: false };
-  const reviews = await askWithAnswer<Review[]>(scene, exercise.start, question);
+  const reviews = await askWithAnswer<Review[]>(scene, scene.exercise.start, winQuestion);
   const moves = reviews?.[0]?.win?.length;
-  if (!moves || (await attackSolution(scene, { moves }))?.kind !== "survived") return null;
-  const cells = lesson.cells.filter(({ id }) => id === exercise.scene);
-  return placed(lesson, cells, {
+  if (!moves) return null;
+  const attack = await attackSolution(scene, { moves });
+  if (attack?.kind !== "survived") return null;
+  return inScene(scene, {
     at: ["goal"],
     message: `${problem.message}, but only with more \`moves\` than a win needs`,
     hint: `Write \`moves: ${moves}\` in the goal, or make ${problem.file} survive more.`,

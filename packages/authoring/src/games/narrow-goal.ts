@@ -3,7 +3,7 @@ import { counted } from "@lightcone/base";
 import type { Review, ReviewQuestion } from "@lightcone/diagrams/opponent";
 import { type Finding, playText } from "../cells/finding.ts";
 import type { ExecuteOptions } from "../execute/execute.ts";
-import { ask, type Game } from "./game.ts";
+import { ask, faultKindsOf, type Game, winQuestion } from "./game.ts";
 
 export const narrowGoal = async (game: Game, options: ExecuteOptions): Promise<Finding | null> =>
   (await tooFewMoves(game, options)) ?? tooFewTargets(game, options);
@@ -25,8 +25,7 @@ async function tooFewMoves(game: Game, options: ExecuteOptions): Promise<Finding
 
 /** Other kinds of faults would break almost any code, so only the targets change. */
 async function tooFewTargets(game: Game, options: ExecuteOptions): Promise<Finding | null> {
-  const { between: _link, longestDelayMs: _length, ...given } = game.goal?.faults ?? {};
-  const kinds = Object.entries(given).filter(([, targets]) => targets);
+  const kinds = faultKindsOf(game.goal).filter(([, targets]) => targets);
   if (kinds.length === 0) return null;
   const faults = Object.fromEntries(kinds.map(([kind]) => [kind, true]));
   const win = await winWith({ faults }, game, options);
@@ -42,13 +41,8 @@ async function tooFewTargets(game: Game, options: ExecuteOptions): Promise<Findi
 }
 
 async function winWith(rules: ReviewQuestion["rules"], game: Game, options: ExecuteOptions) {
-  const question: ReviewQuestion = {
-    kind: "review",
-    checksDuty: false,
-    share: 1,
-    listsEndings: false,
-    rules,
-  };
-  const answer = (await ask<Review[]>(game, [{ changed: {}, question }], options))[0]!;
-  return typeof answer === "string" ? null : (answer.find(({ win }) => win !== null)?.win ?? null);
+  const question: ReviewQuestion = { ...winQuestion, rules };
+  const [reviews] = await ask<Review[]>(game, [{ changed: {}, question }], options);
+  if (typeof reviews !== "object") return null;
+  return reviews.find(({ win }) => win !== null)?.win ?? null;
 }

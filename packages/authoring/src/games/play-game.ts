@@ -5,7 +5,7 @@ import type { Attack, Review, ReviewQuestion } from "@lightcone/diagrams/opponen
 import { type Setting, settingsOf } from "@lightcone/notebook/input-values";
 import type { ExecuteOptions } from "../execute/execute.ts";
 import { type Finding, playText } from "../cells/finding.ts";
-import { ask, type Game, type Trial } from "./game.ts";
+import { ask, faultKindsOf, type Game, type Trial } from "./game.ts";
 import { buttonFindings, faultFindings } from "./names.ts";
 import { narrowGoal } from "./narrow-goal.ts";
 
@@ -60,8 +60,7 @@ export async function playGame(
 
 function hasNoMoves({ goal, moves, inputs }: Game): boolean {
   if (goal?.faults === undefined || moves.length > 0 || inputs.length > 0) return false;
-  const { between: _link, longestDelayMs: _length, ...kinds } = goal.faults;
-  return Object.values(kinds).every((targets) => !targets || (targets !== true && targets.length === 0));
+  return faultKindsOf(goal).every(([, targets]) => !targets || (targets !== true && targets.length === 0));
 }
 
 const motionless: Finding = {

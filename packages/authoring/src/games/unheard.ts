@@ -7,7 +7,8 @@ export type Unheard = Map<string, Review["unheard"]>;
 
 export const withUnheard = (unheard: Unheard, problems: readonly Problem[]): Problem[] =>
   problems.map((problem) => {
-    const [first] = (problem.isUnrefuted && unheard.get(problem.scene!)) || [];
+    if (!problem.isUnrefuted || problem.scene === undefined) return problem;
+    const [first] = unheard.get(problem.scene) ?? [];
     if (first === undefined) return problem;
     const { name, client, node, operation } = first;
     const request = typeof operation === "string" ? `“${operation}”` : JSON.stringify(operation);

@@ -14,8 +14,9 @@ const codeKeys = new Map<string, string>();
 
 /** Identifies code without its comments and layout, which are the first things that a copy changes. */
 export function codeKey(code: string): string {
-  if (!codeKeys.has(code)) codeKeys.set(code, createHash("sha256").update(essenceOf(code)).digest("hex"));
-  return codeKeys.get(code)!;
+  const key = codeKeys.get(code) ?? createHash("sha256").update(essenceOf(code)).digest("hex");
+  codeKeys.set(code, key);
+  return key;
 }
 
 export const isSolution = ({ subject, given }: Answer): boolean =>

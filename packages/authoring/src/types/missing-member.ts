@@ -28,11 +28,13 @@ export function missingMember(
   const hasMember = (type: ts.Type) => type.getProperty(member) !== undefined;
   const type = checker.getTypeAtLocation(access.expression);
   const lacksNew = type.getConstructSignatures().some((one) => hasMember(one.getReturnType()));
-  for (const owner of [access.expression.getText(), type.getSymbol()?.name ?? []].flat()) {
+  const written = access.expression.getText();
+  const className = type.getSymbol()?.name;
+  for (const owner of className === undefined ? [written] : [written, className]) {
     const foundIn = modules.flatMap(({ id, path }) => {
       const symbol = checker.resolveName(owner, program.getSourceFile(path), ts.SymbolFlags.Value, true);
       if (symbol === undefined) return [];
-      const isInstance = owner !== access.expression.getText();
+      const isInstance = owner !== written;
       const own = isInstance ? checker.getDeclaredTypeOfSymbol(symbol) : checker.getTypeOfSymbol(symbol);
       return hasMember(own) ? id : [];
     });

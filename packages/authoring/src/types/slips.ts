@@ -21,7 +21,7 @@ export function nodeOf({ file, start }: ts.Diagnostic): ts.Node | null {
 }
 
 const notAssignable = 2322;
-const arrayMember = /^\.(?:length|filter|map|every|some|find|at)\b/;
+const arrayMembers = ["length", "filter", "map", "every", "some", "find", "at"];
 
 function inCheck(node: ts.Node, { code }: ts.Diagnostic): Slip | null {
   const ts = loadCompiler();
@@ -38,7 +38,7 @@ function inCheck(node: ts.Node, { code }: ts.Diagnostic): Slip | null {
   const name = parameters[0]?.name.getText();
   const isUsedAsList = (one: ts.Node): boolean | undefined =>
     ts.isPropertyAccessExpression(one) && one.expression.getText() === name
-      ? arrayMember.test(`.${one.name.text}`)
+      ? arrayMembers.includes(one.name.text)
       : one.forEachChild(isUsedAsList);
   if (parameters.length === 1 && (name === "answers" || isUsedAsList(body)))
     return {

@@ -31,16 +31,14 @@ export function withoutFollowingErrors(
       ? spoiled.includes(cell)
       : lacksImport && (unknownName(message) ?? "") in globalThis,
   );
-  const syntaxErrorOf = ({ cell }: TypeProblem) =>
-    mistakes.find((one) => one.cell === cell && /^TS1\d{3}$/.test(one.code));
-  const isRepeated = (problem: TypeProblem) =>
-    mistakes
-      .slice(0, Math.max(0, mistakes.indexOf(problem)))
-      .some((one) => wordsOf(one) === wordsOf(problem));
-  return problems
-    .filter((problem) => !isRepeated(problem))
-    .filter((problem) => !following.includes(problem))
-    .filter((problem) => !mistakes.includes(problem) || (syntaxErrorOf(problem) ?? problem) === problem);
+  function isNeedless(mistake: TypeProblem): boolean {
+    const syntaxError = mistakes.find(({ cell, code }) => cell === mistake.cell && /^TS1\d{3}$/.test(code));
+    if (syntaxError !== undefined && syntaxError !== mistake) return true;
+    const firstAlike = mistakes.find((one) => wordsOf(one) === wordsOf(mistake));
+    return firstAlike !== mistake || following.includes(mistake);
+  }
+  const needless = mistakes.filter(isNeedless);
+  return problems.filter((problem) => !needless.includes(problem));
 }
 
 /** One slip can cause errors with different codes. */

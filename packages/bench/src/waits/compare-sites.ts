@@ -61,19 +61,17 @@ export async function compareSites(
   if (failures.length > 0) throw new Error(`These cases failed: ${failures.join("; ")}.`);
 }
 
+const valuesOf = (name: string, samples: readonly Figures[]) =>
+  samples.flatMap((sample) => sample[name] ?? []);
+
 const mediansOf = (samples: readonly Figures[]): Figures =>
-  Object.fromEntries(
-    Object.keys(samples[0] ?? {}).map((name) => [
-      name,
-      median(samples.flatMap((sample) => sample[name] ?? [])),
-    ]),
-  );
+  Object.fromEntries(Object.keys(samples[0] ?? {}).map((name) => [name, median(valuesOf(name, samples))]));
 
 /** The first samples belong to the working tree. */
 function rowsOf(title: string, samples: readonly (readonly Figures[])[]) {
   const names = new Set(samples.flat().flatMap((sample) => Object.keys(sample)));
   return [...names].map((name) => {
-    const values = samples.map((side) => side.flatMap((sample) => sample[name] ?? []));
+    const values = samples.map((side) => valuesOf(name, side));
     const [now, ...others] = values.map(median);
     const ratios = others.map((other) => (Number.isFinite(other / now!) ? (other / now!).toFixed(2) : "-"));
     return [title, name, ...values.flatMap(summaryOf), ...ratios];

@@ -49,13 +49,15 @@ function findEnd(tree: Tree, file: string): { end: Block | undefined; problems: 
       const ends = node.attributes.find((one) => one.type === "mdxJsxAttribute" && one.name === "ends");
       if (ends === undefined) return;
       const report = (message: string, hint: string) =>
-        void problems.push({ file, ...startOf(node), message, hint });
+        problems.push({ file, ...startOf(node), message, hint });
+      const isAtTopLevel =
+        node === block || (block.type === "paragraph" && block.children.includes(node as never));
       if (ends.value !== null)
         report(
           "`ends` takes no value",
           "Write `<Takeaways ends>` to end the lesson here, or else `<Takeaways>`.",
         );
-      else if (node !== block && !(block.type === "paragraph" && block.children.includes(node as never)))
+      else if (!isAtTopLevel)
         report(
           `a lesson cannot end inside ${containerName(block)}`,
           "Move `<Takeaways ends>` out of it, or remove `ends`.",

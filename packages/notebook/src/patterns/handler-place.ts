@@ -75,9 +75,14 @@ function outermost(code: string, start: number): string {
 function isInRecord(code: string, offset: number): boolean {
   let at = offset;
   let depth = 0;
-  while (at > 0 && depth <= 0) depth += step(code[--at]!);
+  while (at > 0 && depth <= 0) {
+    at--;
+    depth += step(code[at]!);
+  }
   return code[at] === "{";
 }
 
-const step = (character: string): number =>
-  "{([".includes(character) ? 1 : "})]".includes(character) ? -1 : 0;
+function step(character: string): number {
+  if ("{([".includes(character)) return 1;
+  return "})]".includes(character) ? -1 : 0;
+}

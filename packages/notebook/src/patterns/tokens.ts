@@ -73,7 +73,8 @@ export function tokens(source: string): Token[] {
   const add = (kind: TokenKind, { index, 0: text }: RegExpExecArray) => {
     plainUpTo(index);
     found.push({ kind, text });
-    end = code.lastIndex = index + text.length;
+    end = index + text.length;
+    code.lastIndex = end;
   };
   code.lastIndex = 0;
   while (found.length < mostTokens) {
