@@ -8,6 +8,16 @@ test("the code of a question never changes", () => {
   expect(code(markdownHtml("Is $2f+1$ *enough*?"))).toMatchInlineSnapshot(`"f4682"`);
 });
 
+// These codes were computed with KaTeX 0.16.47.
+test.each([
+  ["Is $2f+1$ *enough*?", "abde8"],
+  ["$$\n\\hat{x}_1 \\neq \\overline{y} \\sqrt[3]{z} \\tag{1}\n$$", "1cdd5"],
+  ["$a \\vdots b \\rule[-1em]{1em}{2em}$", "8bf73"],
+  ['`<span class="katex-base">` and katex-tag', "06ec2"],
+])("with an older or a chosen seed, a question keeps its code in a newer KaTeX (%#)", (text, released) => {
+  expect(codeOf([{ sheet: markdownHtml(text), key: "" }], "secret")).toBe(released);
+});
+
 test.each([
   ["<p>Sum: 3</p>", '<style>b { color: red }</style><div title="a > b">\n<b>Sum</b>: 3</div>'],
   ["a &lt; b&#39;s", "a &#x3C; b's"],

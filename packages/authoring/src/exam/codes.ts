@@ -12,8 +12,17 @@ export const mayBeReleased = (seed: string): boolean => !/^v2-[\da-f]{32}$/.test
 
 export function codeOf(questions: readonly Printed[], seed: string): string {
   const html = questions.map(({ sheet }) => sheet).join();
-  return hashOf(mayBeReleased(seed) ? html : contentOf(html)).slice(-5);
+  return hashOf(mayBeReleased(seed) ? withReleasedFormulas(html) : contentOf(html)).slice(-5);
 }
+
+const renamedClasses =
+  /katex-(?<=<span class="[^"]*)(?=accent|base|fix|hdashline|hline|inner|newline|overlay|overline|root|rule|sizing|smash|sout|stretchy|strut|tag|thinbox|underline|vbox)/g;
+const heightOfRule =
+  /(?<=<mpadded height=")[^"]*(?="(?: depth="[^"]*")? voffset="([^"]*)"><mspace mathbackground)/g;
+
+/** The markup of KaTeX 0.16, which release 1.1.0 hashed. Its classes had no prefix, and the height of a rule's box was its offset. */
+const withReleasedFormulas = (html: string): string =>
+  html.replace(renamedClasses, "").replace(heightOfRule, "$1");
 
 const codes = /(?<=· code )[\da-f]{5}\b/g;
 
