@@ -15,7 +15,7 @@ const lightcone = (cwd: string, ...args: string[]) =>
 
 const fence = (info: string, code: string) => `~~~${info}\n${code}\n~~~\n\n`;
 const notes = {
-  votes: `# Votes\n\nRoom 214. <!-- PRIVATE --> [Exam](exam.md), [sums](sums.md)\n\n![A ring](<../ring ü.svg>)\n\n${fence("mermaid", "sequenceDiagram\nrect rgb(220, 235, 255)\nClient->>Leader: Append\nLeader->>Client: $$n^2$$\nend")}`,
+  votes: `# Votes\n\nRoom 214. <!-- PRIVATE --> [Exam](exam.md), [sums](sums.md)\n\n![A ring](<../ring ü.svg>)\n\n${fence("mermaid", "---\nconfig:\n  forceLegacyMathML: true\n---\nsequenceDiagram\nrect rgb(220, 235, 255)\nClient->>Leader: Append\nLeader->>Client: $$n^2$$\nend")}`,
   sums: `<!-- PRIVATE -->\n\n![A map](https://example.org/map.svg)\n\n${fence("ts cell id=sum", "6 * 7")}`,
   more: fence("ts cell id=sum", "1 + 1"),
   exam: "---\ndraft: true\n---\n# PRIVATE exam\n",
@@ -68,6 +68,7 @@ test("notes pass the check, and work under a base path", async ({ folder, page }
     await page.getByRole("link", { name: "votes", exact: true }).click();
     await expect(page.locator(".mermaid-diagram svg")).toContainText("Append");
     await expect(page.locator(".mermaid-diagram svg math msup")).toBeVisible();
+    await expect(page.locator(".mermaid-diagram .katex-html")).toHaveCount(0);
     await expect(page.locator(".mermaid-diagram > div")).toHaveCSS("background-color", "rgb(255, 255, 255)");
     await expect(page.getByRole("heading", { level: 1 })).toHaveText("Votes");
     await expect(page.getByAltText("A ring")).toHaveJSProperty("naturalWidth", 40);

@@ -21,6 +21,8 @@ export function keepDrawn(element: HTMLElement, source: string): () => void {
       mermaid.initialize({
         startOnLoad: false,
         securityLevel: "strict",
+        // Formulas stay MathML: Mermaid contains KaTeX 0.16, whose HTML does not match our style sheet.
+        secure: ["forceLegacyMathML"],
         suppressErrorRendering: true,
         theme: page.dataset["theme"] === "dark" && !hasOwnColors ? "dark" : "neutral",
         fontFamily: getComputedStyle(page).getPropertyValue("--sans"),
