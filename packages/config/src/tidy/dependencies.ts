@@ -30,7 +30,7 @@ export const pins: readonly { readonly name: RegExp; readonly version: RegExp; r
   {
     name: /^mermaid$/,
     version: /^11\./,
-    why: "12 needs Node 22, and 13 shows the formulas and most HTML in authors' labels as source text",
+    why: "12 needs Node 22, and 13 draws formulas in labels only with @mermaid-js/plugin-math, which npm cannot find",
   },
   { name: /^katex$/, version: /^0\.19\.12$/, why: "the root's package.json overrides it with this version" },
   { name: /^zod$/, version: /^4\./, why: "the schemas are written for 4" },
