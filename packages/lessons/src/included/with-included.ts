@@ -22,8 +22,13 @@ import { withChanges } from "../diagnostics/positions.ts";
 
 const reusedTexts = (course: Course) => textsOf(course).filter(({ from }) => from !== undefined);
 
+/** Hints and explanations are in folders beside the lesson's own file. */
+const belongsTo = (lessonFile: string, file: string) =>
+  file === lessonFile ||
+  ["exercises/", "repairs/"].some((folder) => file.startsWith(lessonFile.replace(/[^/]+$/, folder)));
+
 const isReused = (course: Course, file: string) =>
-  reusedTexts(course).some(({ path }) => path === file) ||
+  reusedTexts(course).some(({ path }) => belongsTo(path, file)) ||
   course.reusedLabs?.some((path) => file.startsWith(`${path}/`));
 
 /** A reader that also knows the entries with `from`. It reads nothing of the built-in course if there are none. */
