@@ -70,7 +70,7 @@ export const refusedWaits = failing(
     `Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);`,
     "a cell runs in one thread",
   ],
-  ["a timer", `setInterval(() => {}, 0);`, "set a timer with the effect"],
+  ["a timer", `setInterval(() => {}, 0);`, "A handler can wait by returning a setTimer effect"],
 );
 
 const tooDeep = "A function calls itself without coming to an end";

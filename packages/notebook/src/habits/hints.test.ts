@@ -131,7 +131,26 @@ describe("language hints", () => {
     "const store = { get: (key, at) => key }; return store.get(x, 1);",
     "const { key, term } = state; return { ...state, key, term: 0 };",
     "const seen = {}; return { ...seen, [x]: 1, total: 2 };",
+    "Math = 1; console = null;",
   ])("accept %s", (body) => expect(hintsIn(body)).toEqual([]));
+
+  it.each([
+    "/* and the rest",
+    'return "yes or no;',
+    "return 'yes or no;",
+    "return `yes or no;",
+    "return 'Ann's book and pen';",
+    'return "she said "yes and no" today";',
+  ])("leave the words of a broken text alone: %s", (body) => expect(hintsIn(body)).toEqual([]));
+
+  it.each([
+    ['return "yes or no”;', "curly"],
+    ["# don't wait, and don't retry", "comment"],
+    ["# don't wait", "comment"],
+    ['return x or "no;', "||"],
+  ])("recognize a habit beside a broken text: %s", (body, advice) => {
+    expect(hintsIn(body)).toMatchObject([{ message: expect.stringContaining(advice) }]);
+  });
 });
 
 describe("a block without braces", () => {

@@ -65,9 +65,21 @@ const syntax: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-/** A text in curly quotes counts too, so that its words are not taken for code. */
-const literals =
-  /"""[^]*?"""|\/\/.*|[“„‘][^“”‘’"\n]*[“”’]|\/\*[^]*?\*\/|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|`(?:\\[^]|[^`\\])*`/g;
+/** Texts in curly quotes and those without an end count too, so that their words are not taken for code. */
+const literalForms = [
+  /"""[^]*?"""/,
+  /\/\/.*/,
+  /[“„‘][^“”‘’"\n]*[“”’]/,
+  /\/\*[^]*?(?:\*\/|$)/,
+  /"(?:\\.|[^"\\\n])*"/,
+  /'(?:\\.|[^'\\\n])*'/,
+  /["'][^“”‘’\n]*/,
+  /`(?:\\[^]|[^`\\])*(?:`|$)/,
+];
+const literals = new RegExp(literalForms.map(({ source }) => source).join("|"), "g");
+
+/** As in `'Ann's book'`: the text ends early, so its other words look like code. */
+const quoteInText = /"\w/;
 
 /** Longer lines are data, and the patterns would take long on them. */
 const longestLine = 500;
@@ -81,8 +93,10 @@ export function hintsInText(source: string): LanguageHint[] {
     if (text.length > longestLine) return [];
     const [code = "", comment = ""] = text.split("//");
     const line = index + 1;
-    const hints = (line === errorLine ? syntax : []).flatMap(([pattern, message]) => {
-      const column = withoutHashComment(code, hasClass).search(pattern) + 1;
+    const searched = withoutHashComment(code, hasClass);
+    const applicable = line === errorLine && !quoteInText.test(searched) ? syntax : [];
+    const hints = applicable.flatMap(([pattern, message]) => {
+      const column = searched.search(pattern) + 1;
       return column === 0 ? [] : [{ line, column, message, isCertain: true }];
     });
     if (errorLine !== null && errorLine >= line && hasColonForBody(code, lines[line] ?? ""))

@@ -19,6 +19,10 @@ import {
 const isUndeclared = (node: Node | null, tree: Tree): boolean =>
   node?.type === "Identifier" && tree.declarationOf(node) === null;
 
+/** A page also has globals such as `status` and `name`, which cells lack. So only the capitalized ones count. */
+const isGlobal = (name: string): boolean =>
+  ["console", "globalThis", ...webNames].includes(name) || (/^[A-Z]/.test(name) && name in globalThis);
+
 /** The statement that makes this name a `const`. `let` would not help with a name of another cell, so that has none. */
 function constantOf(target: Node, tree: Tree): Node | null {
   const declaration = target.type === "Identifier" ? tree.declarationOf(target) : null;
@@ -70,6 +74,7 @@ const undeclaredName: Rule = (node, tree) => {
   if (unknown === undefined) return null;
   const name = nameOf(unknown);
   if (isLoop) return certain(`Declare the variable of a loop: \`for (const ${name} of list)\`.`);
+  if (isGlobal(name)) return null;
   return (
     outsideItsBlock(unknown, tree) ||
     certain(
@@ -102,6 +107,7 @@ const missingResponse: Rule = (node, tree) => {
         `\`Response\` is a class, and has no \`${field}\`. Keep the answer of a call with \`const response = await fetch(…)\`, and read \`response.${field}\`.`,
       )
     );
+  if (isGlobal(name)) return null;
   return certain(
     `There is no variable \`${name}\`. Check its spelling, or keep the answer of a call in it: \`const ${name} = await fetch(…)\`.`,
   );
