@@ -82,10 +82,13 @@ test("an author changes a lesson in its file and in its page @quick", async ({ p
       await expect(save).toBeVisible();
     }
     const original = await read(lesson);
+    const oldGame = await game.locator.elementHandle();
     await save.dblclick();
     await expect(game.locator.getByText(`Saved to ${lesson}:`)).toBeVisible();
     const solution = '["Lose “News” from A to B"]';
     expect(await read(lesson)).toBe(original.replace('["Lose a message"]', solution));
+    // The saved lesson replaces all cells, which would end a selection in the next step.
+    await expect.poll(() => oldGame!.evaluate((element) => element.isConnected)).toBe(false);
     await expect(game.locator.locator(".lc-code")).toContainText(solution);
   });
 
