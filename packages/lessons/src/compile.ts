@@ -11,7 +11,7 @@ import { type PageLayout, pageLayout } from "./render/page-layout.ts";
 import { themes } from "./theme/code-colors.ts";
 import type { Tree } from "./model/tree.ts";
 import { typeset } from "./text/typeset.ts";
-import { footnoteWords } from "./text/own-words.ts";
+import { htmlOptions } from "./text/html-options.ts";
 
 export { labHtml, paragraphsOf } from "./labs/lab-text.ts";
 export { orderOfCells } from "./model/lesson-code.ts";
@@ -53,7 +53,7 @@ export async function compileLesson(
     cwd: process.cwd(),
     mdxOptions: (options) => ({
       ...options,
-      remarkRehypeOptions: footnoteWords(translation),
+      remarkRehypeOptions: htmlOptions(translation),
       remarkPlugins: [
         [startFromTree, tree],
         [withTargets, { file, targets }],

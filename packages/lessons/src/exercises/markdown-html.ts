@@ -14,7 +14,7 @@ import { quotes } from "../text/quotes.ts";
 import { nameReferences } from "../text/theorems.ts";
 import type { Tree } from "../model/tree.ts";
 import { typeset, type Typesetting } from "../text/typeset.ts";
-import { footnoteWords } from "../text/own-words.ts";
+import { htmlOptions } from "../text/html-options.ts";
 
 export const markdown = unified().use(remarkParse).use(remarkGfm).use(remarkMath).use(formulaSyntax);
 
@@ -38,7 +38,7 @@ export function treeHtml(tree: Tree, { notation, format, translation }: Typesett
   const processor = unified()
     .use(quotes)
     .use(emptyHeaders)
-    .use(remarkRehype, footnoteWords(translation))
+    .use(remarkRehype, htmlOptions(translation))
     .use(typeset, { notation, format });
   return toHtml(processor.runSync(tree));
 }

@@ -9,7 +9,7 @@ import { isSeparator } from "../text/escaped-citations.ts";
 import type { Tree } from "../model/tree.ts";
 import { fromHtml, type Content, type Html, type HtmlElement } from "./from-html.ts";
 import { schema } from "./tags.ts";
-import { footnoteWords } from "../text/own-words.ts";
+import { htmlOptions } from "../text/html-options.ts";
 
 /**
  * The tree of a note with elements in place of its pieces of HTML. A tag may begin in one block and end in another, so the whole
@@ -29,7 +29,7 @@ export function withSafeHtml(tree: Tree, warn: Warn, translation?: Translation):
     .use(remarkRehype, {
       allowDangerousHtml: true,
       footnoteLabelTagName: "div",
-      ...footnoteWords(translation),
+      ...htmlOptions(translation),
       handlers: {
         code: keepAs("pre"),
         math: keepAs("pre"),

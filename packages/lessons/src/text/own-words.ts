@@ -26,7 +26,7 @@ export function untranslatedText(node: TreeNode): string {
   return (node.data as { english?: string } | undefined)?.english ?? textOf(node);
 }
 
-/** Options for remark-rehype. */
+/** The words that remark-rehype writes around footnotes. */
 export function footnoteWords(translation: Translation | undefined) {
   const t = translator(textMessages, translation);
   return {
