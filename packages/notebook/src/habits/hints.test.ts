@@ -143,6 +143,8 @@ describe("language hints", () => {
     'return "she said "yes and no" today";',
   ])("leave the words of a broken text alone: %s", (body) => expect(hintsIn(body)).toEqual([]));
 
+  it("take no decrement for an arrow", () => expect(hintsIn("while (x-->) {}")).toEqual([]));
+
   it.each([
     ['return "yes or no”;', "curly"],
     ["# don't wait, and don't retry", "comment"],

@@ -19,7 +19,7 @@ const syntax: readonly (readonly [RegExp, string])[] = [
   ],
   [/\belif\b/, "Write `else if (condition)` instead of `elif`."],
   [/\bdef \w/, "Define a function with `function name(a, b) { … }`."],
-  [/\blambda\b|->/, "Write a short function as `(a, b) => result`."],
+  [/\blambda\b|(?<!-)->/, "Write a short function as `(a, b) => result`."],
   [/^[\s}]*(else )?if( [^(]|\b.*:\s*$| ?\([^?]*\):)/, `${parenthesesAndBraces}: \`if (condition) { … }\`.`],
   [/^[\s}]*else\s*:/, "Put a block in braces: `else { … }`."],
   [/^\s*while[ (]+[Tt]rue[ )]*:/, "Write an endless loop as `while (true) { … }`."],
