@@ -80,6 +80,11 @@ describe("DOC-3 the document", () => {
 });
 
 test("the frame does not contain the parser, so it has a tenth of the size of a worker that runs cells", async () => {
+  const wordsOfParser = "Assigning to rvalue";
+  const cellWorker = fileURLToPath(new URL("test/toy-worker.ts", import.meta.url));
+  const withCells = await bundleDocument({ worker: cellWorker, outDir: folder });
+  expect((await read()).workerCode).toContain(wordsOfParser);
   const { raw } = await bundleDocument({ worker, outDir: folder });
-  expect(raw).toBeLessThan(40_000);
+  expect((await read()).html).not.toContain(wordsOfParser);
+  expect(raw).toBeLessThan(withCells.raw / 10);
 });
