@@ -105,27 +105,17 @@ async function win(tab: Tab, { folder }: Lesson, game: string): Promise<void> {
   await tab.text(caption).toContain("You win");
 }
 
-/** A sequence diagram opens with all its arrows. From the first step on, it dims those that have not been sent. */
+/** A sequence diagram opens with all its arrows. From the first step on, its description has only those that have been sent. */
 async function stepUntilSent(tab: Tab, cell: string, message: string): Promise<void> {
   const player = `${cell} .lc-scene-player`;
-  const stepNow = () =>
-    tab.driver.evaluate((one) => document.querySelector(one)!.getAttribute("data-step"), player);
+  const [label, ...route] = message.split(" from ");
+  const words = [`“${label}”`, ...route].join(" from ");
+  const description = `${player} [aria-label^="Sequence diagram"][aria-label*="${words}"]`;
+  let step = 0;
   do {
-    const step = await stepNow();
     await tab.click([`${cell} button`, "Next"]);
-    await expect.poll(stepNow).not.toBe(step);
-  } while (await tab.driver.evaluate(isDimmed, player, message));
-}
-
-/** Runs in the page. A message such as "call from A to B" may share its label with others, so their order decides. */
-function isDimmed(player: string, message: string): boolean {
-  const all = (selector: string) => [...document.querySelectorAll(`${player} ${selector}`)];
-  const [label] = message.split(" from ");
-  const namesakes = all(`[aria-label^="Message ${label} from "]`);
-  const place = namesakes.findIndex((each) => each.matches(`[aria-label^="Message ${message}"]`));
-  if (place < 0) throw new Error(`The diagram has no message “${message}”.`);
-  const dimmed = all(".lc-sq-future text").filter((each) => each.textContent === label);
-  return place >= namesakes.length - dimmed.length;
+    await tab.count(`${player}[data-step="${++step}"]`).toBe(1);
+  } while (!(await tab.isDrawn(description)));
 }
 
 /** Presses a button, or else an item in the menu of an arrow or a node in the last run. */
