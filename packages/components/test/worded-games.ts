@@ -31,6 +31,8 @@ const findings = [
   found("won", 1, { ms: 2, on: true }),
   { ...found("won", 1), choiceSeed: 2 },
   found("unjudged", 1),
+  { ...found("unjudged", 1), limit: "events" },
+  { ...found("unjudged", 1), limit: "characters" },
   { ...found("idle", 0), duty: "SERVE" },
   { ...found("failed", 0), message: "OOPS" },
   survived(),

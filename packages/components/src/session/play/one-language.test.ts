@@ -108,10 +108,9 @@ test.each(deep(quickScenes, scenes))(
 test.each(deep(quickScenes, scenes))(
   "$name: a language with half of the messages mixes no sentence",
   (scene) => {
-    const texts = checkWithout(
-      names.filter((_, place) => place % 2 === 0),
-      scene,
-    );
+    // A small scene may have all its messages in one half.
+    const halves = [0, 1].map((half) => names.filter((_, place) => place % 2 === half));
+    const texts = halves.flatMap((missing) => checkWithout(missing, scene));
     expect(texts.some(hasEnglish)).toBe(true);
   },
 );
