@@ -52,7 +52,9 @@ test("after a cut sandbox, Stop and Run request it anew", async ({ tab, network 
   await tab.press("timeouts", "Run");
   await expect.poll(() => fault.hits).not.toEqual([]);
   fault.end();
-  await tab.press("timeouts", "Stop");
+  // WebKit may count a second click on this button as a double click, which does not stop a run.
+  await tab.text("#cell-timeouts .lc-run:focus").toBe("Stop");
+  await tab.driver.press("Enter");
   await tab.status("timeouts").toMatch(/^stopped/);
   await tab.run("timeouts");
 });
