@@ -1,4 +1,5 @@
 import {
+  areSequences,
   type Floor,
   floorAttributes,
   floorOf,
@@ -50,8 +51,14 @@ export function Panels({ play, width, touching, onPress }: PanelsProps) {
   const size = isInPane ? { ...whole, visibleHeight: whole.height } : whole;
   const scrolls = size.visibleHeight !== undefined;
   const told = scene.story.steps[play.cursor.step]!.panel;
+  // This must not depend on the width, because a slide gives such drawings more of it.
+  const needsWidth = isOnSlide && !areSequences(originals);
   return (
-    <div className={scrolls ? "lc-sc-panels lc-scene-rows" : "lc-sc-panels"} data-columns={columns}>
+    <div
+      className={scrolls ? "lc-sc-panels lc-scene-rows" : "lc-sc-panels"}
+      data-columns={columns}
+      data-needs-width={needsWidth || undefined}
+    >
       {drawn.map((panel) => {
         const { name, staging } = scene.panels[panel]!;
         const { now, emphasis } = panelAtCursor(scene, play.cursor, panel);
