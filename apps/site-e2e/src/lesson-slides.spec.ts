@@ -39,9 +39,11 @@ const repairsIn = (folder: string) => [
 function follow({ anchor, address }: { anchor: string; address: string }) {
   history.replaceState(history.state, "", `#slide=${address}`);
   dispatchEvent(new HashChangeEvent("hashchange"));
-  const part = document
-    .getElementById(anchor)!
-    .closest(
+  const target = document.getElementById(anchor)!;
+  // A question comes before the cells of its answer.
+  const part =
+    target.closest(".lc-question:not([data-slide=skip] *)") ??
+    target.closest(
       ":is(.lc-exercise, .lc-quiz, .lc-drill, .lc-cell:has(.lc-output figure)):not([data-slide=skip] *)",
     );
   return { hash: location.hash, isHidden: part?.checkVisibility() === false };
