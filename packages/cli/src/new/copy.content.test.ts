@@ -70,6 +70,15 @@ test("a copy shows the same text even if ids collide, and is never overwritten",
   expect(await read("lessons/two-generals/lesson.mdx")).toBe("Edited");
 });
 
+test("a deleted copy can be made again", async () => {
+  await lightcone("copy two-generals");
+  const listed = await read("course.json");
+  await rm(join(cwd, "lessons/two-generals"), { recursive: true });
+  expect(await lightcone("copy two-generals")).toMatch(/^0 Copied/);
+  expect(await read("course.json")).toBe(listed);
+  expect(await lesson("two-generals")).toMatchObject({ reuse: "copied" });
+});
+
 test(
   "copy distinguishes labs from lessons, adds unlisted ones, and reads UTF-16",
   { tags: "deep" },
@@ -85,6 +94,7 @@ test(
       "lessons/flp/lesson.mdx",
     ]);
     expect(await lightcone("copy paxoss")).toMatch(/^2 .*Did you mean `paxos`/);
+    expect(await lightcone("copy overload/one-queue")).toMatch(/^2 .*Did you mean `overload`/);
     expect(await lightcone("copy lab")).toMatch(/^2 Name one/);
   },
 );

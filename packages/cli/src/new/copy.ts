@@ -57,20 +57,20 @@ export async function copy(
   const present = listed[kind];
   if (!source) {
     const names = kind === "lab" ? labNames(offered.value) : textsOf(offered.value).map((text) => text.slug);
-    return refuse(
-      `Lightcone has no ${kind} "${slug}". ${didYouMean(slug, names)}Its ${kind}s are ${names.join(", ")}.`,
-    );
+    const suggestion = didYouMean(slug.replace(/\/.*/, ""), names); // also for LESSON/CELL
+    return refuse(`Lightcone has no ${kind} "${slug}". ${suggestion}Its ${kind}s are ${names.join(", ")}.`);
   }
   const other = kind === "lesson" && sources.lab ? ` For the lab, write \`lightcone copy lab ${slug}\`.` : "";
-  if (present !== undefined && !isIncluded(present))
+  const target = `${kind}s/${slug}`;
+  const entry = { from: "lightcone", slug, path: kind === "lab" ? target : `${target}/lesson.mdx` };
+  const isDeleted = present === entry.path && !existsSync(join(folder, present));
+  if (present !== undefined && !isIncluded(present) && !isDeleted)
     return refuse(
       `The course already has its own ${kind} "${slug}". Edit ${reader.nameOf(present)}.${other}`,
     );
-  const target = `${kind}s/${slug}`;
   if (existsSync(join(folder, target)))
     return refuse(`${reader.nameOf(target)} exists already. Move it away, and try again.`);
 
-  const entry = { from: "lightcone", slug, path: kind === "lab" ? target : `${target}/lesson.mdx` };
   const written = (await reader.text("course.json"))!;
   const table = kind === "lab" ? written : withSplitLessons(written, course.value, slug);
   const append = kind === "lab" ? withLab : withLesson;
@@ -118,5 +118,5 @@ function withPath(text: string, kind: Kind, entry: Entry): string {
     ({ 0: pair, 1: space, index }) =>
       `${text.slice(0, index)}${pair},${space}"path": "${entry.path}"${text.slice(index + pair.length)}`,
   );
-  return candidates.find((candidate) => isSame(candidate, table)) ?? `${formatJson(table, 4)}\n`;
+  return [text, ...candidates].find((candidate) => isSame(candidate, table)) ?? `${formatJson(table, 4)}\n`;
 }
