@@ -71,20 +71,33 @@ async function takeCourse(tab: Tab, id: string, course: readonly Lesson[]): Prom
 
   await test.step("the home page shows the work after a reload", async () => {
     await follow(tab, "header a[href='/']", "/");
-    await tab.reload();
+    await leave(tab, () => tab.reload());
     await tab.count(`${entries} .lc-progress[data-done=true]`).toBe(course.length);
   });
 }
 
-/** Clicks a link to another page. WebKit forgets the errors of a page that has left, so they are checked first. */
-async function follow(tab: Tab, link: string, path: string): Promise<void> {
+/** Firefox reports this for any download through a service worker that is still under way when its page leaves. */
+const cancelled = "A ServiceWorker intercepted the request and encountered an unexpected error.";
+
+/** WebKit forgets the errors of a page that has left, so they are checked first. */
+async function leave({ driver }: Tab, navigate: () => Promise<void>): Promise<void> {
+  const takeErrors = async () => driver.evaluate(lastingErrors, await driver.takeErrors());
+  expect(await takeErrors()).toEqual([]);
+  await navigate();
+  const onTheWay = await takeErrors();
+  expect(onTheWay.filter((error) => !error.endsWith(cancelled))).toEqual([]);
+}
+
+/** Clicks a link to another page. */
+function follow(tab: Tab, link: string, path: string): Promise<void> {
   const { driver } = tab;
-  expect(await driver.evaluate(lastingErrors, await driver.takeErrors())).toEqual([]);
-  await driver.clickAt(await tab.pointOf(link));
-  // A page that is leaving answers no question.
-  await expect(async () => expect(await driver.evaluate(() => location.pathname)).toBe(path)).toPass();
-  await driver.evaluate(() => {});
-  await tab.settle();
+  return leave(tab, async () => {
+    await driver.clickAt(await tab.pointOf(link));
+    // A page that is leaving answers no question.
+    await expect(async () => expect(await driver.evaluate(() => location.pathname)).toBe(path)).toPass();
+    await driver.evaluate(() => {});
+    await tab.settle();
+  });
 }
 
 async function win(tab: Tab, { folder }: Lesson, game: string): Promise<void> {
