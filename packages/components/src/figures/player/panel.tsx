@@ -10,6 +10,7 @@ import {
   momentAt,
   pictureLabel,
   sizeOf,
+  stillWidths,
   type Staging,
 } from "@lightcone/diagrams/scene";
 import { memo, useContext, useMemo, useRef } from "react";
@@ -27,6 +28,15 @@ export function mainViewOf(play: Play, panel: number): Staging["view"] {
   const { view, stateView } = sceneOf(play).panels[panel]!.staging;
   if (!play.view.isSwitched) return view;
   return view === "space-time" ? stateView : "space-time";
+}
+
+/** The height that a slide has for cards in the narrow column beside an exercise's code. */
+const BESIDE_CODE = 330;
+
+/** This must not depend on the current width, because a slide gives such drawings more of it. */
+function isTooTallBesideCode(stagings: readonly Staging[]): boolean {
+  if (areSequences(stagings)) return false;
+  return sizeOf(stagings, stillWidths.narrow, true).height > BESIDE_CODE;
 }
 
 type PanelsProps = {
@@ -51,8 +61,7 @@ export function Panels({ play, width, touching, onPress }: PanelsProps) {
   const size = isInPane ? { ...whole, visibleHeight: whole.height } : whole;
   const scrolls = size.visibleHeight !== undefined;
   const told = scene.story.steps[play.cursor.step]!.panel;
-  // This must not depend on the width, because a slide gives such drawings more of it.
-  const needsWidth = isOnSlide && !areSequences(originals);
+  const needsWidth = isOnSlide && isTooTallBesideCode(originals);
   return (
     <div
       className={scrolls ? "lc-sc-panels lc-scene-rows" : "lc-sc-panels"}
