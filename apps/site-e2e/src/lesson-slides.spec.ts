@@ -126,6 +126,21 @@ if (lessons.some(({ slug }) => slug === "profile-call"))
     await expectToFit(page, "after a failure");
   });
 
+if (lessons.some(({ slug }) => slug === "overload"))
+  test("on a phone, a slide has the verdict below the code and its buttons", async ({ course, page }) => {
+    await page.setViewportSize({ width: 360, height: 740 });
+    await course.open("lessons/overload/#slide=exercise-look-up");
+    const exercise = page.locator("#exercise-look-up[data-on-slide]");
+    await exercise.locator(".lc-run").click();
+    const verdict = exercise.locator(".lc-scene-verdict");
+    await expect(verdict).toBeVisible();
+    const gap = await exercise.evaluate((element) => {
+      const boxOf = (part: string) => element.querySelector(part)!.getBoundingClientRect();
+      return boxOf(".lc-scene-verdict").top - boxOf(".lc-run").bottom;
+    });
+    expect(gap).toBeGreaterThanOrEqual(0);
+  });
+
 type Released = Readonly<Record<string, Readonly<Record<string, string>>>>;
 const anchorsFile = new URL("../../site/src/released-anchors.json", import.meta.url);
 const released = (JSON.parse(readFileSync(anchorsFile, "utf8")) as { lessons: Released }).lessons;
