@@ -8,6 +8,7 @@ import { workspace } from "./checkout.ts";
 import { cellJobs } from "./course/requests.ts";
 import { valueOf } from "./course/sides.ts";
 import { edits } from "./preview/saves.ts";
+import { runEdits } from "./waits/visits.ts";
 
 const course = openCourse(join(workspace, "content"));
 
@@ -19,6 +20,11 @@ async function lessonCalled(slug) {
 test.for(edits)("the lesson cap has exactly one place for the edit of $title", async ({ old }) => {
   const { file } = await lessonCalled("cap");
   expect(readFileSync(course.pathOf(file), "utf8").split(old)).toHaveLength(2);
+});
+
+test.for(runEdits)("the first cell of $slug has the part that a reader edits", async ({ slug, part }) => {
+  const [{ request }] = cellJobs(await lessonCalled(slug));
+  expect(request.chain.at(-1).source).toMatch(part);
 });
 
 test("a scene runs the starter of its exercise, as on the page", async () => {

@@ -26,14 +26,27 @@ const pauseMs = 300;
 const laterMoves = 5;
 const character = "~";
 
+type RunEdit = {
+  readonly slug: string;
+  /** A part of the lesson's first cell, here and in the latest release. */
+  readonly part: RegExp;
+  readonly replacement: (move: number) => string;
+};
+
+export const runEdits: readonly RunEdit[] = [
+  {
+    slug: "introduction",
+    part: /"tell the phone",\s*"copy to B"/,
+    replacement: (n) => (n % 2 === 0 ? '"copy to B"' : '"tell the phone"'),
+  },
+  { slug: "system-models", part: /latencyMs: \d+/, replacement: (n) => `latencyMs: ${21 + n}` },
+  { slug: "cap", part: /onWrite must/, replacement: (n) => `onWrite ${n} must` },
+  { slug: "raft", part: /heartbeatMs: \d+/, replacement: (n) => `heartbeatMs: ${110 + n}` },
+];
+
 export const visits: Readonly<Record<string, Visit>> = {
   "Edit in safety-and-liveness": edit("lessons/safety-and-liveness/"),
-  "Run in introduction": run("lessons/introduction/", /"tell the phone",\s*"copy to B"/, (n) =>
-    n % 2 === 0 ? '"copy to B"' : '"tell the phone"',
-  ),
-  "Run in system-models": run("lessons/system-models/", /latencyMs: \d+/, (n) => `latencyMs: ${21 + n}`),
-  "Run in cap": run("lessons/cap/", /To refuse/, (n) => `To refuse request ${n}`),
-  "Run in raft": run("lessons/raft/", /heartbeatMs: \d+/, (n) => `heartbeatMs: ${110 + n}`),
+  ...Object.fromEntries(runEdits.map((runEdit) => [`Run in ${runEdit.slug}`, run(runEdit)])),
   "lab raft": openLab("labs/raft/"),
   "Check in shop": firstCheck("shop"),
   "Attack in cap": firstAttack("lessons/cap/", "read-and-write"),
@@ -65,10 +78,10 @@ function edit(path: string): Visit {
 }
 
 /** Replaces a part of the first cell before each run. The wait begins with the click on Run. */
-function run(path: string, part: RegExp, replacement: (move: number) => string): Visit {
+function run({ slug, part, replacement }: RunEdit): Visit {
   return async (reader) => {
     const { page } = reader;
-    await open(reader, path);
+    await open(reader, `lessons/${slug}/`);
     const cell = page.locator(".lc-cell").first();
     const source = await sourceOf(cell);
     if (!part.test(source)) throw new Error(`The first cell does not contain ${part}.`);
