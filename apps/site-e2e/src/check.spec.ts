@@ -135,6 +135,20 @@ test("examples, options, pasted text and several files work under a base path", 
   await expect(page.locator(".lc-anomaly > summary").first()).toContainText("Write skew");
 });
 
+test("an option that a report proposes is not applied to the next history @quick", async ({
+  course,
+  page,
+}) => {
+  const table = (value: string) => `client,f,value,start,end\nBob,read,${value},0,5\nAnn,write,2,10,20\n`;
+  await course.open("check/");
+  await choose(page, { "first.csv": table("1") });
+  await page.getByRole("button", { name: /^Set “Initial value” to 1/ }).click();
+  await expect(verdict(page)).toHaveText(/^Linearizable/);
+  await choose(page, { "second.csv": table("null") });
+  await expect(page.locator(".lc-frame-details")).toContainText("second.csv");
+  await expect(verdict(page)).toHaveText(/^Linearizable/);
+});
+
 for (const viewport of [
   { width: 1280, height: 720 },
   { width: 390, height: 844 },

@@ -17,6 +17,9 @@ export function assumptionsOf(findings: Findings, because: string | null, option
     because !== null &&
       `The data type ${model} was recognized from ${because}. To choose another one, add --model.`,
     outcome !== "empty" && options.initial === undefined && initialNote(findings),
+    outcome === "invalid" &&
+      options.initial !== undefined &&
+      `The check began with ${brief(options.initial)}, the value of --initial.`,
     hasLevels &&
       options.level === undefined &&
       "The verdict is about strict serializability, the default level. If the system promises less, add --level.",

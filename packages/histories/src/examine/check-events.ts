@@ -22,12 +22,12 @@ const mostSearchedElements = 200;
 const withoutReads =
   "No operation read a value, so any system would pass. Add reads to the workload, and check that they succeed.";
 
-/** Checks the events as a data type. A pass that proves nothing gets a warning. */
+/** Checks the events as a data type. A history that any system could have produced is untested. */
 export function checkEvents(recognized: DataType, task: Task): Findings | Question {
   const found =
     task.options.consistency === "eventual" ? checkEventual(recognized, task) : decide(recognized, task);
   if (!("outcome" in found) || found.outcome !== "valid" || task.events.some(isObservation)) return found;
-  return { ...found, notes: [whyEmpty(task.events) ?? withoutReads, ...found.notes] };
+  return { ...noFindings(found.model, found.property), outcome: "empty", why: withoutReads };
 }
 
 /** Chooses the checker for a data type, and tries a second one if the first one cannot decide. */
@@ -37,8 +37,7 @@ function decide(recognized: DataType, task: Task): Findings | Question {
   const isLarge = options.model === undefined && elements !== null && elements > mostSearchedElements;
   const model = isLarge || (elements !== null && options.level !== undefined) ? "whole-set" : recognized;
   const start = noFindings(model, isTransactional(model) ? (options.level ?? defaultLevel) : "linearizable");
-  // Without a success, an object is linearizable, as in Knossos, but transactions have no verdict, as in Elle.
-  const why = isTransactional(model) || events.length === 0 ? whyEmpty(events) : null;
+  const why = whyEmpty(events);
   if (why !== null) return { ...start, outcome: "empty", why };
   task.partial(start);
 

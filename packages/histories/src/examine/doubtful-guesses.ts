@@ -38,23 +38,38 @@ export const missingKeyQuestion: Question = {
   ],
 };
 
+/** The question about a history whose verdict changes if its events are sorted by their times. */
+export const orderQuestion: Question = {
+  reason:
+    "The times often contradict the order of the lines, and the verdict depends on which one counts. Choose with --map.",
+  choices: [
+    { option: "mapping", value: "time=time", meaning: "if all times come from one clock" },
+    { option: "mapping", value: "time=", meaning: "if the lines are in the order of events" },
+  ],
+};
+
 /** The question about the initial values, if the outcome depends on doubtful ones; otherwise null. */
 export function initialQuestion(findings: Findings, task: Task): Question | null {
   const { outcome, initial, model } = findings;
   if (outcome === "invalid") return zeroQuestion(findings, task);
-  const doubt = outcome === "valid" ? doubtAboutInferred(findings, task) : null;
-  if (doubt === null) return null;
+  if (outcome !== "valid" || initial.length === 0) return null;
   const given = isRecord(task.options.initial) ? task.options.initial : {};
   const inferred = Object.fromEntries(initial.map(({ key, value }) => [key ?? "", value]));
-  return emptyOr(
-    { ...given, ...inferred },
-    model,
-    `The history passes only with ${initialPhrase(initial)}, but ${doubt}.`,
-  );
+  const byKey = { ...given, ...inferred };
+  const passes = `The history passes only with ${initialPhrase(initial)}`;
+  const doubt = doubtAboutKeys(findings, task);
+  if (doubt !== null) return emptyOr(byKey, model, `${passes}, but ${doubt}.`);
+  const { value } = initial[0]!;
+  if (isBlank(value)) return null;
+  const needsKeys = model === "multi-register" || task.options.initial !== undefined;
+  return emptyOr(needsKeys ? byKey : value, model, `${passes}, which no client writes.`);
 }
 
+/** Systems often begin with such a value. Any other one that nobody wrote may be garbage. */
+const isBlank = (value: Value): boolean => ["0", "false", '""', "[]", "{}"].includes(JSON.stringify(value));
+
 const emptyOr = (value: Value, model: DataType, reason: string): Question => ({
-  reason: `${reason} Name the initial values with --initial.`,
+  reason: `${reason} Say how the system began with --initial.`,
   choices: [
     {
       option: "initial",
@@ -84,7 +99,7 @@ function zeroQuestion({ model, doubt }: Findings, task: Task): Question | null {
   return emptyOr(zero, model, "A read of 0 saw either the initial value, or a later or failed write.");
 }
 
-function doubtAboutInferred({ initial, model, keys }: Findings, task: Task): string | null {
+function doubtAboutKeys({ initial, model, keys }: Findings, task: Task): string | null {
   if (initial.every(({ key }) => key === null)) return null;
   if (new Set(initial.map(({ value }) => canonicalText(value))).size > 1)
     return "keys usually begin with the same value";

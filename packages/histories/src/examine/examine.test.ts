@@ -125,7 +125,7 @@ describe("EXAMINE-7: the output", () => {
   });
 
   test("treats __proto__ as a key like any other", () => {
-    expect(checked(oneByOne(read(3, "__proto__"), read(3, "b")))).toMatchObject({
+    expect(checked(oneByOne(read(0, "__proto__"), read(0, "b")))).toMatchObject({
       outcome: "valid",
       keys: { valid: 2 },
     });

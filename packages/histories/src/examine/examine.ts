@@ -6,7 +6,7 @@ import type { Reading, ReadOption } from "../history/reading.ts";
 import { isCutOffNote } from "../history/syntax/entries.ts";
 import { assumptionsOf, failureNotes } from "./assumptions.ts";
 import { checkEvents } from "./check-events.ts";
-import { initialQuestion, missingKeyQuestion, nilQuestion } from "./doubtful-guesses.ts";
+import { initialQuestion, missingKeyQuestion, nilQuestion, orderQuestion } from "./doubtful-guesses.ts";
 import { consistencyModelNames, dataTypes, type ExamineOptions, workloadNames } from "./options.ts";
 import { flags } from "./phrases.ts";
 import { recognize } from "./recognize.ts";
@@ -18,6 +18,7 @@ import {
   isRecord,
   keyName,
   nameOf,
+  noFindings,
   type Question,
   stepsIn,
   type Task,
@@ -66,6 +67,7 @@ export function examine(text: string, options: ExamineOptions, hooks: ExamineHoo
       hooks,
     );
     if (report.kind !== "checked") return report;
+    if (dependsOnOrder(report, reading, text, options, hooks)) return asking(orderQuestion, report);
     const isGuessed = (name: ReadOption) =>
       options[name] === undefined && reading.notes?.some(({ option }) => option === name);
     if (isGuessed("failMeans") && report.outcome === "invalid") {
@@ -115,12 +117,26 @@ function withStrictNil(
 ): Report {
   const strictOptions = { ...options, nilMeans: "nothing" } as const;
   if (collections.includes(report.model)) return examine(text, strictOptions, hooks);
-  if (report.outcome !== "valid") return report;
+  if (report.outcome !== "valid" && report.outcome !== "empty") return report;
   const strict = examine(text, strictOptions, { ...hooks, onPartial: () => {} });
   if (strict.kind === "checked" && strict.outcome === "valid") return report;
+  if (strict.kind === "checked" && strict.outcome === "unknown" && report.outcome === "empty") return report;
   if (strict.kind === "checked" && strict.outcome === "unknown")
     return { ...strict, notes: ["The history passes with --nil-means unknown.", ...strict.notes] };
   return asking(nilQuestion, report);
+}
+
+/** Whether sorting the events by their times changes the outcome. */
+function dependsOnOrder(
+  report: CheckedReport,
+  { notes = [] }: Extract<Reading, { kind: "history" }>,
+  text: string,
+  options: ExamineOptions,
+  hooks: ExamineHooks,
+): boolean {
+  if (options.mapping !== undefined || !notes.some(({ code }) => code === "unsorted")) return false;
+  const sorted = examine(text, { ...options, mapping: "time=time" }, { ...hooks, onPartial: () => {} });
+  return sorted.kind !== "checked" || sorted.outcome !== report.outcome;
 }
 
 const asking = (question: Question, { file, source }: CheckedReport): Report => ({
@@ -202,12 +218,16 @@ function examineReading(
   if (!("outcome" in findings)) return unclear(findings);
   const question = initialQuestion(findings, task);
   if (question !== null) return unclear(question);
-  const isCut = reading.notes?.some(isCutOffNote);
-  return report(
-    isCut && ["valid", "empty"].includes(findings.outcome) ? { ...findings, ...cutOff } : findings,
-    false,
-  );
+  const { outcome } = findings;
+  if (reading.notes?.some(isCutOffNote) && (outcome === "valid" || outcome === "empty"))
+    return report({ ...findings, ...cutOff }, false);
+  if (reading.notes?.some(({ code }) => code === "rounded-times") && outcome === "valid")
+    return report({ ...noFindings(findings.model, findings.property), why: roundedTimes }, false);
+  return report(findings, false);
 }
+
+const roundedTimes =
+  "The times are too coarse to show a violation. If a spreadsheet has rounded them, use the original file.";
 
 const asAdd = (event: HistoryEvent): HistoryEvent =>
   nameOf(event) === "broadcast" && isRecord(event.operation)

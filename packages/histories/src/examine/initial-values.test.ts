@@ -7,16 +7,36 @@ describe("EXAMINE-3: the initial value", () => {
   test.each<[string, Step[], unknown[]]>([
     ["a register", [read(0), put("write", 9), read(9)], [0]],
     ["each key", [read(0, "a"), read(0, "b"), put("write", 1, "c")], [0, 0]],
-    ["a compare-and-set", [[{ f: "cas", from: 4, to: 5 }, true], read(5)], [4]],
-    ["a text that grows", [put("append", "b", "k"), [{ f: "get", key: "k" }, "ab"]], ["a"]],
-    ["a counter", [read(100), put("add", 1), read(101)], [100]],
-    ["a set", [read([2, 1]), put("add", 3), read([1, 2, 3])], [[1, 2]]],
+    ["a flag", [read(false), put("write", true)], [false]],
+    ["a text", [read(""), put("write", "a")], [""]],
     ["registers with one value", [txn(["r", "x", 0], ["w", "x", 1]), txn(["r", "y", 0])], [0, 0]],
-    ["a multi-register", [txn(["read", "x", 5], ["write", "x", 1])], [5]],
+    ["a multi-register", [txn(["read", "x", 0], ["write", "x", 1])], [0]],
   ])("is inferred for %s, and the verdict says so", (_, steps, values) => {
     const report = checked(oneByOne(...steps));
     expect([report.outcome, report.initial.map(({ value }) => value)]).toEqual(["valid", values]);
     expect(reportText(report)).toMatch(/✓ .*, with the initial value/);
+  });
+
+  test.each<[string, Step[], unknown]>([
+    ["a register", [read(734211), put("write", 1), read(1)], 734211],
+    ["each key", [read(7, "a"), read(7, "b"), put("write", 1, "c")], 7],
+    ["a compare-and-set", [[{ f: "cas", from: 4, to: 5 }, true], read(5)], 4],
+    ["a text that grows", [put("append", "b", "k"), [{ f: "get", key: "k" }, "ab"]], "a"],
+    ["a counter", [read(100), put("add", 1), read(101)], 100],
+    ["a set", [read([2, 1]), put("add", 3), read([1, 2, 3])], [1, 2]],
+    ["registers", [txn(["r", "x", 7], ["w", "x", 1]), txn(["r", "y", 7])], 7],
+    ["a multi-register", [txn(["read", "x", 5], ["write", "x", 1])], { x: 5 }],
+  ])("must be given for %s if it may be garbage", (_, steps, initial) => {
+    const text = oneByOne(...steps);
+    const { kind, choices } = examine(text, { file: "h" });
+    expect([kind, choices[1].value]).toEqual(["unclear", initial]);
+    expect(checked(text, { initial }).outcome).toBe("valid");
+  });
+
+  test("a violation names the value that was given", () => {
+    expect(reportText(checked(oneByOne(read(null)), { initial: 1 }))).toContain(
+      "began with 1, the value of --initial",
+    );
   });
 
   test.each<[string, Step[]]>([
@@ -55,7 +75,7 @@ describe("EXAMINE-3: the initial value", () => {
   });
 
   test("a value that is written too is named, and the option makes it count", () => {
-    const text = oneByOne(read(1, "a"), put("write", 1, "a"), read(2, "b"));
+    const text = oneByOne(read(1, "a"), put("write", 1, "a"), read(0, "b"));
     expect(reportText(checked(text))).toContain(`add --initial '{"a":1}'`);
     expect(checked(text, { initial: { a: 1 } })).toMatchObject({ outcome: "valid", initial: [{ key: "b" }] });
   });

@@ -12,7 +12,7 @@ import { isUntested } from "./workloads/check.ts";
  */
 export type Entry = {
   readonly file: string;
-  /** "empty" means that there is nothing to check, and "stopped" that the check was stopped before the file was read. */
+  /** "empty" means that the history tests nothing, and "stopped" that the check was stopped before the file was read. */
   readonly outcome: ReportOutcome | "unclear" | "unreadable" | "stopped";
   /** Whether the check was stopped before its end. */
   readonly partial: boolean;

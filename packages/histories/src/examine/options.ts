@@ -87,9 +87,10 @@ export const consistencyModelNames: readonly (Level | StrongLevel)[] = [...level
  * Without `initial`, the check begins with the usual value, such as null. If that fails, it tries the values that the
  * first operations saw:
  *
- * - If one value explains the history and no operation writes it, the verdict uses and names it.
- * - The history is unclear if several such values explain it. The same holds for a value that is written to another key
- *   or does not fit all keys, and for a 0 that an operation also writes.
+ * - If one value explains the history and no operation writes it, the verdict uses and names it, provided that it is
+ *   0, false or empty.
+ * - The history is unclear if the value is another one, or if several values explain it. The same holds for a value
+ *   that is written to another key or does not fit all keys, and for a 0 that an operation also writes.
  * - Any other value that an operation writes or tries to write leaves the history invalid, because the read may have
  *   come from the future.
  *

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { examine } from "./examine.ts";
 import { checked, oneByOne, put, read, type Step, txn } from "./fixtures/recorded.ts";
+import { entryOf, statusOf } from "./json.ts";
 import { reportText } from "./text.ts";
 
 const transfer: Step = put("transfer", { from: "a", to: "b", amount: 1 });
@@ -99,34 +100,53 @@ describe("EXAMINE-2: a history that no system could fail", () => {
   test.each<[string, Step[]]>([
     ["has no operation", []],
     ["has only a failed transaction", [[{ f: "txn", value: [["append", "x", 1]] }, "failed"]]],
-  ])("is not a pass if it %s", (_, steps) => {
-    const report = checked(oneByOne(...steps));
-    expect(report.outcome).toBe("empty");
-    expect(reportText(report)).toContain("? nothing to check.");
-  });
-
-  test.each<[string, Step[]]>([
+    ["has only failed operations", [[{ f: "write", value: 1 }, "failed"], read("failed")]],
+    ["has only operations with an unknown outcome", [[{ f: "write", value: 1 }, "lost"], read("lost")]],
     ["only writes", [put("write", 1)]],
     ["only appends in transactions", [txn(["append", "x", 1])]],
     ["has no answer to a read", [put("write", 1), read("lost")]],
-  ])("is valid with a warning if it %s", (_, steps) => {
+  ])("is untested if it %s", (_, steps) => {
     const report = checked(oneByOne(...steps));
-    expect(report.outcome).toBe("valid");
-    expect(reportText(report)).toContain("No operation read a value, so any system would pass.");
-    expect(reportText(checked(oneByOne(put("write", 1), read(1))))).not.toContain("would pass");
+    expect(statusOf({ entries: [entryOf(report)] })).toBe(2);
+    expect(reportText(report)).toContain("? untested.");
+    expect(reportText(report)).not.toContain("✓");
   });
 
-  test("is linearizable with a warning if every operation on an object fails", () => {
-    const report = checked(oneByOne([{ f: "write", value: 1 }, "failed"], read("failed")));
-    expect(report.outcome).toBe("valid");
-    expect(reportText(report)).toContain(
-      "No operation is known to have succeeded, so any system would pass.",
+  test("rounded times do not hide a stale read", () => {
+    const table = (minutes: number[]) =>
+      ["client,f,value,start,end", "Ann,write,1,@,@", "Bob,read,,@,@"]
+        .join("\n")
+        .replaceAll("@", () => `2024-05-06 07:0${minutes.shift()}`);
+    expect(checked(table([1, 1, 1, 1]))).toMatchObject({
+      outcome: "unknown",
+      why: expect.stringContaining("too coarse"),
+    });
+    expect(checked(table([1, 2, 3, 4])).outcome).toBe("invalid");
+    expect(checked(table([3, 4, 1, 2])).outcome).toBe("valid");
+  });
+
+  test("the order of the lines does not hide a stale read that the times show", () => {
+    const log = (value: string) => `{:process 1 :type :invoke :f :read :time 3000}
+      {:process 1 :type :ok :f :read :value ${value} :time 4000}
+      {:process 0 :type :invoke :f :write :value 1 :time 1000}
+      {:process 0 :type :ok :f :write :value 1 :time 2000}`;
+    const unclear = examine(log("0"), { file: "h", initial: 0 });
+    const outcomes = unclear.choices.map(
+      ({ value }) => checked(log("0"), { initial: 0, mapping: value }).outcome,
     );
+    expect(outcomes).toEqual(["invalid", "valid"]);
+    expect(examine(log("1"), { file: "h", initial: 0 }).kind).toBe("unclear");
+    expect(checked(log("2"), { initial: 0 }).outcome).toBe("invalid");
+  });
+
+  test("a missing operation at the end of a cut file is not blamed on the system", () => {
+    const text = `{"client": 1, "f": "read", "value": 1, "start": 5, "end": 6}\n{"client": 2, "f": "write", "val`;
+    expect(examine(text, { file: "h", initial: 0 })).toMatchObject({ kind: "unreadable", line: 2 });
   });
 
   test("the valid beginning of a file that is cut off is not a pass either", () => {
     const text =
-      "{:process 0 :type :invoke :f :read}\n{:process 0 :type :ok :f :read :value 1}\n{:process 0 :ty";
+      "{:process 0 :type :invoke :f :read}\n{:process 0 :type :ok :f :read :value 0}\n{:process 0 :ty";
     expect(checked(text)).toMatchObject({ outcome: "unknown", why: expect.stringContaining("cut off") });
   });
 });

@@ -87,7 +87,7 @@ export function totalsOf({ entries, skipped = [], unchecked = [] }: Run): string
     `${groupDigits(count("unknown", "stopped"))} unknown`,
     `${groupDigits(count("unreadable"))} unreadable`,
     ...(count("unclear") === 0 ? [] : [`${groupDigits(count("unclear"))} unclear`]),
-    ...(count("empty") === 0 ? [] : [`${groupDigits(count("empty"))} with nothing to check`]),
+    ...(count("empty") === 0 ? [] : [`${groupDigits(count("empty"))} untested`]),
   ];
   const names = skipped.slice(0, 3).join(", ") + (skipped.length > 3 ? ", …" : "");
   return [

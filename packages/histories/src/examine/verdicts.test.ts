@@ -19,10 +19,10 @@ const dated = (...times: string[]) =>
 const lost = (f: string, value: number): Step => [{ f, value }, "lost"];
 const dequeue = (item: number | null): Step => [{ f: "dequeue" }, item];
 const eventual = { consistency: "eventual" } as const;
-const nilAfterWrite = edn(["write", "3"], ["read", "nil"]);
+const nilAfterWrite = edn(["write", "3"], ["read", "nil", "3"], ["read", "nil"]);
 const missedOwn = edn(["txn", "[[:append 0 1]]"], ["txn", "[[:r 0 nil]]"]);
 const leak = oneByOne(put("write", 3, "a"), read(3, "b"));
-const missingKey = `${edn(["write", "1"])}{:process 0 :type :invoke :f :read}\n{:process 0 :type :fail :f :read :error [:key-does-not-exist]}\n`;
+const missingKey = `${edn(["write", "1"], ["read", "nil", "1"])}{:process 0 :type :invoke :f :read}\n{:process 0 :type :fail :f :read :error [:key-does-not-exist]}\n`;
 const session = { level: "strong-session-serializable" } as const;
 const twoDays = dated("3/4/2024 9:00:01", "4/3/2024 9:00:01");
 const timedMiss = (start: number) =>
@@ -33,7 +33,9 @@ test.each<[string, string, string, Options?]>([
   ["nil after a write", "unclear", nilAfterWrite],
   ["nil as nothing", "invalid", nilAfterWrite, { nilMeans: "nothing" }],
   ["nil as unknown", "valid", nilAfterWrite, { nilMeans: "unknown" }],
-  ["nil before a write", "valid", edn(["read", "nil"], ["write", "3"])],
+  ["nil before a write", "valid", edn(["read", "nil"], ["write", "3"], ["read", "nil", "3"])],
+  ["only nil before a write", "empty", edn(["read", "nil"], ["write", "3"])],
+  ["only nil after a write", "unclear", edn(["write", "3"], ["read", "nil"])],
   ["nil after a broadcast", "invalid", edn(["broadcast", "3"], ["read", "nil"])],
   ["nil in an empty set", "valid", edn(["read", "nil"], ["add", "3"], ["read", "nil", "[3]"])],
   ["a missing key after a write", "invalid", missingKey, { failMeans: "happened" }],
@@ -160,7 +162,10 @@ test("a number that is read as text gets a hint", () => {
 
 test.each([
   [missedOwn, "✗ strong session serializable  violated"],
-  [edn(["txn", "[[:append 0 1]]"]), "✓ strong session serializable  holds"],
+  [
+    edn(["txn", "[[:append 0 1]]"], ["txn", "[[:r 0 nil]]", "[[:r 0 [1]]]"]),
+    "✓ strong session serializable  holds",
+  ],
   [timedMiss(2), "? strong session serializable  unknown"],
 ])("the table of levels includes the requested one (%#)", (text, row) => {
   expect(reportText(checked(text, session))).toContain(row);

@@ -133,7 +133,7 @@ function howRead({ format, failMeans, skipped, operations, indeterminate, failed
 /** The verdict, as the end of a sentence about the history. */
 export function verdictOf(report: CheckedReport): string {
   const { outcome, property, why, initial, keys, linearizability, workload } = report;
-  if (outcome === "empty") return `nothing to check. ${why}`;
+  if (outcome === "empty") return `untested. ${why}`;
   if (workload !== undefined && isUntested(workload)) return `untested for the workload ${workload.name}.`;
   if (workload !== undefined || property === "workload")
     return `${{ valid: "passes", invalid: "fails", unknown: "unknown for" }[outcome]} the workload ${workload?.name}.`;

@@ -70,6 +70,7 @@ export function eventsOf(recorded: readonly Recorded[], convention: Convention, 
     listener.note({
       text: "The times often contradict the order of the lines, which counts as the order of events. The mapping time=time sorts the events by time.",
       option: "mapping",
+      code: "unsorted",
     });
   return withoutDrains({ events, lines });
 }

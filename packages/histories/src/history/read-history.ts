@@ -13,7 +13,7 @@ import { readPolysiHistory } from "./polysi-history.ts";
 import type { HistoryFormat, Reading, ReadingNote, ReadOptions } from "./reading.ts";
 import { type Convention, isFields, type Listener, type Recording, type Row } from "./record.ts";
 import { EdnScanner } from "./syntax/edn.ts";
-import { entriesOf } from "./syntax/entries.ts";
+import { entriesOf, isCutOffNote } from "./syntax/entries.ts";
 import { JsonScanner } from "./syntax/json.ts";
 import { layoutOf, tableRows } from "./syntax/table.ts";
 import { Unreadable } from "./unreadable.ts";
@@ -89,6 +89,9 @@ export function readHistory(content: string, given: ReadOptions): Reading {
       };
     const { records, skipped } = source;
     if (records.length + skipped === 0) throw new Unreadable(1, "the file contains no operation");
+    // A missing entry may be an earlier write, so not even a violation would count.
+    if (source.hasWholeOperations && notes.some(isCutOffNote))
+      throw new Unreadable(text.trimEnd().split("\n").length, "the file is cut off here: copy it again");
     const convention = conventionOf(source, format, options);
     const { events, lines } = eventsOf(records, convention, listener(SYNTAX, 1));
     const { failMeans } = convention;
@@ -136,9 +139,7 @@ function reading<Result>(
   const { file, onProgress } = options;
   const notes: ReadingNote[] = [];
   const listener = (from: number, to: number): Listener => ({
-    note({ code, ...note }) {
-      notes.push(Object.defineProperty({ ...note, text: printable(note.text) }, "code", { value: code }));
-    },
+    note: (note) => notes.push({ ...note, text: printable(note.text) }),
     progress: (fraction) => onProgress?.(from + (to - from) * Math.min(fraction, 1)),
   });
   try {

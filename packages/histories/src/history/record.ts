@@ -27,7 +27,12 @@ export type Recorded = {
 };
 
 /** The events in a file, and the number of entries that are not events of clients. */
-export type Recording = { readonly records: readonly Recorded[]; readonly skipped: number };
+export type Recording = {
+  readonly records: readonly Recorded[];
+  readonly skipped: number;
+  /** Whether an entry is an operation with its start and its end, instead of one event. */
+  readonly hasWholeOperations?: boolean;
+};
 
 /** A map of EDN, an object of JSON, or a row of a table. */
 export type Fields = { readonly [name: string]: Value };

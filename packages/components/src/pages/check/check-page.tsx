@@ -3,7 +3,7 @@ import type { Choice } from "@lightcone/diagrams/reports";
 import { useEffect, useRef, useState } from "react";
 import { useIsHydrated } from "../../ui/hydration.ts";
 import { type Example, examples } from "./examples.ts";
-import { type FieldName, type Form, readForm, textOf } from "./form.ts";
+import { type FieldName, fieldNames, type Form, readForm, textOf } from "./form.ts";
 import { OptionsForm, verbatim } from "./options-form.tsx";
 import { Results } from "./results.tsx";
 import { type Entry, useChecks } from "./use-checks.ts";
@@ -19,6 +19,8 @@ const entryOf = (name: string, content: Blob): Entry => ({ name, content, chosen
 export function CheckPage() {
   const { entries, status, check, stop } = useChecks();
   const [form, setForm] = useState<Form>({});
+  // The options that a report proposed. They are about one history, so the next one does not get them.
+  const [proposed, setProposed] = useState<Form>({});
   const [mistake, setMistake] = useState<{ readonly field?: FieldName; readonly problem: string } | null>(
     null,
   );
@@ -44,22 +46,30 @@ export function CheckPage() {
     check(next, "options" in read ? read.options : null);
     if ("options" in read) setStarts(starts + 1);
   }
+  function startNew(next: readonly Entry[], filled = form): void {
+    const typed = fieldNames.filter((name) => filled[name] !== proposed[name]);
+    setProposed({});
+    start(next, Object.fromEntries(typed.map((name) => [name, filled[name]])));
+  }
   function open(files: readonly File[]): void {
     if (files.length > mostFiles)
       setMistake({
         problem: `The page checks at most ${mostFiles} files at once. Choose fewer, or use the command.`,
       });
-    else if (files.length > 0) start(files.map((file) => entryOf(file.name, file)));
+    else if (files.length > 0) startNew(files.map((file) => entryOf(file.name, file)));
   }
   function tryOut({ name, text }: Example): void {
     if (pasted.current?.value === "" || examples.some((each) => each.text === pasted.current?.value))
       pasted.current!.value = text;
-    start([entryOf(name, new Blob([text]))], {});
+    startNew([entryOf(name, new Blob([text]))], {});
   }
   function choose(place: number, { option, value }: Choice): void {
     const entry = { ...entries[place]!, report: null };
-    if (entries.length === 1) return start([entry], { ...form, [option]: textOf(option, value) });
-    start(entries.with(place, { ...entry, chosen: { ...entry.chosen, [option]: value } }));
+    if (entries.length > 1)
+      return start(entries.with(place, { ...entry, chosen: { ...entry.chosen, [option]: value } }));
+    const text = textOf(option, value);
+    setProposed({ ...proposed, [option]: text });
+    start([entry], { ...form, [option]: text });
   }
   const again = () => start(entries.map(({ name, content }) => entryOf(name, content)));
   const isDragging = useDroppedFiles(open);
@@ -97,7 +107,7 @@ export function CheckPage() {
           <button
             type="button"
             className="lc-button"
-            onClick={() => start([entryOf("pasted text", new Blob([pasted.current!.value]))])}
+            onClick={() => startNew([entryOf("pasted text", new Blob([pasted.current!.value]))])}
           >
             Check the text
           </button>

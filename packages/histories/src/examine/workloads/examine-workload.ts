@@ -140,7 +140,8 @@ const blockingIn = ({ linearizability }: CheckedReport) =>
 
 function asCheck(report: CheckedReport, requests: readonly Request[]): Check {
   const { property: name, outcome, why } = report;
-  if (outcome === "unknown" || outcome === "empty") return { name, outcome: "unknown", text: why! };
+  if (outcome === "empty") return checkOf(name, [], "", blindReads);
+  if (outcome === "unknown") return { name, outcome, text: why! };
   const verdict = `The history ${name.endsWith("izable") ? "is " : ""}${verdictOf(report)}`;
   const blocking = blockingIn(report);
   const culprit = requests.find(
@@ -151,14 +152,15 @@ function asCheck(report: CheckedReport, requests: readonly Request[]): Check {
   return { name, outcome, ...cited`${verdict} ${reasonOf(report) ?? ""}${place}` };
 }
 
+const blindReads = {
+  situation: readOfWrite,
+  fact: "The reads show too little, so almost any program would pass.",
+};
+
 /** Every history is consistent if no read has seen a write. */
 function unlessBlind(check: Check, { checks }: WorkloadChecks): Check {
   const isBlind = checks.some(({ untested }) => untested?.includes(readOfWrite));
-  const gap = {
-    situation: readOfWrite,
-    fact: "The reads show too little, so almost any program would pass.",
-  };
-  return check.outcome === "valid" && isBlind ? checkOf(check.name, [], "", gap) : check;
+  return check.outcome === "valid" && isBlind ? checkOf(check.name, [], "", blindReads) : check;
 }
 
 const latencyNotes = ({ stableLatencyMs: latency }: WorkloadChecks): string[] =>

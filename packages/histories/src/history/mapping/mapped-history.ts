@@ -43,9 +43,10 @@ export function readMappedHistory(
       rows[0]!.line,
       "no row is an invocation: name start and end in the mapping, or the word for invoke",
     );
-  if (timed.length > 0 && timed.every(({ time }) => time?.isDate && time.billionths % 60_000_000_000n === 0n))
+  if (areRounded(timed))
     listener.note({
-      text: "The times have no seconds, so all events of a minute are concurrent, which can hide a violation. If a spreadsheet has rounded them, use the original file.",
+      text: "The times have no seconds, so all events of a minute are concurrent.",
+      code: "rounded-times",
     });
   if (!isTable) noteSpellings(records, listener);
   return {
@@ -53,7 +54,19 @@ export function readMappedHistory(
       ? withTexts(withDecimals(records, Boolean(mapping.fields.from?.length), listener))
       : records,
     skipped: read.filter((events) => events.length === 0).length,
+    hasWholeOperations: Boolean(mapping.fields.start?.length),
   };
+}
+
+/** Whether the times are whole minutes, and operations begin in the minute in which another one ends. */
+function areRounded(timed: readonly Timed[]): boolean {
+  if (!timed.every(({ time }) => time?.isDate && time.billionths % 60_000_000_000n === 0n)) return false;
+  const ends = timed.filter(({ record }) => record.type === "ok");
+  const endingLines = new Map(ends.map(({ time, record }) => [time!.billionths, record.line]));
+  return timed.some(({ time, record }) => {
+    const line = endingLines.get(time!.billionths);
+    return record.type === "invoke" && line !== undefined && line !== record.line;
+  });
 }
 
 function inTime(timed: readonly Timed[], mapping: Resolved): readonly Recorded[] {

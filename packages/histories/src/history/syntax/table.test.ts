@@ -48,3 +48,24 @@ describe.each([",", ";", "\t", "|"])("H10 no cell decides how a table with %j is
     expect(operationLines(text)).toEqual(["c write(0) 1"]);
   });
 });
+
+describe("H10 a short row", () => {
+  const header = "client,f,value,start,end";
+
+  it.each([
+    ["in the middle", "Ann,write,1,0,10\nBob,read,25,30\nBob,read,1,35,40\n", 3],
+    ["in every line", "Ann,write,0,10\nBob,read,25,30\n", 2],
+    ["at the end", "Ann,write,1,0,10\nBob,read,25,30\n", 3],
+    ["at the end, without a line break", "Ann,write,1,0,10\nBob,read,25,30", 3],
+  ])("is refused %s", (_, rows, line) => {
+    expect(readHistory(`${header}\n${rows}`, { file: "" })).toMatchObject({
+      kind: "unreadable",
+      line,
+      reason: expect.stringContaining(`line ${line} has 4 of 5 cells`),
+    });
+  });
+
+  it("may lack the cells of columns without a name", () => {
+    expect(operationLines(`${header},,\nc,write,0,0,1\n`)).toEqual(["c write(0) 1"]);
+  });
+});

@@ -4,7 +4,6 @@ import { countEntry } from "../limits.ts";
 import { type Listener, type Row, setField } from "../record.ts";
 import { Unreadable } from "../unreadable.ts";
 import { EdnScanner } from "./edn.ts";
-import { cutOff } from "./entries.ts";
 import { JsonScanner } from "./json.ts";
 
 /** The cells of one row, its line, and the place after it. */
@@ -82,13 +81,17 @@ export function tableRows(text: string, { separator, header }: Layout, listener:
     if (seen.has(name)) throw new Unreadable(header.line, `two columns are named "${name}": rename one`);
     seen.add(name);
   }
+  const width = names.findLastIndex((name) => name !== "") + 1;
   const rows: Row[] = [];
   for (const { cells, line, end } of rowsOf(text, separator)) {
     const isHeader = line <= header.line || names.every((name, i) => name === cells[i]);
     if (isHeader || cells.every((cell) => cell === "") || cells[0]!.startsWith("# ")) continue;
-    if (end > text.length && cells.length < names.length) {
-      listener.note(cutOff(line));
-      break;
+    if (cells.length < width) {
+      const advice =
+        end > text.length
+          ? "copy the file again if it is cut off, or add the missing cells"
+          : "add the missing cells, even if they are empty";
+      throw new Unreadable(line, `line ${line} has ${cells.length} of ${width} cells: ${advice}`);
     }
     const extra = cells.slice(names.length).find((cell) => cell !== "");
     if (extra !== undefined)
