@@ -28,12 +28,6 @@ export function editOfRules(edits: readonly Edit[], repairCell: string | undefin
   });
 }
 
-/** Whether a cell has a goal or a duty. */
-export function hasRules(source: string): boolean {
-  const program = programOf(source);
-  return program !== null && rulesIn(program).length > 0;
-}
-
 /** Whether an edit changes more than the layout and the comments. */
 export const changesCode = ({ original, source }: Edit): boolean =>
   shapeOf(programOf(original)) !== shapeOf(programOf(source));

@@ -92,16 +92,8 @@ const checked = (check: string): Edits => ({
 });
 const atMostOnce = '({ B }) => B.heard < 2 || "B hears it twice."';
 
-/** The same game with a list of attacks, and with a second cell that has these options. */
-const attacked = (options: string): Edits => ({
-  'proof: "the-proof"': 'attacks: [["Tell", "Tell"]]',
-  "heard + copies": "heard + counted(copies)",
-  "## The proof": `\`\`\`ts cell id=tally ${options}\nconst counted = (copies: number) => copies;\n\`\`\``,
-});
-
 test.each<[string, Edits]>([
   ["a sound game", {}],
-  ["a round with attacks and a folded cell", attacked("code=folded")],
   ["a game with only checks", checked(atMostOnce)],
   ["a sequence diagram that fits", { "  narrate:": '  as: "sequence", narrate:' }],
   ["a game that only the search wins", { [solution]: "" }],
@@ -136,11 +128,6 @@ test.each<[string, Edits, RegExp]>([
       "simulate, steady": "scripted, simulate, steady",
     },
     /:37:\d+ .*does not fit into a sequence diagram/,
-  ],
-  [
-    "a round with attacks and an open cell",
-    attacked('title="Tally"'),
-    /:34:\d+ .*a repair of `game` may also change the cell `tally`\n.*code=folded/,
   ],
   [
     "a check that no play breaks",

@@ -1,5 +1,5 @@
 /** Checks the scenes of a lesson whose cells have run. `record` does this only to explain a failure, so it never blocks a recording. */
-import { isIncluded, type LessonIR } from "@lightcone/lessons";
+import { type LessonIR } from "@lightcone/lessons";
 import { inputId, notebook } from "@lightcone/notebook";
 import type { CellResult } from "@lightcone/runtime";
 import { failedOptionsIn } from "../cells/cell-problems.ts";
@@ -13,7 +13,6 @@ import { endingLines } from "./ending-lines.ts";
 import { type Finding, placed } from "../cells/finding.ts";
 import { gamesIn } from "./game.ts";
 import { lessonNameFindings } from "./names.ts";
-import { openCellFindings } from "./open-cells.ts";
 import { playGame } from "./play-game.ts";
 import { sequenceFindings } from "./sequence-findings.ts";
 import { spoiledStart } from "./spoiled-start.ts";
@@ -71,7 +70,6 @@ export async function checkGames(
       problems.push(...warnings.map((warning) => warningProblem(lesson, cells[0]!, warning)));
       unheard.set(cell, played.trials[0]?.unheard ?? []);
       findings.push(...lessonNameFindings(game, lesson), ...played.findings);
-      if (!isIncluded(lesson.file)) findings.push(...openCellFindings(game, cells));
       if (isOwn && game.goal !== undefined && !game.goal.solution && !game.goal.hasChecks)
         findings.push(unsolved);
       if (depth.listsEndings) endings.push(...endingLines(cell, game, played.trials));

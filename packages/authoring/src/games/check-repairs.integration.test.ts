@@ -77,7 +77,7 @@ test("a folder `repairs` may have another use", async () =>
   expect(await errorsOf({ "notes.md": "# Repairs", "pictures/tree.svg": "" })).toEqual([]));
 
 test.each([
-  [{ "game/solution.ts": sending(1) }, /does not earn the mark.*loses to \["Tell", "Lose/s],
+  [{ "game/solution.ts": sending(1) }, /does not pass.*loses to \["Tell", "Lose/s],
   [
     { "game/right-none.ts": sending(0) },
     /right-none.ts.*In the play \["Tell"\], it fails the duty: B must hear/s,
@@ -100,7 +100,7 @@ test.each([
   ['cell: "plan"', { "game/hints.md": "More." }, "has no solution.ts"],
   ['cell: "plan", proof: "the-proof"', solved, "no repair exists"],
   ['cell: "plan", proof: "the-proof"', { "game/wrong-two.ts": sending(2) }, "survives the opponent"],
-  ['cell: "plan", ...(copies > 1 && { proof: "the-proof" })', solved, "does not earn the mark"],
+  ['cell: "plan", ...(copies > 1 && { proof: "the-proof" })', solved, "does not pass"],
   [
     'cell: "plan", moves: { Crash: { crash: "B" } }, attacks: [["Tell", "Crash"]]',
     solved,

@@ -1,4 +1,4 @@
-/** Replays the stored repairs of a lesson. Right ones must earn the mark, and the opponent must refute wrong ones. */
+/** Replays the stored repairs of a lesson. Right ones must survive, and the opponent must refute wrong ones. */
 import { dirname } from "node:path";
 import type { StoredGoal } from "@lightcone/diagrams/game";
 import { type ExerciseSource, type LessonIR, piecesOf } from "@lightcone/lessons";
@@ -151,7 +151,7 @@ async function answerProblem(
   if (kind === "broken") return unjudged(details);
   if (kind === (answer.isRight ? "held" : "refuted")) return null;
   return answer.isRight
-    ? inFile(answer, `${subject} does not earn the mark`, "Correct it, or correct the goal.", details)
+    ? inFile(answer, `${subject} does not pass`, "Correct it, or correct the goal.", details)
     : inFile(
         answer,
         `${subject} survives the opponent`,

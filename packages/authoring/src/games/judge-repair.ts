@@ -12,7 +12,7 @@ import type { ExecuteOptions } from "../execute/execute.ts";
 import { playText } from "../cells/finding.ts";
 import { ask, type Game } from "./game.ts";
 
-/** A "refuted" repair has lost, or has failed its duty. A "doubted" one has survived without earning the mark. */
+/** A "refuted" repair has lost, or has failed its duty. A "doubted" one has survived an incomplete search. */
 export type RepairVerdict = {
   readonly kind: "held" | "refuted" | "doubted" | "broken";
   readonly details: readonly string[];

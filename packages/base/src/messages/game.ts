@@ -82,6 +82,7 @@ export const gameMessages = {
       "This game tries only some cases, so wrong code can survive it. The second round is decided by the exercise.",
     noMovePossible: "No move was possible, so this says nothing about your code.",
     noDuty: "This game does not check that your code still does its job.",
+    noChecks: "This game has no checks that judge a repair, so your code may still be wrong.",
     longerSearch: "A longer search might find one.",
     originalUntried:
       "The search did not try the original code, so it cannot say whether your edit has repaired anything.",

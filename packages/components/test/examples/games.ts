@@ -33,7 +33,10 @@ sent(10).drawn({
     duty: { text: "B must hear the news.", atEnd: ({ states }) => states.B.knows },
     repair: { text: "Survive two losses.", cell: "courier" },
   },
+  checks: { "B hears the news": ({ B }) => B.knows || "B never hears it." },
 });`;
+
+const unchecked = loss.replace(/ {2}checks: .*\n/, "");
 
 const late = `
 sent(delayMs).drawn({
@@ -57,9 +60,10 @@ const _goal = {
   duty: { text: "B must hear the news.", atEnd: ({ states }) => states.B.knows },
   repair: { text: "Be on time." },
 };
-({ runs: { Near: sent(1).drawn({ goal: _goal }), Far: sent(delayMs).drawn({ goal: _goal }) } });`;
+const _game = { goal: _goal, checks: { "B hears the news": ({ B }) => B.knows || "B never hears it." } };
+({ runs: { Near: sent(1).drawn(_game), Far: sent(delayMs).drawn(_game) } });`;
 
-const homework = loss.replace('cell: "courier"', 'exercise: "deliver"');
+const homework = unchecked.replace('cell: "courier"', 'exercise: "deliver"');
 
 const planned = loss.replace(
   'cell: "courier"',
@@ -84,6 +88,7 @@ export const gameCells = Object.entries({
   courier: courier(1),
   network,
   loss,
+  unchecked,
   late,
   race,
   homework,
@@ -94,7 +99,6 @@ export const gameCells = Object.entries({
 }).map(([id, source]) => ({
   ...cellOf(id, source),
   budget: 100_000,
-  ...(id === "network" && { isFolded: true as const }),
 }));
 
 export const delay = {

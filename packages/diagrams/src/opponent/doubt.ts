@@ -1,4 +1,4 @@
-/** Decides whether code that has survived a search is a repair. The page and `check` share this judgment. */
+/** Decides whether a search that found no attack was complete. The page and `check` share this judgment. */
 import { gameMessages, translator, type Translator } from "@lightcone/base";
 import type { StoredGoal } from "@lightcone/simulation/parts";
 import type { Survived } from "./search-game.ts";
@@ -9,7 +9,7 @@ export const isFinished = ({ searches, hasAllSettings }: Survived) =>
 export const playsIn = ({ searches }: Survived, reach: "buttons" | "everything") =>
   searches.reduce((sum, { tried }) => sum + tried[reach].plays, 0);
 
-/** Why surviving this search is not a repair; null if it is one. */
+/** Why surviving this search says too little; null if it tried all that the game asks for. */
 export function doubtAbout(
   survived: Survived,
   { repair, solution, hasChecks }: StoredGoal,

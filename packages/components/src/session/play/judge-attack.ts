@@ -30,14 +30,16 @@ export async function judgeAttack(
   if (review.objection !== null)
     return { kind: "survived", verdict: { headline: t("notARepair"), text: review.objection } };
 
-  const earnsMark = doubtAbout(finding, game.goal) === null;
+  const isUnrefuted = doubtAbout(finding, game.goal) === null;
+  const earnsMark = isUnrefuted && game.goal.hasChecks === true;
   const isSolvedExercise = game.goal.repair?.exercise !== undefined && game.isRepaired;
-  const found = earnsMark || isSolvedExercise ? await replayAttack(play, game, signal) : null;
+  const found = isUnrefuted || isSolvedExercise ? await replayAttack(play, game, signal) : null;
   const survived = { kind: "survived", verdict, isRealTry, earnsMark } as const;
   if (found === null) return survived;
   // A reader can move at moments that the search does not try.
   if (found.kind !== "repelled")
     return { kind: "play", verdict: verdictOn(found, "attack", game), found, isRealTry };
+  if (!earnsMark && !isSolvedExercise) return survived;
   const details = inOneLanguage(() => {
     const { text, details: tried } = verdictOn(finding, "attack", game);
     return [text, tried].join(" ");
@@ -51,14 +53,11 @@ async function reviewEdits({ session, ownCode, goal, repairCell, t }: Game) {
   const rules = await tryLoad(() => import("@lightcone/notebook/game-rules"));
   if (rules === null) return null;
   const { cells } = session.store.get();
-  // With checks, only one cell may change. Other rounds may expect a part of the repair in a second cell, so a list of
-  // attacks protects only the folded ones.
-  const fixed = session.cells().filter(({ isFolded }) => goal.hasChecks || (goal.listsAttacks && isFolded));
   const edits = ownCode.map(({ id, source }) => ({
     id,
     source,
     original: cells[id]!.original,
-    isSetup: fixed.some((cell) => cell.id === id),
+    isSetup: goal.hasChecks === true, // with checks, only one cell may change
   }));
   const edit = rules.editOfRules(edits, goal.repair && repairCell);
   if (edit === undefined) return { isRealTry: edits.some(rules.changesCode), objection: null };

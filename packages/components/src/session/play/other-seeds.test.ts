@@ -73,7 +73,7 @@ test.each([
   [0, "Your code does not do its job.", /B must hear the news/],
   [-1, "The opponent made the code throw without a move.", /A/],
 ])("a run that fails without a move is shown too (%i copies)", async (copies, headline, ending) => {
-  const page = await openPlay("loss");
+  const page = await openPlay("unchecked");
   const { verdict } = await attack(page, gambler(copies));
   expect(verdict.headline).toBe(headline);
   expect(luckIn(page)).toBe("0");

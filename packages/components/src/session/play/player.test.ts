@@ -149,7 +149,7 @@ describe("the opponent", () => {
   });
 
   test("names a missed requirement in the caption", async () => {
-    const page = await openPlay("loss");
+    const page = await openPlay("unchecked");
     await attack(page, courier(0));
     expect(page.verdict()).toBe("Your code misses a requirement: B must hear the news.");
   });

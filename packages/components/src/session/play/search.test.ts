@@ -7,7 +7,7 @@ import { describeProgress } from "./search-progress.ts";
 import { verdictOn } from "./verdict.ts";
 
 const delay = { name: "ms", label: "Delay", kind: "slider", value: 1, min: 1, max: 3, step: 1, unit: "ms" };
-const goal = { text: "Break it.", solution: [{ set: { ms: 3 } }] };
+const goal = { text: "Break it.", hasChecks: true, solution: [{ set: { ms: 3 } }] };
 const covered = (plays, moves) => ({ buttons: { plays, moves }, everything: { plays, moves } });
 const survived = {
   kind: "survived",

@@ -124,14 +124,31 @@ test.each([
 });
 
 test.each([
-  ["planned", "{ ms: 1 }", null],
-  ["planned", "{ ms /* each way */ }", "Repaired"],
-  ["loss", "{ ms: 1 }", "Repaired"],
-])("in the game %s, a folded network with %s gives the mark %s", async (game, latency, mark) => {
-  const page = await openPlay(game);
+  ["{ ms: 1 }", null],
+  ["{ ms /* each way */ }", "Repaired"],
+])("a network with %s gives the mark %s", async (latency, mark) => {
+  const page = await openPlay("loss");
   page.session.edit("courier", courier(3));
   await attack(page, originalOf(page, "network").replace("{ ms }", latency), "network");
   expect(page.mark()).toBe(mark);
+});
+
+test("without checks, code that survives and does its duty earns no praise and no mark", async () => {
+  const page = await win(await openPlay("unchecked"));
+  const { verdict } = await attack(page, courier(3));
+  expect(verdict).toMatchObject({
+    headline: "The opponent found no attack.",
+    text: expect.stringContaining("no checks"),
+  });
+  expect(verdict.tone).toBeUndefined();
+  expect(page.game().wasRepaired).toBe(false);
+  expect((await attack(page, courier(2))).verdict.headline).toBe("Your code lost in two moves.");
+});
+
+test("a mark that was stored for a game without checks stays visible", async () => {
+  const page = await openPlay("unchecked");
+  page.session.savedWork.complete("repaired.unchecked.0", { codeHash: "1234" });
+  expect(page.mark()).toBe("Repaired earlier");
 });
 
 test("if the round is an exercise, only that exercise awards the mark", async () => {

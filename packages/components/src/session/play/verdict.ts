@@ -96,13 +96,9 @@ function hintFrom(play: FoundPlay, rules: Rules): string {
 
 function survivalOf(survived: Survived, { goal, t }: Rules): Verdict {
   const doubt = doubtAbout(survived, goal, t);
-  return doubt === null
-    ? {
-        headline: t("repairHeld"),
-        tone: "good",
-        text: t("whyHeld"),
-      }
-    : { headline: t("noAttack"), text: doubt };
+  if (doubt !== null) return { headline: t("noAttack"), text: doubt };
+  if (!goal.hasChecks) return { headline: t("noAttack"), text: t("noChecks") };
+  return { headline: t("repairHeld"), tone: "good", text: t("whyHeld") };
 }
 
 function triedWords(survived: Survived, { exercise, inputs, t }: Rules): string {
