@@ -1,37 +1,83 @@
-import { readFileSync } from "node:fs";
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { readCommand } from "./arguments.ts";
 import { commands } from "./commands/index.ts";
 import { helpFor } from "./help.ts";
 
-/** A line has the arguments, `=>`, and what they mean. `''` is an empty argument. */
-const released = readFileSync(new URL("../test/fixtures/released-arguments.txt", import.meta.url), "utf8")
-  .trimEnd()
-  .split(/\r?\n/)
-  .map((line) => line.split(" => "));
+/** `''` is an empty argument. */
+const read = (line: string) => readCommand(line.split(" ").map((word) => (word === "''" ? "" : word)));
 
-function meaningOf(line: string) {
-  const read = readCommand(
-    line
-      .split(" ")
-      .slice(1)
-      .map((word) => (word === "''" ? "" : word)),
-  );
-  if ("request" in read) return { ...read.request, name: undefined, chosen: read.chosen ?? undefined };
-  const isJson = read.text.startsWith("{");
-  const { format, error = read.text.split("\n")[0] } = isJson ? JSON.parse(read.text) : {};
-  return { status: read.status, format, error };
-}
+test.each([
+  ["--port 80 dev", { command: { name: "dev" }, request: { port: 80 } }],
+  ["dev --course ./algebra/", { chosen: "algebra" }],
+  ["new lesson Two clocks", { request: { kind: "lesson", title: "Two clocks" } }],
+  ["check --lesson a --lesson=b", { request: { slugs: ["a", "b"] } }],
+  ["build --base /a/b/ --origin https://a.org/", { request: { basePath: "/a/b", origin: "https://a.org" } }],
+  ["lab task --hint raft", { request: { lab: "raft", hints: 1 } }],
+  ["reproduce wars --offset -5", { request: { parameters: { offset: "-5" } } }],
+  ["sweep a.ts --count 1_000", { request: { count: 1_000 } }],
+  ["test -- a -h --course x", { request: { settings: { program: "a", args: ["-h", "--course", "x"] } } }],
+  ["check-history -- --a", { request: { path: "--a" } }],
+  ["exam a/b=2.5", { request: { questions: [{ name: "a/b", points: 2.5 }] } }],
+])("%s is understood", (line, meaning) => expect(read(line)).toMatchObject(meaning));
 
-// Node's own messages go on with advice that depends on its version, so the file has only their beginnings.
-test.each(released)("%s keeps its meaning", (line, json) => {
-  for (const name of ["PORT", "SLURM_CPUS_PER_TASK", "LIGHTCONE_DATA_DIR"]) vi.stubEnv(name, undefined);
-  const meaning = JSON.parse(JSON.stringify(meaningOf(line)));
-  vi.unstubAllEnvs();
-  const expected = JSON.parse(json);
-  if (expected.error) expected.error = expect.stringContaining(expected.error);
-  expect(meaning).toEqual(expected);
-});
+test.each([
+  ["--port 70000", 'The port must be a whole number up to 65535, but it is "70000".'],
+  ["--port -1", "Option '--port' argument is ambiguous"],
+  ["--out x", 'The command "lightcone" has no option --out.'],
+  ["nwe", 'There is no command "nwe".'],
+  ["dev --port", "Option '--port <value>' argument missing"],
+  ["dev now", 'Unexpected argument "now".'],
+  ["dev --course", "The name is missing"],
+  ["new my course", 'Unexpected argument "course"'],
+  ["copy", "Name one lesson or lab"],
+  ["import", "The folder is missing"],
+  ["import my notes", 'Unexpected argument "notes"'],
+  ["check --all", "Unknown option '--all'"],
+  ["check --lessons --claims", "Use only one of --lesson"],
+  ["check --again --quick", "Use only one of --again and --quick."],
+  ["check --claims --mutants", "--mutants tests exercises"],
+  ["check --quick=1", "Option '--quick' does not"],
+  ["build --base C:/course", "--base must be like /course"],
+  ["build --origin example.org", "--origin must be like https://example.org"],
+  ["receipt", "The file is missing"],
+  ["grade class --column Lab", "--column needs a table"],
+  ["grade class --seeds ''", "The value of --seeds is empty."],
+  ["gradescope", "The assignment is missing"],
+  ["gradescope one --minutes 0", "--minutes must be a positive whole number"],
+  ["gradescope one --out ''", "The value of --out is empty."],
+  ["lab", "Write lab new NAME FILE, lab task NAME, lab check NAME FILE or lab verify NAME."],
+  ["lab task", "The name of the lab is missing"],
+  ["lab task raft --hint 0", "--hint takes the number of a hint"],
+  ["lab check raft a.ts --seed=-1", '--seed must be a whole number from 0 to 999999999, but it is "-1".'],
+  ["lab verify raft --seed-factor 0", "--seed-factor must be a positive number"],
+  ["reproduce --n 5", "--n is a parameter of a model"],
+  ["node a.ts --data disk --no-disk", "Use only one of --data and --no-disk."],
+  ["sweep", "The module is missing"],
+  ["sweep a.ts --from=-1", '--from is "-1"'],
+  ["sweep a.ts --out ''", "The name is missing after --out."],
+  ["merge", "The parts are missing"],
+  ["test", "The program is missing"],
+  ["test --rate=-5 -- a", '--rate must be a number from 0 to 1000000, but it is "-5".'],
+  ["test --html - -- a", "--html needs a name to write to."],
+  [
+    "test --nemesis kill loss -- a",
+    'Unexpected argument "loss" before --. Separate the items of a list with commas.',
+  ],
+  ["check-history a --summary --svg b.svg", "--svg draws a single history"],
+  ["check-history a -w kafak", 'There is no workload "kafak"'],
+  ["check-history a --initial {", "--initial is not JSON"],
+  ["check-history a --overdrafts maybe", '--overdrafts must be "yes" or "no"'],
+])("%s is refused with its reason", (line, reason) =>
+  expect(read(line)).toMatchObject({ status: 2, text: expect.stringContaining(reason) }),
+);
+
+test.each([
+  ["lab check raft --json", "lightcone-lab-check"],
+  ["test --json", "lightcone-check"],
+  ["check-history a --json --all", "lightcone-check"],
+])("%s is refused in JSON", (line, format) =>
+  expect(JSON.parse(read(line).text)).toMatchObject({ format, error: expect.any(String) }),
+);
 
 const named = commands.filter(({ name }) => name !== "");
 

@@ -133,8 +133,6 @@ const courseIn = (language: string, body = "") => ({
 });
 
 test.each([
-  [{ de: { drill: { chek: "x" } } }, "4:7 unknown key `de.drill.chek`"],
-  [{ de: { drills: {} } }, "3:5 unknown key `de.drills`"],
   [{ de: { drill: { variant: "{nummer}" } } }, "4:7 `{nummer}` is not a placeholder of `drill.variant`"],
   [{ de: { drill: { variant: "{number" } } }, "4:7 a `{` in `drill.variant` is doubled, or has no partner"],
   [{ de: { drill: { check: " " } } }, "4:7 `de.drill.check` cannot be"],
@@ -148,16 +146,12 @@ test.each([
   expect(await problemsOf(files)).toEqual([expect.stringContaining(`translations.json:${problem}`)]);
 });
 
-test.each(['{ "de": { "drill": { "check": "x", "rihgt": "x" } } }', '{ "de": '])(
-  "the translations %s are refused without a schema too",
-  async (json) => {
-    expect(await problemsOf({ ...courseIn("de"), "translations.json": json })).toHaveLength(1);
-  },
-);
+test.each(['["Knoten"]', '{ "de": '])("the translations %s are refused", async (json) => {
+  expect(await problemsOf({ ...courseIn("de"), "translations.json": json })).toHaveLength(1);
+});
 
 test.each([
-  ["de", { de: { greeting: "Hallo" } }, [/is ignored: unknown key `de.greeting`/]],
-  ["en", ["Knoten"], [/is ignored/]],
+  ["de", { de: { greeting: "Hallo" } }, [/ignores 1 unknown key: `greeting`/]],
   ["fr-CA", { fr: { scene: { youWin: "Gagné." } } }, [/`fr-CA` lacks [\d,]+ of [\d,]+ messages/]],
   ["fr", { fr: { drill: { check: "Vérifier" } } }, [/`fr` lacks/]],
   ["de", { de: { scene: { youWin: "Gewonnen." } } }, []],

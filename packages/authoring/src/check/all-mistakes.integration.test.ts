@@ -121,7 +121,7 @@ const deadline: Slip = ["course.json", "2027-01-15", "15.01.2027 23:59", /^cours
 test("ten different slips get one message each, in one run, and again from the cache", async () => {
   const slips: Slip[] = [
     deadline,
-    ["translations.json", '"check"', '"check": "Gut", "chek"', /^translations.json.*chek/],
+    ["translations.json", '"check"', '"right": "{chek}", "check"', /^translations.json.*chek/],
     ["glossary.json", "nodes.", "nodes", /^glossary.json.*quorum.definition/],
     ["modules/ring.ts", "= 5", "= (5", /^modules\/ring.ts/],
     ["sizes/lesson.mdx", "in 20 ms", "in <20 ms", /^sizes\/lesson.mdx:8:/],

@@ -2,24 +2,18 @@
 import type { Area, Message } from "@lightcone/base";
 import { catalog, englishMessages, formsOf, placeholdersFor, pluralForms } from "../translations/catalog.ts";
 import { formHint } from "../translations/parse-messages.ts";
-import { type Retired, retiredAreas, retiredKeys, retiredMessages } from "../translations/retired.ts";
 import type { JsonSchema } from "./schema-keys.ts";
 
 const text: JsonSchema = { type: "string", pattern: "\\S" };
-const ignored: JsonSchema = { description: "Lightcone no longer uses this, so you can remove it." };
 const notes = { "^@": { description: "A note for the translator, which Lightcone ignores." } };
 
-export function translationsSchema(retired = retiredMessages): JsonSchema {
+export function translationsSchema(): JsonSchema {
   const forms = pluralForms.map((form) => [
     form,
     { ...text, description: `The text for the plural form "${form}".` },
   ]);
   const plural = { ...closedObject(Object.fromEntries(forms)), required: ["other"] };
-  const patterns = [
-    ...catalog.map((area) => [`^${area.name}$`, areaSchema(area, retired)]),
-    ...retired.map((key) => [`^${key.replace(".", "\\.")}$`, ignored]),
-    ...retiredAreas(retired).map((name) => [`^${name}\\.`, ignored]),
-  ];
+  const patterns = catalog.map((area) => [`^${area.name}$`, areaSchema(area)]);
   return {
     $schema: "http://json-schema.org/draft-07/schema#",
     description: formHint,
@@ -35,13 +29,10 @@ export function translationsSchema(retired = retiredMessages): JsonSchema {
 }
 
 /** A file may also group messages by their areas. */
-function areaSchema({ name, english }: Area, retired: Retired): JsonSchema {
-  const patterns = retiredKeys(retired, name).map((key) => [`^${key}$`, ignored]);
-  return {
-    ...messagesSchema(Object.entries(english)),
-    patternProperties: { ...notes, ...Object.fromEntries(patterns) },
-  };
-}
+const areaSchema = ({ english }: Area): JsonSchema => ({
+  ...messagesSchema(Object.entries(english)),
+  patternProperties: notes,
+});
 
 const messagesSchema = (messages: readonly (readonly [string, Message])[]) =>
   closedObject(Object.fromEntries(messages.map(([key, english]) => [key, messageSchema(english)])));

@@ -17,7 +17,7 @@ const invariable = {
 
 test.each(["de", "es"])("%s.json has all messages, with their placeholders, brackets and plurals", (tag) => {
   const text = readFileSync(new URL(`${tag}.json`, import.meta.url), "utf8");
-  const { entries, problems } = parseMessages(text, `${tag}.json`, []);
+  const { entries, problems } = parseMessages(text, `${tag}.json`);
   expect(problems).toEqual([]);
   expect(entries.filter(isMarked)).toEqual([]);
   expect(Object.keys(JSON.parse(text)[tag]).sort()).toEqual([...englishMessages.keys()].sort());

@@ -1,9 +1,9 @@
 /** Reads the text of a file with messages, and finds all its mistakes. */
-import { isRecord, listed, type Message } from "@lightcone/base";
+import { counted, isRecord, listed, type Message } from "@lightcone/base";
 import { getNodeValue, type Node, parseTree } from "jsonc-parser";
 import { isLanguageTag } from "./language-tag.ts";
 import { didYouMean } from "../diagnostics/nearest.ts";
-import { inFileOrder } from "../diagnostics/problem.ts";
+import { asWarning, inFileOrder } from "../diagnostics/problem.ts";
 import type { LessonProblem, Position } from "../model/ir.ts";
 import {
   catalog,
@@ -14,7 +14,6 @@ import {
   pluralForms,
   splitKey,
 } from "./catalog.ts";
-import { isRetired, type Retired, retiredMessages } from "./retired.ts";
 import { skipBrokenLines } from "./skip-broken-lines.ts";
 
 /** A valid message of a file. Its key is a full one, such as "question.check". */
@@ -29,10 +28,12 @@ export type MessageFile = {
   readonly tags: ReadonlyMap<string, Position>;
   readonly entries: readonly Entry[];
   readonly problems: readonly LessonProblem[];
+  readonly warnings: readonly LessonProblem[];
 };
 
 type Mistake = Pick<LessonProblem, "message" | "hint">;
 type Property = { readonly key: string; readonly value: Node; readonly offset: number };
+type UnknownKey = { readonly key: string; readonly at: Position };
 type Report = (offset: number, mistake: Mistake) => void;
 
 export const formHint =
@@ -40,11 +41,11 @@ export const formHint =
 
 const areaNames: readonly string[] = catalog.map(({ name }) => name);
 
-export function parseMessages(text: string, file: string, retired = retiredMessages): MessageFile {
+export function parseMessages(text: string, file: string): MessageFile {
   const { json, problems } = skipBrokenLines(text, file);
   const tags = new Map<string, Position>();
   const entries: Entry[] = [];
-  if (json === null) return { tags, entries, problems };
+  if (json === null) return { tags, entries, problems, warnings: [] };
   const locate = createLocator(json);
   const report: Report = (offset, mistake) => void problems.push({ file, ...locate(offset), ...mistake });
 
@@ -61,24 +62,40 @@ export function parseMessages(text: string, file: string, retired = retiredMessa
     }
   }
 
+  const unknown: UnknownKey[] = [];
   const languages = listLanguages(parseTree(json)!, report);
   reportRepeated(languages);
   for (const language of languages) {
     const tag = language.key;
     tags.set(tag, locate(language.offset));
-    const messages = listMessages(language, retired, report);
+    const messages = listMessages(language, report);
     reportRepeated(messages);
     for (const { key, value, offset } of messages) {
+      const english = englishMessages.get(key);
+      if (english === undefined) {
+        unknown.push({ key, at: locate(offset) });
+        continue;
+      }
       if (value.type === "object") reportRepeated(listProperties(value));
       const message = getNodeValue(value);
-      const mistakes = findMistakes(tag, key, message);
+      const mistakes = findMistakes(tag, key, message, english);
       for (const mistake of mistakes) report(offset, mistake);
       // The parser's objects have no prototype, and React does not pass such objects to a page.
       if (mistakes.length === 0)
         entries.push({ tag, key, message: structuredClone(message), at: locate(offset) });
     }
   }
-  return { tags, entries, problems: inFileOrder(problems) };
+  return { tags, entries, problems: inFileOrder(problems), warnings: warnOfUnknownKeys(unknown, file) };
+}
+
+/** These are no errors, because an upgrade may have removed their messages. */
+function warnOfUnknownKeys(unknown: readonly UnknownKey[], file: string): LessonProblem[] {
+  const [first] = unknown;
+  if (first === undefined) return [];
+  const keys = unknown.map(({ key, at }) => `\`${key}\` (line ${at.line})`);
+  const message = `Lightcone ignores ${counted(keys.length, "unknown key")}: ${listed(keys)}`;
+  const hint = `${suggestKey(first.key)} If an upgrade has removed a message, delete its line.`;
+  return [asWarning({ file, ...first.at, message, hint })];
 }
 
 function createLocator(text: string): (offset: number) => Position {
@@ -121,21 +138,17 @@ function listLanguages(root: Node, report: Report): Property[] {
   return languages;
 }
 
-/** The messages that are not retired, with full keys. A file may also group messages by their areas. */
-function listMessages(language: Property, retired: Retired, report: Report): Property[] {
-  return expectObject(`\`${language.key}\``, language, report)
-    .flatMap((property) => {
-      if (!areaNames.includes(property.key)) return property;
-      const grouped = expectObject(`\`${language.key}.${property.key}\``, property, report);
-      return grouped.map((each) => ({ ...each, key: `${property.key}.${each.key}` }));
-    })
-    .filter(({ key }) => !isRetired(retired, ...splitKey(key)));
+/** The messages with their full keys. A file may also group messages by their areas. */
+function listMessages(language: Property, report: Report): Property[] {
+  return expectObject(`\`${language.key}\``, language, report).flatMap((property) => {
+    if (!areaNames.includes(property.key)) return property;
+    const grouped = expectObject(`\`${language.key}.${property.key}\``, property, report);
+    return grouped.map((each) => ({ ...each, key: `${property.key}.${each.key}` }));
+  });
 }
 
-function findMistakes(tag: string, key: string, value: unknown): Mistake[] {
+function findMistakes(tag: string, key: string, value: unknown, english: Message): Mistake[] {
   const name = `\`${tag}.${key}\``;
-  const english = englishMessages.get(key);
-  if (english === undefined) return [{ message: `unknown key ${name}`, hint: suggestKey(key) }];
   const known = placeholdersFor(english);
   const hint = `Write your text for "${formsOf(english).at(-1)}".`;
   if (typeof value === "string") {

@@ -4,16 +4,14 @@ import { describe, expect, test } from "vitest";
 import { translationsSchema } from "../editor/translations-schema.ts";
 import { englishMessages, translationFor } from "./catalog.ts";
 import { readTranslations } from "./read-translations.ts";
-import { isRetired, retiredMessages } from "./retired.ts";
 
-const read = (json, language, retired) =>
+const read = (json, language) =>
   readTranslations(
     {
       nameOf: (path) => path,
       read: async (path) => (path === "translations.json" ? Buffer.from(json) : null),
     },
     { language, opening: null, parts: [] },
-    retired,
   );
 
 const validatorOf = (schema) => new Ajv({ allErrors: true, strictTypes: false }).compile(schema);
@@ -25,7 +23,7 @@ describe("a complete added language of 1.2.0", () => {
     Object.entries(messages).map(([key, message]) => ({ area, key, message })),
   );
 
-  test("loads, and each of its messages is used unless it is retired", async () => {
+  test("loads, and each of its messages is used unless it was removed", async () => {
     const { problems, value } = await read(json, "ru");
     expect(problems).toBeUndefined();
     const { areas } = translationFor("ru", value.messages);
@@ -33,55 +31,47 @@ describe("a complete added language of 1.2.0", () => {
       ({ area, key, message }) => JSON.stringify(areas[area]?.[key]) !== JSON.stringify(message),
     );
     expect(written).toHaveLength(1_226);
-    expect(unused).toEqual(written.filter(({ area, key }) => isRetired(retiredMessages, area, key)));
+    expect(unused).toEqual(written.filter(({ area, key }) => !englishMessages.has(`${area}.${key}`)));
+    expect(unused.length).toBeLessThan(written.length / 10);
   });
-
-  test("has no error in an editor", { tags: "deep" }, () =>
-    expect(validatorOf(translationsSchema())(JSON.parse(json))).toBe(true),
-  );
 });
 
-describe("retired messages", () => {
-  const retired = ["drill.giveUp", "ticker"];
-  const old = { drill: { giveUp: "Abandonner {variant}" }, ticker: { latest: "Nouveau" } };
-  const readFrench = (fr) => read(JSON.stringify({ fr }), "fr", retired);
+describe("unknown keys", () => {
+  const readFrench = async (fr) => (await read(JSON.stringify({ fr }, null, 2), "fr")).value;
 
-  test("are ignored without a warning, and the other messages apply", async () =>
-    expect((await readFrench({ ...old, drill: { ...old.drill, check: "Vérifier" } })).value).toEqual({
+  test("give one warning, and the other messages apply", async () => {
+    const fr = {
+      drill: { giveUp: "Abandonner {variant}", check: "Vérifier" },
+      ticker: { latest: "Nouveau" },
+    };
+    expect(await readFrench(fr)).toMatchObject({
       messages: { fr: { drill: { check: "Vérifier" } } },
-      warnings: [expect.objectContaining({ message: expect.stringContaining("`fr` lacks") })],
-    }));
-
-  test("are errors while they are not in the list", async () =>
-    expect(
-      (await read(JSON.stringify({ fr: { ...old, cell: { on: "x" } } }), "fr", [])).problems,
-    ).toHaveLength(2));
+      warnings: [
+        {
+          severity: "warning",
+          message: "Lightcone ignores 2 unknown keys: `drill.giveUp` (line 4) and `ticker` (line 7)",
+        },
+        { message: expect.stringContaining("`fr` lacks") },
+      ],
+    });
+  });
 
   test.each([
-    [{ drill: { ...old.drill, chek: "x" } }, "unknown key `fr.drill.chek`", /Did you mean `check`/],
-    [{ ticker: old.ticker, dril: {} }, "unknown key `fr.dril`", /Did you mean `drill`/],
-    [{ drill: { ...old.drill, giveUpp: "x" } }, "unknown key `fr.drill.giveUpp`", /^(?!.*giveUp)/],
-    [{ ...old, question: old.drill }, "unknown key `fr.question.giveUp`", /./],
-  ])("show that %j is our file, whose misspelled key is an error", async (fr, message, hint) =>
-    expect((await readFrench(fr)).problems).toMatchObject([{ message, hint: expect.stringMatching(hint) }]),
+    [{ drill: { chek: "x" } }, "Did you mean `check`"],
+    [{ dril: {} }, "Did you mean `drill`"],
+  ])("get a suggestion in %j", async (fr, hint) =>
+    expect((await readFrench(fr)).warnings[0].hint).toContain(hint),
   );
 
-  test("are accepted by an editor, but not offered", () => {
-    const { additionalProperties: language, definitions } = translationsSchema(retired);
+  test("are marked by an editor", () => {
+    const { additionalProperties: language, definitions } = translationsSchema();
     // Compiling the other messages would take seconds.
-    const patterns = Object.entries(language.patternProperties).filter(([key]) => /drill|ticker/.test(key));
-    const accepts = validatorOf({
-      ...language,
-      definitions,
-      properties: {},
-      patternProperties: Object.fromEntries(patterns),
-    });
-    expect(accepts(old)).toBe(true);
-    expect(accepts({ "drill.giveUp": "x", "ticker.latest": "x" })).toBe(true);
-    expect(accepts({ drill: { giveUpp: "x" } })).toBe(false);
-    expect(accepts({ tickers: {} })).toBe(false);
+    const patternProperties = { "^drill$": language.patternProperties["^drill$"] };
+    const accepts = validatorOf({ ...language, definitions, properties: {}, patternProperties });
+    expect(accepts({ drill: { check: "x" } })).toBe(true);
+    expect(accepts({ drill: { giveUp: "x" } })).toBe(false);
+    expect(accepts({ ticker: {} })).toBe(false);
     expect(Object.keys(language.properties)).toEqual([...englishMessages.keys()]);
-    expect(language.patternProperties["^drill$"].properties).not.toHaveProperty("giveUp");
   });
 });
 
@@ -115,7 +105,7 @@ test("one run reports all mistakes, each of them once", async () => {
   expect((await read(json, "fr")).problems.map(({ line, message }) => `${line} ${message}`)).toEqual([
     "3 this is not JSON: a comma is missing",
     expect.stringMatching(/^4 this is not JSON/),
-    "5 unknown key `fr.drill.chek`",
+    "5 Lightcone ignores 1 unknown key: `drill.chek` (line 5)",
     "6 `{numéro}` is not a placeholder of `drill.variant`",
     "6 `{total}` is not a placeholder of `drill.variant`",
     "7 `fr.exam.points` has the wrong form",
@@ -125,14 +115,6 @@ test("one run reports all mistakes, each of them once", async () => {
     "12 `text.proof` is outside a language",
     "13 neither the course nor a lesson has the language `it`",
   ]);
-});
-
-test("a file with full keys and mistakes is ours only if most of its keys are", async () => {
-  const de = { "question.check": "x", "widget.title": "x" };
-  expect((await read(JSON.stringify({ de }), "de")).value.warnings).toMatchObject([
-    { message: expect.stringContaining("is ignored") },
-  ]);
-  expect((await read(JSON.stringify({ de: { ...de, "drill.check": "x" } }), "de")).ok).toBe(false);
 });
 
 test.each([

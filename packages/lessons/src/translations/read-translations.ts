@@ -1,14 +1,11 @@
 /** Reads `translations.json`, with which a course replaces messages or adds a language. */
-import { isRecord } from "@lightcone/base";
 import { readText } from "../files/course-texts.ts";
 import { knowsLanguages } from "../model/gaps.ts";
-import { syntaxProblem } from "../diagnostics/json.ts";
 import { asWarning, inFileOrder, type Loaded } from "../diagnostics/problem.ts";
 import type { Course, LessonProblem } from "../model/ir.ts";
-import { appliesTo, byArea, englishMessages, type OwnTranslations, splitKey } from "./catalog.ts";
+import { appliesTo, byArea, type OwnTranslations } from "./catalog.ts";
 import { markupWarnings } from "./markup-warnings.ts";
 import { type Entry, type MessageFile, parseMessages } from "./parse-messages.ts";
-import { isRetired, type Retired, retiredMessages } from "./retired.ts";
 import {
   describeMissing,
   type Files,
@@ -25,12 +22,8 @@ import {
 type Translations = { readonly messages: OwnTranslations; readonly warnings: readonly LessonProblem[] };
 
 /** The messages of a course. The warnings also say what is left to translate. */
-export async function readTranslations(
-  folder: Files,
-  course: Course,
-  retired = retiredMessages,
-): Promise<Loaded<Translations>> {
-  const read = await readTranslationsFile(folder, course, retired);
+export async function readTranslations(folder: Files, course: Course): Promise<Loaded<Translations>> {
+  const read = await readTranslationsFile(folder, course);
   if (!read.ok) return read;
   const { messages, entries, warnings } = read.value;
   const counts = incompleteLanguages(course, messages, entries).map((incomplete) => {
@@ -53,31 +46,20 @@ export async function readTranslations(
 export async function readTranslationsFile(
   folder: Files,
   course: Course,
-  retired = retiredMessages,
 ): Promise<Loaded<Translations & { readonly entries: readonly Entry[] }>> {
   const file = folder.nameOf(translationsFile);
   const text = await readText(folder, translationsFile);
   if (!text.ok) return text;
-  const json = text.value ?? "{}";
-  const parsed = parseMessages(json, file, retired);
+  const parsed = parseMessages(text.value ?? "{}", file);
   const problems = [...parsed.problems, ...unusedLanguages(parsed, course, file)];
-  const [first] = problems;
-  if (first === undefined) {
-    const { entries } = parsed;
-    const warnings = [
-      ...forgottenMarkers(entries, file),
-      ...entries.flatMap((entry) => markupWarnings(entry, file)),
-    ];
-    return { ok: true, value: { messages: translatedMessages(parsed), entries, warnings } };
-  }
-  if (syntaxProblem(json, file) || isForLightcone(JSON.parse(json), retired))
-    return { ok: false, problems: inFileOrder(problems) };
-  const warning = asWarning({
-    ...first,
-    message: `this does not look like a file of Lightcone's messages, so it is ignored: ${first.message}`,
-    hint: `${first.hint} If the file has another purpose, rename it to end this warning.`,
-  });
-  return { ok: true, value: { messages: {}, entries: [], warnings: [warning] } };
+  if (problems.length > 0) return { ok: false, problems: inFileOrder([...problems, ...parsed.warnings]) };
+  const { entries } = parsed;
+  const warnings = [
+    ...parsed.warnings,
+    ...forgottenMarkers(entries, file),
+    ...entries.flatMap((entry) => markupWarnings(entry, file)),
+  ];
+  return { ok: true, value: { messages: translatedMessages(parsed), entries, warnings } };
 }
 
 function translatedMessages({ tags, entries }: MessageFile): OwnTranslations {
@@ -87,22 +69,6 @@ function translatedMessages({ tags, entries }: MessageFile): OwnTranslations {
       return [tag, byArea(Object.fromEntries(translated.map(({ key, message }) => [key, message])))];
     }),
   );
-}
-
-/** A course may have a file of this name for its own components. Ours names our schema, or has messages of any release. */
-function isForLightcone(value: unknown, retired: Retired): boolean {
-  if (!isRecord(value)) return false;
-  if (String(value["$schema"]).endsWith(".lightcone/translations.schema.json")) return true;
-  const isOurs = (key: string) => englishMessages.has(key) || isRetired(retired, ...splitKey(key));
-  const properties = Object.values(value)
-    .filter(isRecord)
-    .flatMap((language) => Object.entries(language))
-    .filter(([key]) => !key.startsWith("@"));
-  const hasOurArea = properties.some(
-    ([area, messages]) => isRecord(messages) && Object.keys(messages).some((key) => isOurs(`${area}.${key}`)),
-  );
-  // Release 1.2.0 ignored every file with full keys, so one that shares a few with us must still load.
-  return hasOurArea || properties.filter(([key]) => isOurs(key)).length > properties.length / 2;
 }
 
 function unusedLanguages({ tags }: MessageFile, course: Course, file: string): LessonProblem[] {

@@ -83,10 +83,11 @@ export async function unusedWork(folder: Files, entries: readonly Entry[]): Prom
   const moved = new Set(entries.map(identify));
   const unused = todo.entries.filter((entry) => !isUntouched(entry) && !moved.has(identify(entry)));
   const [first] = unused;
-  if (first === undefined) return todo.problems.map(asWarning);
+  const mistakes = [...todo.problems, ...todo.warnings];
+  if (first === undefined) return mistakes.map(asWarning);
   const message = `this file has ${counted(unused.length, "changed message")} that the course does not use, beginning with \`${first.key}\``;
   const hint = `To use your translations, ${await howToUse(folder)}. If you no longer need this file, delete it.`;
-  return [{ file, ...first.at, message, hint }, ...todo.problems].map(asWarning);
+  return [{ file, ...first.at, message, hint }, ...mistakes].map(asWarning);
 }
 
 /** Renaming must never replace earlier translations. */

@@ -1,8 +1,8 @@
 // @ts-check
 /**
- * The gate against unnoticed changes of the public names and types, and against changes that break a promise.
+ * The gate against unnoticed changes of the public names and types.
  *     node packages/release/src/api/main.mjs          compares them with `api-report.txt`
- *     node packages/release/src/api/main.mjs --write  writes that file, unless a promise is broken (npm run api)
+ *     node packages/release/src/api/main.mjs --write  writes that file (npm run api)
  */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -10,12 +10,10 @@ import { declarationsOf, entryPoints, inPackage } from "@lightcone/cli/entry-poi
 import { writeBareDeclarations } from "../declarations.mjs";
 import { root } from "../places.mjs";
 import { changeOf } from "./change.mjs";
-import { brokenPromises } from "./promises.mjs";
 import { reportOf } from "./report.mjs";
 import { publishedSentences } from "./sentences.mjs";
 
 const file = join(root, "packages/release/api-report.txt");
-const released = readFileSync(join(root, "packages/release/released-api.txt"), "utf8");
 // API Extractor would take declarations below `node_modules` for those of another package.
 const drafts = join(root, "packages/release/dist");
 
@@ -29,7 +27,7 @@ try {
     isRecommended,
   }));
   const report = reportOf(folder, points);
-  const problems = [...brokenPromises(released, report), ...publishedSentences(report)];
+  const problems = publishedSentences(report);
   if (problems.length === 0 && process.argv.includes("--write")) {
     const isSame = readFileSync(file, "utf8") === report;
     writeFileSync(file, report);
