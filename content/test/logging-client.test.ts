@@ -30,8 +30,7 @@ async function outcomeOf(steps: readonly Step[]) {
   });
   for (const [f, value] of steps) await (f === "write" ? call(f, value!) : call(f));
   const report = examine(text, { file: "history.jsonl" });
-  if (report.kind !== "checked") return report;
-  return report.notes.some((note) => note.includes("any system would pass")) ? "warning" : report.outcome;
+  return report.kind === "checked" ? report.outcome : report;
 }
 
 describe("the logging client of the lesson on testing", () => {
@@ -74,12 +73,12 @@ describe("the logging client of the lesson on testing", () => {
     ).toBe("invalid");
   });
 
-  test("gets a warning if the service is down", async () => {
+  test("is untested if the service is down", async () => {
     expect(
       await outcomeOf([
         ["write", 1, refused],
         ["read", null, refused],
       ]),
-    ).toBe("warning");
+    ).toBe("empty");
   });
 });
