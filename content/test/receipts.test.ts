@@ -7,7 +7,7 @@ const root = fileURLToPath(new URL("../..", import.meta.url));
 const receipt = "packages/authoring/test/fixtures/released/receipts/receipt-system-models-vote-once.json";
 
 test("a receipt from the first release passes in the current lessons", async () => {
-  const command = ["packages/authoring/bin/course.mjs", "receipt", receipt];
+  const command = ["packages/cli/bin/lightcone.mjs", "receipt", receipt];
   const { stdout } = await promisify(execFile)("node", command, { cwd: root }); // rejects unless the exit status is 0
   // The exercise may be in another lesson today.
   expect(stdout).toMatch(/the answer to "vote-once" of "[\w-]+" passes, with the same verdict\./);

@@ -1,9 +1,6 @@
 // The gate against dead code: files, exports and dependencies that nothing uses. Exports of entry points count as used.
 import { layers } from "./layers.mjs";
 
-/** The lists of the entry points for older programs. */
-const frozenLists = { entry: ["src/compatible/*.ts"] };
-
 /**
  * What imports do not show, by layer. `entry` has the files that are started or bundled by their path, and
  * `ignoreDependencies` the packages that are found by their name at run time.
@@ -30,7 +27,6 @@ const notImported = {
     ],
   },
   "cell-library": { ignoreDependencies: ["@lightcone/matrix"] },
-  checkers: frozenLists,
   cli: {
     entry: [
       "batch/*.ts",
@@ -46,17 +42,11 @@ const notImported = {
     ignoreDependencies: ["@oxc-node/core"],
   },
   content: { entry: ["**/claims.ts"], ignoreDependencies: ["@lightcone/matrix", "@lightcone/services"] },
-  diagrams: frozenLists,
-  lessons: frozenLists,
-  notebook: frozenLists,
-  protocols: { entry: ["evidence/compatible-claims.ts"] },
   release: {
     entry: ["src/build.mjs", "src/installed/*", "test/prove.mjs"],
     ignoreDependencies: ["@lightcone/.+"],
   },
-  runtime: frozenLists,
   sandbox: { entry: ["src/frame.ts", "test/*-worker.ts"] },
-  simulation: frozenLists,
   site: {
     entry: ["sandbox/worker.ts", "scripts/*.mjs"],
     ignoreDependencies: ["@fontsource/.+"],
@@ -74,8 +64,6 @@ const everywhere = ["**/*.{test,test-d,spec,bench}.{ts,tsx,mjs}"];
 export default {
   // Such an export is not dead code. Most are the types of a function's options and results.
   ignoreExportsUsedInFile: true,
-  // Released names stay as aliases.
-  exclude: ["duplicates"],
   // Tests and commands read these files as data.
   ignoreFiles: [
     "**/{fixtures,template}/**",

@@ -39,7 +39,6 @@ export { receiptFileName, type ReceiptSubject, withoutReceiptName } from "./rece
 export {
   attackSeedIn,
   byzantineTimer,
-  deadEndCaption,
   isAsynchronousModel,
   isBareViolation,
   isSandboxUnreachable,

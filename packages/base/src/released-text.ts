@@ -5,10 +5,6 @@
 
 // Texts that authors write, and to which a release has given a meaning.
 
-/** The caption of a game without the sentence that marks a dead end; null if it has none. New games have `isDeadEnd`. */
-export const deadEndCaption = (missed: string): string | null =>
-  /^(.*) Start again\.$/s.exec(missed)?.[1] ?? null;
-
 /** A solution may shorten any name, even that of a button: "Lose Copy" for "Lose Copy from A to B". */
 export const withoutNodes = (name: string): string => name.replace(/^(.*) (?:from|between) .*$/, "$1");
 

@@ -1,13 +1,13 @@
 // @ts-check
 /**
- * Declares the API of the package `lightcone`: `simulation/draft` in a list lets programs import `lightcone/simulation/draft`. What a
- * workspace package exports beyond these lists is internal. After a change, run `npm run generate`.
+ * Declares the API of the package `lightcone`: `simulation/draft` in the list lets programs import `lightcone/simulation/draft`. What a
+ * workspace package exports beyond this list is internal. After a change, run `npm run generate`.
  */
 import { posix } from "node:path";
 import { manifestOf } from "./sources.mjs";
 
 /** The entry points that the manual describes. The name `.` stands for `lightcone` itself. */
-const recommended = [
+const published = [
   ".",
   "simulation",
   "simulation/draft",
@@ -21,6 +21,7 @@ const recommended = [
   "checkers/transactions",
   // A pattern, because a protocol exists to be imported: the package `protocols` exports each one as `src/NAME/index.ts`.
   "protocols/*",
+  "protocols/claims",
   "matrix",
   "diagrams",
   "authoring",
@@ -28,69 +29,24 @@ const recommended = [
 ];
 
 /**
- * Released entry points that keep working, but that no manual, reference or editor offers. Each has a frozen list of names in the folder
- * `src/compatible` of its package, so the workspace's module with the same name is internal.
- */
-const compatible = [
-  "simulation/arithmetic",
-  "simulation/continuation",
-  "simulation/parts",
-  "checkers/causes",
-  "protocols/claims",
-  "notebook",
-  "notebook/exercises",
-  "notebook/habits",
-  "notebook/inputs",
-  "notebook/labs",
-  "notebook/module-names",
-  "runtime",
-  "runtime/division",
-  "diagrams/cluster",
-  "diagrams/executions",
-  "diagrams/reports",
-  "lessons",
-  "lessons/decode-text",
-  "lessons/lenient-types",
-  "lessons/load",
-  "lessons/notebook",
-  "lessons/notebook-link",
-  "lessons/web-globals",
-];
-
-/**
- * The entry points with a source of their own. Every other recommended one is the workspace's module `@lightcone/NAME`.
+ * The entry points with a source of their own. Every other one is the workspace's module `@lightcone/NAME`.
  * @type {Readonly<Record<string, string>>}
  */
 const ownSources = {
   ".": "packages/cli/src/root.ts",
   authoring: "packages/cli/src/authoring.ts",
   node: "packages/cli/src/node/index.ts",
-  "protocols/claims": "packages/protocols/evidence/compatible-claims.ts", // `src` must not import evidence
 };
 
 /** @typedef {object} Module
- * @property {string} name Such as `simulation/parts`, which this repository imports as `@lightcone/simulation/parts`.
+ * @property {string} name Such as `simulation/draft`, which this repository imports as `@lightcone/simulation/draft`.
  * @property {string} source The path of its source from the root of the workspace, with slashes.
  */
 
-/** @typedef {Module & { isRecommended: boolean }} EntryPoint */
+/** The modules that programs can import from the package. */
+export const entryPoints = () => published.flatMap(modulesNamed);
 
-/**
- * The modules that programs can import from the package.
- * @returns {EntryPoint[]}
- */
-export const entryPoints = () => [
-  ...recommended.flatMap(modulesNamed).map((module) => ({ ...module, isRecommended: true })),
-  ...compatible.map((name) => ({ name, source: ownSources[name] ?? frozenList(name), isRecommended: false })),
-];
-
-/** @param {string} name */
-function frozenList(name) {
-  const [layer, file = "index"] = name.split("/");
-  return `packages/${layer}/src/compatible/${file}.ts`;
-}
-
-/** @param {string} name An item of `recommended`. @returns {Module[]} */
+/** @param {string} name An item of `published`. @returns {Module[]} */
 function modulesNamed(name) {
   const source = ownSources[name];
   if (source !== undefined) return [{ name, source }];

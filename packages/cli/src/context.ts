@@ -14,8 +14,6 @@ export type MainOptions = {
   readonly locate: Locate;
   /** The results of earlier calls; null to compute everything. */
   readonly cache: ResultCache | null;
-  /** @deprecated Write `cache: null`. */
-  readonly memory?: unknown;
   readonly installation: Installation;
   /** Resolves when a command that serves pages should end. */
   readonly interrupted: () => Promise<unknown>;
@@ -35,7 +33,7 @@ const interrupted = () =>
 /** Adds the defaults for the course in a folder. */
 export function inCourse(course: string, given: Context): CourseContext {
   const { installation } = given;
-  const { cache = given.memory === null ? null : courseCache(course, installation.build) } = given;
+  const { cache = courseCache(course, installation.build) } = given;
   const locate: Locate = (module) => locateCompiled(given.locate?.(module) ?? module, installation.library);
   return { stallSeconds: 30, interrupted, ...given, course, cache: cache ?? undefined, locate };
 }

@@ -3,7 +3,39 @@
  * `./executions` is the smaller entry
  * point for pages that show only executions.
  */
-export * from "./compatible/executions.ts";
+export * from "./executions.ts";
+export { participantName } from "@lightcone/checkers/causes";
+export {
+  causalFuture,
+  causalPast,
+  type EventKind,
+  type ExecutionFault,
+  type ExecutionTimer,
+  type ExecutionViolation,
+  type Fate,
+  lightCone,
+  type LightCone,
+} from "@lightcone/simulation";
+export { type Comparison } from "./comparison.ts";
+export { type Members } from "./cone.ts";
+export { type Disturbable } from "./fork/edits.ts";
+export { type Difference } from "./fork/fork.ts";
+export { type PointOfNoReturn } from "./fork/no-return.ts";
+export { type Overlaid } from "./fork/overlaid.ts";
+export { differenceSentence } from "./fork/words.ts";
+export { type Overview } from "./space-time/density.ts";
+export { type LayoutOptions, type MessageTypes } from "./space-time/layout.ts";
+export { type Traveler } from "./space-time/moment.ts";
+export { type DrawOptions, spaceTime } from "./space-time/space-time.ts";
+export { type RoleLabel, roleLabelOf } from "./state/role-label.ts";
+export { viewAt } from "./state/view-at.ts";
+export type { Attributes, SvgElement, SvgTag } from "./svg/element.ts";
+export { renderSvg } from "./svg/render-svg.ts";
+export { styleSheet } from "./svg/style-sheet.ts";
+export { envelopeSentence } from "./words/envelope.ts";
+export { type Letter } from "./words/letter.ts";
+export { type Change, stateChange } from "./words/state-change.ts";
+export { type Table } from "./words/table.ts";
 
 // Explorations and sweeps.
 export type { Bar } from "./shown/bars.ts";
@@ -52,7 +84,6 @@ export { type LevelRow, levelRows } from "./transactions/levels.ts";
 export { anomalyPicture, type AnomalyPicture } from "./transactions/picture.ts";
 export { standaloneTransactionsSvg } from "./transactions/transactions-svg.ts";
 export { transactionsSummary } from "./transactions/transactions-view.ts";
-export { transactionsView } from "./earlier-releases.ts";
 
 // Charts.
 export { type Chart, type ChartMistake, readChart } from "./chart/chart.ts";

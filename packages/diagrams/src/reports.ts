@@ -25,6 +25,3 @@ export { standaloneChecksPage } from "./report/checks-page.ts";
 export { findingsStyleSheet, findingsView } from "./report/findings-view.ts";
 export { standaloneProcessesPage } from "./processes/page.ts";
 export type * from "./processes/trace.ts";
-
-// Programs for the releases without a package import these names from the workspace.
-export { reportView, type ReportViewOptions } from "./report/report-view.ts";

@@ -18,7 +18,6 @@ export { orderOfCells } from "./model/lesson-code.ts";
 export { markdownHtml } from "./exercises/markdown-html.ts";
 export { keyPointsHtml, leadHtml, taskHtml } from "./render/extracts.ts";
 export { foldedImports } from "./render/folded-imports.ts";
-export { highlight } from "./render/highlight.ts";
 
 type Compiled = Pick<LessonIR, "tree" | "formerAnchors"> &
   Partial<Pick<LessonIR, "inputs" | "file" | "targets" | "format" | "notation" | "translation">>;

@@ -27,7 +27,6 @@ const folders = [
   "guides",
   "editor",
   ".",
-  "compatible",
 ];
 
 test("a folder imports only from lower folders", () => {

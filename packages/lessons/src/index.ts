@@ -42,12 +42,3 @@ export {
 } from "./model/lesson-code.ts";
 export { isIncluded, type Reuse } from "./model/reuse.ts";
 export { writtenProblemsOf } from "./course/written-problems.ts";
-
-// Programs for the releases without a package import these names from the workspace.
-export { type BibliographyReading, readBibliography } from "./bibliography/bibliography.ts";
-export type { CourseReading } from "./course/course.ts";
-export { needProblems, pathProblems } from "./course/order.ts";
-export { type GlossaryReading, readGlossary } from "./references/glossary.ts";
-export type { ClaimsReading } from "./references/recorded-claims.ts";
-export { linkProblems } from "./text/links.ts";
-export { type Known, unknownMentions } from "./text/mentions.ts";

@@ -11,7 +11,7 @@ import type { Bundle } from "./components/bundle.ts";
 import { courseProblems, nameProblems } from "./course/course-problems.ts";
 import { salvageCourse } from "./course/course.ts";
 import { languageOf, textsOf, type CourseLesson } from "./model/contents.ts";
-import { completeFolder, openFolder, type CourseFolder, type OwnFolder } from "./files/course-folder.ts";
+import { openFolder, type CourseFolder } from "./files/course-folder.ts";
 import { readText, readTexts } from "./files/course-texts.ts";
 import type { ExerciseFiles } from "./model/exercises.ts";
 import { textElements } from "./text/element-names.ts";
@@ -94,13 +94,13 @@ export type ParseMemory = (texts: LessonTexts, parse: () => LessonReading) => Le
  * with `from` need `builtIn`, the folder of the course that comes with Lightcone. Only an author's preview sets `keepsPrivateNotes`.
  */
 export function openCourse(
-  place: string | OwnFolder,
+  place: string | CourseFolder,
   parseOnce: ParseMemory = (_, parse) => parse(),
   shownAs?: string,
   builtIn?: string,
   keepsPrivateNotes = false,
 ): CourseReader {
-  const folder = typeof place === "string" ? openFolder(place, shownAs) : completeFolder(place);
+  const folder = typeof place === "string" ? openFolder(place, shownAs) : place;
   if (builtIn === undefined) return openReader(folder, parseOnce, keepsPrivateNotes);
   return withIncluded(folder, openFolder(builtIn), (each, complete) =>
     openReader(each, parseOnce, keepsPrivateNotes, complete),

@@ -75,10 +75,11 @@ export function writeBareDeclarations(folder) {
 function* compileDeclarations(options) {
   const modules = new Map(
     commandLayers()
-      .filter((layer) => layer !== "site-builder") // its types need third-party ones
       .flatMap(modulesOf)
       .map(({ name, source }) => [`@lightcone/${name}`, source]),
   );
+  // The types of the site builder need third-party ones.
+  const importable = new Map([...modules].filter(([name]) => !name.startsWith("@lightcone/site-builder")));
   const waiting = new Set(entryPoints().map(({ source }) => source));
   mkdirSync(drafts, { recursive: true });
   const draft = mkdtempSync(join(drafts, "declarations-"));
@@ -87,7 +88,7 @@ function* compileDeclarations(options) {
     for (const source of waiting) {
       const file = join(draft, declarationsOf(source));
       const declared = replaced[source] ?? readFileSync(file, "utf8");
-      const { text, imports } = withRelativeImports(declared, source, modules);
+      const { text, imports } = withRelativeImports(declared, source, importable);
       for (const found of imports) waiting.add(found);
       const hasMap = !(source in replaced) && existsSync(`${file}.map`);
       yield { source, text, map: hasMap ? readFileSync(`${file}.map`, "utf8") : null };

@@ -38,9 +38,7 @@ export function currentManifest(text) {
       const { name, source } = isProtocol(point)
         ? { name: "protocols/*", source: "packages/protocols/src/*/index.ts" }
         : point;
-      const file = `./dist/types/${inPackage(declarationsOf(source))}`;
-      // TypeScript resolves a path in a list, but does not suggest its entry point.
-      const types = point.isRecommended ? file : [file];
+      const types = `./dist/types/${inPackage(declarationsOf(source))}`;
       return [subpathOf(name), { types, default: `./dist/lib/${builtNameOf(name)}.mjs` }];
     }),
   );

@@ -44,12 +44,8 @@ export async function compileProgram(terminal) {
 /** @param {string} installed */
 export async function checkManifest(installed) {
   const { messages, pkg } = await publint({ pkgDir: installed, pack: false, level: "warning" });
-  // A list of types hides an entry point from editors, and only TypeScript reads it.
-  const problems = messages.filter(
-    ({ code, path }) => !(code === "EXPORTS_FALLBACK_ARRAY_USE" && path.at(-1) === "types"),
-  );
   assert.deepEqual(
-    problems.map((message) => formatMessage(message, pkg ?? {}, { color: false })),
+    messages.map((message) => formatMessage(message, pkg ?? {}, { color: false })),
     [],
   );
 }

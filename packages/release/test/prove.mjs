@@ -4,7 +4,7 @@
  * `dist` must be up to date: `npx nx run @lightcone/release:prove` does both.
  */
 import { requireGit } from "@lightcone/config/git";
-import { latestRelease, releases } from "@lightcone/config/releases";
+import { latestRelease } from "@lightcone/config/releases";
 import assert from "node:assert/strict";
 import { cpSync, mkdtempSync, readdirSync, realpathSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -171,15 +171,18 @@ const parts = {
       await terminalIn(place).run(`git -C source.git fetch --depth=1 ${quoted(root)} HEAD:source`);
       await installFromGit("source");
     }),
-  upgrade: () => upgradeFrom(latestRelease),
-  "old-upgrade": async () => {
-    for (const release of releases.toReversed())
-      if (release.version !== undefined && release !== latestRelease) await upgradeFrom(release);
+  async upgrade() {
+    const { commit, version } = latestRelease;
+    const source = await tarball();
+    await step(`a course of release ${version} is upgraded`, async () => {
+      const earlier = await packEarlierRelease(emptyFolder(`release-${version}`), commit);
+      await proveUpgrade(emptyFolder(`upgrade-${version}`), earlier, source);
+    });
   },
 };
 
 /** These parts build Lightcone again, so they run only if they are named. */
-const slowParts = ["source", "upgrade", "old-upgrade"];
+const slowParts = ["source", "upgrade"];
 
 try {
   const names = Object.keys(parts);
@@ -202,15 +205,6 @@ try {
   process.exitCode = 1;
 } finally {
   await closeBrowser();
-}
-
-/** @param {import("@lightcone/config/releases").Release} release */
-async function upgradeFrom({ commit, version }) {
-  const source = await tarball();
-  await step(`a course of release ${version} is upgraded`, async () => {
-    const earlier = await packEarlierRelease(emptyFolder(`release-${version}`), commit);
-    await proveUpgrade(emptyFolder(`upgrade-${version}`), earlier, source);
-  });
 }
 
 /** A terminal in a new project with the package. @param {string} name @param {string} install */

@@ -27,8 +27,6 @@ export type Host = {
   readonly isDisposable?: boolean;
   /** The state that the host keeps between runs, if it does. It must belong to the same library and realm. */
   readonly warmRealm?: WarmRealm;
-  /** The earlier name of `warmRealm`. */
-  readonly standing?: WarmRealm;
   /** Called with each output of the last cell, immediately. */
   emit?(output: Output): void;
   /** Called whenever events are spent, which may be very often, with the total so far. `Meter` explains the rest. */
@@ -138,7 +136,7 @@ function runOnce(
     seedOffset: () => request.seedOffset ?? 0,
     excusedChecks: () => request.excusedChecks ?? [],
   };
-  const entryPoints = () => (host.warmRealm ?? host.standing ?? host.library).doors(current, divide);
+  const entryPoints = () => (host.warmRealm ?? host.library).doors(current, divide);
   let hasThrown = false;
   const error = run(request, host, entryPoints, {
     outputs,
@@ -195,7 +193,7 @@ function run(
       compiled ? readCompiledChain(chain, compiled) : null,
     );
     if ("error" in prepared) return prepared.error;
-    const { realm, warmRealm = host.standing ?? null } = host;
+    const { realm, warmRealm = null } = host;
     const { scripts = {}, classes = [] } = host.library;
     const answer = exerciseOfTest(chain.at(-1)?.id ?? "");
     const refusal = answer === null ? null : hostGlobalError(prepared, answer, realm);

@@ -13,6 +13,3 @@ export type { Realm } from "./realm/realm.ts";
 export { transpile, type Transpiled, type TranspileResult } from "./transpile.ts";
 export { openWarmRealm, type WarmRealm } from "./warm-realm.ts";
 export { isCourseModule } from "@lightcone/notebook/module-names";
-
-// Programs for the releases without a package import these names from the workspace.
-export { openWarmRealm as openStanding, type WarmRealm as Standing } from "./warm-realm.ts";

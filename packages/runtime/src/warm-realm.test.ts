@@ -1,11 +1,10 @@
 import { deep } from "@lightcone/config/covered";
 import fc from "fast-check";
-import { describe, expect, test, vi } from "vitest";
+import { describe, expect, test } from "vitest";
 import { toyLibrary } from "../test/toy-library.ts";
 import { attemptChain } from "./division/attempt-chain.ts";
 import { executeChain } from "./execute-chain.ts";
 import type { CellSource, RunRequest } from "./result.ts";
-import { openStanding } from "./index.ts";
 import { openWarmRealm } from "./warm-realm.ts";
 
 /** The results of chains that run one after another in one warm realm. */
@@ -211,19 +210,6 @@ test("the result is always the same as in a fresh realm", () => {
     ),
     { numRuns: deep(6, 120) },
   );
-});
-
-test("a host can use the earlier names `openStanding` and `standing`", () => {
-  const doors = vi.fn(toyLibrary.doors);
-  const library = { ...toyLibrary, doors };
-  const standing = openStanding(library, globalThis);
-  const { outputs } = executeChain(
-    { chain: [{ id: "a", source: "6 * 7" }], seed: 1, budget: 10 },
-    { library, realm: globalThis, standing },
-  );
-  standing.prepared.remove();
-  expect(outputs).toEqual([{ kind: "value", text: "42" }]);
-  expect(doors).toHaveBeenCalledOnce();
 });
 
 describe("a new chain in a warm realm", () => {

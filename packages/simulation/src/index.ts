@@ -155,7 +155,7 @@ export { fromJsonLines, toJsonLines } from "./exports/json-lines.ts";
 export { toShiViz } from "./exports/shi-viz.ts";
 export { adjacency, complete, grid, line, ring, type Topology, tree } from "./model/topology.ts";
 export { type Coverage } from "./sweep/coverage.ts";
-export { middleOf as middleOfBin } from "./sweep/bins.ts";
+export { middleOfBin } from "./sweep/bins.ts";
 export {
   type Distribution,
   distributionOf,

@@ -20,8 +20,6 @@ export type CheckContext = {
   readonly cache?: ResultCache | undefined;
   /** The threads that all lessons share; by default, each run starts its own. */
   readonly runners?: Runner[];
-  /** @deprecated Write `runners`. */
-  readonly lanes?: Runner[];
   /** Judges all answers, even with `quick`. */
   readonly again?: boolean;
   /** Judges only the solution and one wrong answer of each recorded exercise, tries few variants of drills, and searches no game. */
@@ -46,7 +44,7 @@ export type OpenContext = CheckContext & {
 export async function executeOptions(
   context: Omit<OpenContext, "root" | "typeCheck">,
 ): Promise<ExecuteOptions> {
-  const { course, locate = locateCompiled, stallSeconds, cache, runners = context.lanes } = context;
+  const { course, locate = locateCompiled, stallSeconds, cache, runners } = context;
   return {
     library: locate(join(course.folder, libraryFile)),
     stallSeconds,

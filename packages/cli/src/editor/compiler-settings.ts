@@ -92,10 +92,10 @@ const packagePaths = (project: string): Paths => [
 
 /** A clone has no declarations until it is packed, so its sources take their place. */
 function clonePaths(): Paths {
-  type Manifest = { exports: Record<string, { types?: string | readonly string[] }> };
+  type Manifest = { exports: Record<string, { types?: string }> };
   const { exports } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as Manifest;
   return Object.entries(exports).flatMap(([subpath, { types }]) => {
-    if (typeof types !== "string") return []; // editors should not offer the entry points that only stay compatible
+    if (types === undefined) return [];
     const name = posix.join("lightcone", subpath);
     const source = join(root, types.replace("dist/types", "packages").replace(/\.d\.ts$/, ".ts"));
     return [name, moduleName(name)].map((each) => [each, [source]] as const);

@@ -6,7 +6,7 @@ const commandProblems = (files) => commands.commandProblems(files, () => help);
 
 const workspace = (text: string, path = "docs/a.md") => [
   { path, text },
-  { path: "package.json", text: JSON.stringify({ scripts: { start: "x", check: "x", course: "x" } }) },
+  { path: "package.json", text: JSON.stringify({ scripts: { start: "x", check: "x" } }) },
   {
     path: "packages/x/package.json",
     text: JSON.stringify({
@@ -20,13 +20,13 @@ const workspace = (text: string, path = "docs/a.md") => [
 
 test("accepts commands that exist, in blocks and in text", () => {
   const text = `
-\`npm start\`, \`npm run bench -w @lightcone/x\`, \`npx nx run @lightcone/x:compile\`, \`npm run course --
+\`npm start\`, \`npm run bench -w @lightcone/x\`, \`npx nx run @lightcone/x:compile\`, \`npx --no lightcone
 check --lesson a\`, \`npm install\`, \`node packages/x/bin/run.mjs\`
 
 \`\`\`console
 $ PORT=1 npm start       # a comment
 $ npm run bench -w packages/x
-$ npm run -s course -- check-history FILE
+$ npx --no lightcone check-history FILE
 $ cd ../packages/x && node bin/run.mjs
 \`\`\`
 `;
@@ -45,14 +45,14 @@ test("accepts a project's own scripts and files only in its own pages", () => {
 test("reports scripts, targets, projects, subcommands and options that do not exist", () => {
   const text = [
     "`npm test` `npx nx run @lightcone/x:test` `npx nx run @lightcone/y:test`",
-    "`npm run course -- look` `npm run course -- check --all`",
+    "`npx --no lightcone look` `npx --no lightcone check --all`",
   ].join(" ");
   expect(commandProblems(workspace(text))).toEqual([
     'docs/a.md: `npm test`: no package.json has the script "test"',
     'docs/a.md: `npx nx run @lightcone/x:test`: @lightcone/x has no target "test"',
     "docs/a.md: `npx nx run @lightcone/y:test`: there is no project @lightcone/y",
-    'docs/a.md: `npm run course -- look`: `lightcone help` does not list "look"',
-    'docs/a.md: `npm run course -- check --all`: `lightcone help` does not list "--all"',
+    'docs/a.md: `npx --no lightcone look`: `lightcone help` does not list "look"',
+    'docs/a.md: `npx --no lightcone check --all`: `lightcone help` does not list "--all"',
   ]);
 });
 

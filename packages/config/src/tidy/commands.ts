@@ -62,12 +62,7 @@ function problemOf(command: string, folder: string, workspace: Workspace): strin
   if (first === "start" || first === "test") return scriptProblem(first, words, folder, workspace);
   if (first !== "run") return null;
   const script = rest.find((word) => !word.startsWith("-")) ?? "";
-  return (
-    scriptProblem(script, words, folder, workspace) ??
-    (script === "course" && rest.includes("--")
-      ? lightconeProblem(rest.slice(rest.indexOf("--") + 1), workspace)
-      : null)
-  );
+  return scriptProblem(script, words, folder, workspace);
 }
 
 function scriptProblem(

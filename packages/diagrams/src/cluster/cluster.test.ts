@@ -1,18 +1,10 @@
 import { deep } from "@lightcone/config/covered";
 import * as simulation from "@lightcone/simulation";
 import { expect, test } from "vitest";
-import {
-  type Action,
-  editFor,
-  editsBefore,
-  endingAt,
-  floorOf,
-  instantAt,
-  keepsPast,
-  readOperation,
-  sceneAt,
-} from "../compatible/cluster.ts";
 import { faultCode, type ForkEdit, layOut } from "../executions.ts";
+import { type Action, editFor, endingAt, keepsPast } from "./actions.ts";
+import { instantAt } from "./clock.ts";
+import { sceneAt } from "./scene.ts";
 
 const { asynchronous, closedLoop, constant, crashRecovery, defineProtocol, effects, executionOf } =
   simulation;
@@ -78,7 +70,7 @@ test.each(Array.from({ length: deep(2, 57) }, (_, seed) => seed))(
     const changed = () => fork(original, { at: 0, edits: edits.map(({ edit }) => edit) });
     for (let step = 0; step < 16; step++) {
       const before = changed();
-      const { execution, now, flights } = watch(before, 21.0005 + 9.7 * step - (step > 12 ? 35 : 0)); // with a rewind
+      const { execution, now, flights } = watch(before, 21.0005 + 9.7 * step);
       const node = (seed + (step >> 1)) % nodes;
       const link = { a: node, b: (node + 1) % nodes };
       const flight = flights.findLast(({ canDrop }) => canDrop);
@@ -92,7 +84,7 @@ test.each(Array.from({ length: deep(2, 57) }, (_, seed) => seed))(
         { kind: "cut", ...link },
         { kind: "heal all" },
       ];
-      edits = [...editsBefore(execution, now, edits), editFor(execution, now, actions[(seed + step) % 8]!)];
+      edits = [...edits, editFor(execution, now, actions[(seed + step) % 8]!)];
       const after = changed();
       expect(simulation.compare(before, after).common).toBeGreaterThan(now.event);
       expect(keepsPast(execution, executionOf(after, { limit: Infinity }), now)).toBe(true);
@@ -118,22 +110,4 @@ test("a guest is answered, and a request that cannot be sent is explained", () =
   expect(() => send({ at: "Z" })).toThrow("not a node of this run");
   expect(() => send({ client: "B" })).toThrow("has that name");
   expect(() => send({}, { ...beats, onRequest: undefined })).toThrow("takes no requests");
-  expect(readOperation('{ f: "a b: c" }')).toEqual({ operation: { f: "a b: c" } });
-});
-
-test.each([330, 430])("up to 20 nodes and 20 clients fit without touching in %i pixels", (width) => {
-  for (let count = 1; count <= 20; count++) {
-    const { seats, height } = floorOf(
-      { nodes: Array.from({ length: count + 20 }, String), clients: 20 },
-      width,
-    );
-    const misplaced = seats.filter(
-      ({ x, y, radius }, place) =>
-        Math.min(x, y, width - x, height - y) < radius ||
-        seats
-          .slice(0, place)
-          .some((other) => Math.hypot(other.x - x, other.y - y) < other.radius + radius + 10),
-    );
-    expect(misplaced).toEqual([]);
-  }
 });

@@ -219,7 +219,9 @@ describe("endings", () => {
   });
 
   test("a dead end asks for no further move", () => {
-    const run = written.drawn({ goal: { ...lost, moves: 3, missed: () => "B is gone. Start again." } });
+    const run = written.drawn({
+      goal: { ...lost, moves: 3, missed: () => "B is gone.", isDeadEnd: () => true },
+    });
     expect(ending(run, "Crash B")).toBe("B is gone. Undo, or start again.");
   });
 

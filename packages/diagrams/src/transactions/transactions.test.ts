@@ -5,7 +5,7 @@ import { readShownTransactions } from "../shown/transactions.ts";
 import { levelRows } from "./levels.ts";
 import { anomalyPicture, type Box } from "./picture.ts";
 import { standaloneTransactionsSvg } from "./transactions-svg.ts";
-import { transactionsView } from "../earlier-releases.ts";
+import { transactionsFigure } from "./transactions-view.ts";
 
 const verdictOn = (text: string) => checked(text).transactions!;
 const pictureOf = (text: string) => anomalyPicture(verdictOn(text).anomalies[0]!);
@@ -96,7 +96,7 @@ test("the table of a history names its transactions as the verdict does", () => 
     event("fail", "b", 2000),
     event("ok", "a", 3000),
   ];
-  const text = renderHtml(transactionsView(verdictOn(ring(2)), history))
+  const text = renderHtml(transactionsFigure(verdictOn(ring(2)), history).details)
     .replaceAll("&quot;", "")
     .replaceAll(/(<[^>]*>)+/g, "|");
   expect(text).toContain(
@@ -107,7 +107,8 @@ test("the table of a history names its transactions as the verdict does", () => 
 test("text from a history stays text, and long words break in the file", () => {
   const verdict = verdictOn(ring(2, { key: (i) => `"<script>${i}\u202e${"W".repeat(300)}"` }));
   const svg = standaloneTransactionsSvg(verdict);
-  for (const written of [renderHtml(transactionsView(verdict)), svg]) {
+  const { picture, details } = transactionsFigure(verdict, []);
+  for (const written of [renderHtml(picture) + renderHtml(details), svg]) {
     expect(written).toContain("&lt;script&gt;");
     expect(written).not.toMatch(/<script|\u202e/);
   }

@@ -1,36 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { everyFate, partitioned } from "../../test/examples.ts";
-import { layOut } from "../space-time/layout.ts";
-import { latestBy } from "../space-time/moment.ts";
 import { cutLabels, cutSentence } from "./cut.ts";
 import { handlerOf } from "./handler.ts";
-import { worldAfter } from "../earlier-releases.ts";
 import { fieldsAround } from "./world.ts";
-
-const world = (event: number) =>
-  worldAfter(everyFate, event, latestBy(layOut(everyFate, { orientation: "horizontal", width: 760 }), event));
-
-describe("the world after an event", () => {
-  it("has every node's state, and marks what the event changed", () => {
-    expect(world(5).map(({ name, acts, fields }) => [name, acts, fields])).toEqual([
-      [
-        "A",
-        true,
-        [
-          { name: "sent", before: "1", after: "2", isChanged: true },
-          { name: "acks", before: '["B"]', after: '["B"]', isChanged: false },
-        ],
-      ],
-      ["B", false, [{ name: "seen", before: "1", after: "1", isChanged: false }]],
-      ["C", false, [{ name: "seen", before: "0", after: "0", isChanged: false }]],
-    ]);
-  });
-
-  it("says which nodes have not started or have crashed", () => {
-    expect(world(0).map(({ condition }) => condition)).toEqual(["up", "not started", "not started"]);
-    expect(world(9).map(({ condition }) => condition)).toEqual(["crashed", "up", "up"]);
-  });
-});
 
 describe("the fields around an event", () => {
   const states = [{ old: 1, kept: 2 }, { kept: 2, fresh: "x" }, 7];

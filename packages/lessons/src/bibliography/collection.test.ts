@@ -19,6 +19,7 @@ async function cite(files: Files, ...ids: readonly string[]) {
       return typeof content === "string" ? new TextEncoder().encode(content) : content;
     },
     hasFile: async (path) => path in all,
+    locate: async (path) => ({ realPath: `/course/${path}`, bytes: 0 }),
     list: async () => [],
   });
   const lines = (problems: readonly LessonProblem[]) =>

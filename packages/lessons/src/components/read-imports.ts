@@ -75,8 +75,7 @@ function complaintAbout({ type, local: { name } }: Specifier, source: string) {
       message: `a lesson can import only components, and \`${name}\` is not the name of one`,
       hint: "Begin the name with a capital letter. Import other values in a component or in a cell.",
     };
-  // Earlier releases let a course name its own component `Drill`.
-  if (name === "Cell" || (name !== "Drill" && allElements.includes(name)))
+  if (name === "Cell" || allElements.includes(name))
     return {
       message: `lessons already have an element \`${name}\``,
       hint: `Import yours under another name, such as \`My${name}\`.`,

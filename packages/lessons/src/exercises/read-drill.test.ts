@@ -17,11 +17,6 @@ test("a drill has an anchor, and becomes a link to it in a notebook", () => {
   expect(JSON.stringify(notebook)).toContain("**Practice:** [Clocks](/lessons/a/#drill-clocks)");
 });
 
-test("a course keeps its own component of this name", () => {
-  const { lesson } = read('import { Drill } from "./drill.tsx";\n\n<Drill depth={3}>Oil</Drill>');
-  expect(lesson).not.toHaveProperty("drills");
-});
-
 test.each([
   ['<Drill id="clock" />', "Did you mean `drills/clocks.ts`"],
   ["<Drill />", "has no id"],

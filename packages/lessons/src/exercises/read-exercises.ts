@@ -1,6 +1,6 @@
 import { notebook } from "@lightcone/notebook";
 import { visit } from "unist-util-visit";
-import { codeBlocksOf, importedNames } from "../components/read-imports.ts";
+import { codeBlocksOf } from "../components/read-imports.ts";
 import { readDrill } from "./read-drill.ts";
 import type { LessonCell, LessonDrill, LessonProblem, Notation } from "../model/ir.ts";
 import { didYouMean, nearest, typosBetween } from "../diagnostics/nearest.ts";
@@ -36,7 +36,6 @@ export function readExercises(
   const exercises: LessonExercise[] = [];
   const questions: LessonQuestion[] = [];
   const drills: LessonDrill[] = [];
-  const hasOwnDrill = importedNames(tree).includes("Drill");
   const problems: LessonProblem[] = [];
   const taken = new Map(cells.map(({ id, position }) => [id, position.line - 1]));
   const claimed: string[] = [];
@@ -51,7 +50,7 @@ export function readExercises(
     if (node.type === "heading") section = idOf(node) ?? section;
     if (node.type !== "mdxJsxFlowElement" && node.type !== "mdxJsxTextElement") return;
     if (node.name !== "Exercise" && isMisspelledExercise(node.name)) isClear = false;
-    const isDrill = node.name === "Drill" && !hasOwnDrill;
+    const isDrill = node.name === "Drill";
     if (!isDrill && node.name !== "Exercise" && node.name !== "Quiz" && node.name !== "Predict") return;
     const { line, column } = node.position!.start;
     const at = { file, line, column };

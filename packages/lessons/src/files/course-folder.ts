@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
-import { basename, join, posix, resolve, sep } from "node:path";
+import { basename, join, resolve, sep } from "node:path";
 
 /**
  * The folder of a course, which holds `course.json`. Paths in it are written with slashes.
@@ -45,30 +45,6 @@ export function openFolder(path: string, shownAs?: string): CourseFolder {
         };
       }, null),
     list: (path) => filesIn(folder, path),
-  };
-}
-
-/** A folder object of another program. */
-export type OwnFolder = Omit<CourseFolder, "locate"> & Partial<Pick<CourseFolder, "locate">>;
-
-/** Without `locate`, the disk says where symbolic links lead. A file that only the object knows is where its path says. */
-export function completeFolder(own: OwnFolder): CourseFolder {
-  const disk = openFolder(own.path);
-  async function locate(path: string) {
-    const onDisk = await disk.locate(path);
-    if (onDisk !== null) return onDisk;
-    const top = (await disk.locate(""))?.realPath ?? disk.path.replaceAll(sep, "/");
-    const bytes = (await own.hasFile(path)) ? ((await own.read(path))?.length ?? 0) : 0;
-    return { realPath: posix.join(top, path), bytes };
-  }
-  return {
-    path: own.path,
-    nameOf: (path) => own.nameOf(path),
-    pathOf: (name) => own.pathOf(name),
-    read: (path) => own.read(path),
-    hasFile: (path) => own.hasFile(path),
-    locate: (path) => (own.locate ? own.locate(path) : locate(path)),
-    list: (path) => own.list(path),
   };
 }
 

@@ -90,7 +90,6 @@ describe("a good lesson", () => {
       mentions: [],
       links: [],
       addresses: [],
-      pictures: [],
       numbers: [],
       body,
       tree: expect.objectContaining({ type: "root" }),

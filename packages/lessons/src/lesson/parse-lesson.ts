@@ -8,11 +8,11 @@ import { warningsInFiles } from "../exercises/exercise-files.ts";
 import type { ExerciseFiles } from "../model/exercises.ts";
 import { readExercises } from "../exercises/read-exercises.ts";
 import { readRepairs } from "../exercises/read-repairs.ts";
-import { picturesAmong } from "../text/pictures.ts";
 import { readAddresses } from "../files/written-addresses.ts";
 import { formerAnchorProblems } from "./former-anchors.ts";
 import { mixedParenthesesWarnings } from "../text/escaped-parentheses.ts";
 import { type FrontMatter, splitFrontMatter } from "../text/front-matter.ts";
+import { allElements } from "../text/element-names.ts";
 import { readHeadings, withShownTexts } from "../text/headings.ts";
 import { placeInputs } from "../text/input-places.ts";
 import { readInputs } from "../text/inputs.ts";
@@ -25,7 +25,7 @@ import { readNoteHead } from "../markdown/note-head.ts";
 import { parseNote } from "./parse-note.ts";
 import { withoutCode, withoutMdxComments } from "../markdown/private-text.ts";
 import { readMentions } from "../text/mentions.ts";
-import { asWarning, inFileOrder, isError } from "../diagnostics/problem.ts";
+import { inFileOrder, isError } from "../diagnostics/problem.ts";
 import { notationField } from "../text/notation.ts";
 import { finishTree, prepareFile, readNotation } from "./prepare-mdx.ts";
 import { withoutPrivateNotes } from "../private-notes/private-notes.ts";
@@ -77,8 +77,7 @@ export type LessonSource = {
 };
 
 /**
- * Reads the text of a lesson, or reports all its problems at once, in the order of the file. A `.md` file is Markdown, unless it has
- * the front matter of the first releases and is valid MDX.
+ * Reads the text of a lesson, or reports all its problems at once, in the order of the file. A `.md` file is Markdown, and any other is MDX.
  */
 export function parseLesson(text: string, source: LessonSource): LessonReading {
   const normal = text.replace(/^\uFEFF+/, "").replace(/\r\n?/g, "\n");
@@ -98,7 +97,9 @@ export function parseLesson(text: string, source: LessonSource): LessonReading {
 }
 
 function readText(text: string, source: LessonSource, known: readonly LessonProblem[]): LessonReading {
-  const reading = parseEitherFormat(text, source);
+  const reading = /\.(?:md|markdown)$/i.test(source.file)
+    ? parseMarkdown(text, source)
+    : parseMdx(text, source);
   const problems = reading.ok ? known : [...reading.problems, ...known];
   const read = reading.ok ? reading.lesson : reading.partial;
   if (read === undefined) return refuse(problems);
@@ -135,28 +136,29 @@ function withTranslation(lesson: LessonIR, translation: Translation | undefined)
   return { ...lesson, translation, ...(drills && { drills }) };
 }
 
-function parseEitherFormat(normal: string, source: LessonSource): LessonReading {
-  const { file } = source;
-  if (!/\.(?:md|markdown)$/i.test(file)) return parseMdx(normal, source);
-  const { objectives, rest } = readNoteHead(normal);
-  if (objectives.length === 0 || sizeProblem(normal)) return parseNote(normal, source);
+const elementWithAnswers = /<(Exercise|Quiz|Predict|Question)\s[^<>]*\b(?:id|ask)=(?![^<>]*\/>)/;
+const anyElement = new RegExp(`<(${allElements.join("|")})[\\s/>]`);
 
-  const { tree, problem } = parseTree(rest, file);
-  const isOurs = splitFrontMatter(normal, file).frontMatter !== null;
-  const prose = withoutCode(tree, rest);
-  // After a slip in such a lesson, Markdown would show its answers as text, so the slip stays an error.
-  const hasAnswers = /<(?:Exercise|Quiz|Predict|Question)\s[^<>]*\b(?:id|ask)=/.test(prose);
-  if (hasAnswers || (isOurs && problem === null)) return parseMdx(normal, source);
-  const warnings =
-    isOurs && problem
-      ? [
-          asWarning({
-            ...problem,
-            message: `this file is read as Markdown, because it is not valid MDX: ${problem.message}`,
-          }),
-        ]
-      : [];
-  return parseNote(withoutMdxComments(normal, prose.padStart(normal.length)), source, warnings);
+/** Markdown would publish the answers and the comments of a text that was meant as MDX. */
+function parseMarkdown(text: string, source: LessonSource): LessonReading {
+  const { file } = source;
+  const { objectives, rest } = readNoteHead(text);
+  const isLikeLesson = objectives.length > 0;
+  if (sizeProblem(text) || !(isLikeLesson || elementWithAnswers.test(rest))) return parseNote(text, source);
+
+  const prose = withoutCode(parseTree(rest, file).tree, rest).padStart(text.length);
+  const element = (isLikeLesson ? anyElement : elementWithAnswers).exec(prose);
+  if (element === null) return parseNote(isLikeLesson ? withoutMdxComments(text, prose) : text, source);
+  const lines = text.slice(0, element.index).split("\n");
+  return refuse([
+    {
+      file,
+      line: lines.length,
+      column: lines.at(-1)!.length + 1,
+      message: `a Markdown file cannot have the element \`${element[1]}\``,
+      hint: "Give the file the extension .mdx, also in course.json. To show the tag as text, put it in backticks.",
+    },
+  ]);
 }
 
 /** @internal A text with its front matter and its syntax tree. */
@@ -259,7 +261,6 @@ function readMdx(parsed: ParsedText, source: LessonSource): LessonReading {
     mentions,
     links: readLinks(tree),
     addresses,
-    pictures: picturesAmong(addresses),
     ...(components && inComponents.length === 0 && !damagesComponents(broken) && { components }),
     numbers: proseNumbers(tree),
     ...(anchors.length > 0 && { anchors }),

@@ -120,11 +120,11 @@ test("broken cells, and notes beyond the limits, are errors", () => {
   expect(texts.map((text) => parse(text).ok)).toEqual([false, false, false, false]);
 });
 
-describe("with the front matter of the first releases", () => {
+describe("with the front matter of a lesson", () => {
   const head = "---\ntitle: T\nsummary: S\nobjectives: [one]\n---\n\n";
 
-  test("valid MDX stays MDX", async () => {
-    expect(await html(`${head}It is {1 + 1}.`)).toBe("<p>It is 2.</p>");
+  test("the extension decides the format", async () => {
+    expect(await html(`${head}It is {1 + 1}.`)).toBe("<p>It is {1 + 1}.</p>");
   });
 
   test("the text for notebooks lacks a cell that is in a comment", () => {
@@ -137,13 +137,22 @@ describe("with the front matter of the first releases", () => {
     expect(JSON.stringify(read)).toContain('"alt":"A"');
   });
 
-  test("other text is Markdown, without the comments of MDX", async () => {
+  test("the comments of MDX are not published", async () => {
     const text = `${head}f<n/2 {/* a \`secret\` */}\`{/* code */}\``;
     expect(await html(text)).toBe("<p>f&lt;n/2 <code>{/* code */}</code></p>");
-    expect(note(text).warnings).toMatchObject([{ line: 7 }]);
   });
 
-  test("a slip does not publish the answers of a quiz", () => {
-    expect(parse(`${head}f<n/2\n\n<Quiz id="q">\n\nWhy?\n\n- [x] so\n\n</Quiz>`).ok).toBe(false);
+  test("an element is refused, with the advice to rename the file", () => {
+    expect(parse(`${head}See <Cite id="flp85" />.`).problems).toMatchObject([
+      { line: 7, column: 5, hint: expect.stringContaining(".mdx") },
+    ]);
   });
+});
+
+test("a note does not publish the answers of a quiz, but may show one as code", () => {
+  const quiz = '<Quiz id="q">\n\nWhy?\n\n- [x] so\n\n</Quiz>';
+  expect(parse(`# T\n\nf<n/2\n\n${quiz}`).problems).toMatchObject([
+    { line: 5, message: "a Markdown file cannot have the element `Quiz`" },
+  ]);
+  expect(parse(`# T\n\nf<n/2\n\n~~~mdx\n${quiz}\n~~~`).ok).toBe(true);
 });

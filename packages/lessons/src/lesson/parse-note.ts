@@ -1,6 +1,5 @@
 /** Reads a lesson in Markdown as GitHub does. Only its cells can have errors. */
 import { ownAnchors } from "../text/addresses.ts";
-import { picturesAmong } from "../text/pictures.ts";
 import { readAddresses } from "../files/written-addresses.ts";
 import { mixedParenthesesWarnings } from "../text/escaped-parentheses.ts";
 import type { LessonIR, LessonProblem } from "../model/ir.ts";
@@ -20,11 +19,7 @@ import { tableBarWarnings } from "../text/table-bars.ts";
 import { findOpenBlocks } from "../recovery/open-blocks.ts";
 import { soundParts } from "../recovery/sound-parts.ts";
 
-export function parseNote(
-  text: string,
-  source: LessonSource,
-  warnings: readonly LessonProblem[] = [],
-): LessonReading {
+export function parseNote(text: string, source: LessonSource): LessonReading {
   const refused = (problem: Omit<LessonProblem, "file">): LessonReading => ({
     ok: false,
     problems: [{ file: source.file, ...problem }],
@@ -32,7 +27,7 @@ export function parseNote(
   const tooLarge = sizeProblem(text);
   if (tooLarge !== null) return refused(tooLarge);
   try {
-    const reading = readNote(text, source, [...warnings]);
+    const reading = readNote(text, source);
     return reading.ok && isTooDeep(reading.lesson.tree!) ? refused(tooDeep) : reading;
   } catch (error) {
     if (error instanceof RangeError) return refused(tooDeep); // the libraries are recursive
@@ -40,11 +35,8 @@ export function parseNote(
   }
 }
 
-function readNote(
-  text: string,
-  { file, slug, translation }: LessonSource,
-  problems: LessonProblem[],
-): LessonReading {
+function readNote(text: string, { file, slug, translation }: LessonSource): LessonReading {
+  const problems: LessonProblem[] = [];
   const warn = warnIn(file, problems);
   const { rest, isDraft, ...head } = readNoteHead(text);
   problems.push(...noteHeadWarnings(text, { ...head, rest, isDraft }, file));
@@ -84,7 +76,6 @@ function readNote(
     readingMinutes: readingMinutes(tree),
     anchors: [...ownAnchors(tree), ...(outline.titleId ? [outline.titleId] : [])],
     addresses,
-    pictures: picturesAmong(addresses),
     numbers: proseNumbers(tree),
   };
   if (!problems.some(isError)) return { ok: true, lesson: { ...lesson, warnings: inFileOrder(problems) } };

@@ -141,13 +141,6 @@ export type LessonLink = {
   readonly position: Position;
 };
 
-/** A picture in the text whose file is in the lesson's folder. */
-export type LessonPicture = {
-  /** The path from the lesson's folder, with slashes: `ring.png`. */
-  readonly path: string;
-  readonly position: Position;
-};
-
 /** A number in the prose that needs a source: a claim, a citation or the code of the lesson. */
 export type ProseNumber = {
   /** The number as the text has it: "1,000", "99.9". */
@@ -213,8 +206,6 @@ export type LessonIR = Linked & {
   readonly mentions: readonly Mention[];
   readonly links: readonly LessonLink[];
   readonly addresses: readonly WrittenAddress[];
-  /** The part of `addresses` that shows files in the lesson's own folder. */
-  readonly pictures: readonly LessonPicture[];
   /** Missing if the lesson has no components of its own, and its text reads no data. */
   readonly components?: LessonComponents;
   readonly numbers: readonly ProseNumber[];

@@ -1,7 +1,14 @@
 import { covered, deep } from "@lightcone/config/covered";
-import { crash, crashRecovery, restart, simulate, synchronous, systemModel } from "@lightcone/simulation";
+import {
+  crash,
+  crashRecovery,
+  restart,
+  scripted,
+  simulate,
+  synchronous,
+  systemModel,
+} from "@lightcone/simulation";
 import { expect, it } from "vitest";
-import { scripted } from "../../src/shared/scripted-clients.ts";
 import { firstFailure } from "../trials/first-failure.ts";
 import { bitcoin } from "../../src/bitcoin/bitcoin.ts";
 import { trials } from "./trials.ts";

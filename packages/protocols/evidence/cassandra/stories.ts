@@ -9,12 +9,13 @@ import {
   partiallySynchronous,
   partition,
   restart,
+  scripted,
+  type ScriptLine,
   simulate,
   skew,
   type SystemModel,
   systemModel,
 } from "@lightcone/simulation";
-import { type Line, scripted } from "../../src/shared/scripted-clients.ts";
 import { cassandra, standardRules } from "../../src/cassandra/cassandra.ts";
 import type { Operation } from "../../src/cassandra/operations.ts";
 import type { Options, Rules } from "../../src/cassandra/state.ts";
@@ -26,7 +27,7 @@ const calm: SystemModel = systemModel({
 });
 
 /** Ann asks A, Bob asks B, Cem asks C. Every message takes 5 ms. */
-const asks = (client: "Ann" | "Bob" | "Cem", atMs: number, operation: Operation): Line => ({
+const asks = (client: "Ann" | "Bob" | "Cem", atMs: number, operation: Operation): ScriptLine => ({
   client,
   atMs,
   at: client[0]!,
@@ -36,7 +37,7 @@ const read: Operation = { f: "read", key: "cart" };
 const write = (value: string): Operation => ({ f: "write", key: "cart", value });
 
 const tell = (
-  lines: readonly Line[],
+  lines: readonly ScriptLine[],
   faults: readonly Fault[],
   untilMs: number,
   options: Partial<Options> = {},

@@ -9,6 +9,7 @@ import {
   links,
   partiallySynchronous,
   partition,
+  scripted,
   simulate,
   skew,
   storyOf,
@@ -18,7 +19,6 @@ import { describe, expect, it } from "vitest";
 import { counterexampleOf } from "../fixtures/counterexample.ts";
 import { readme } from "../fixtures/readme.ts";
 import { messageFlow } from "../message-flow.ts";
-import { scripted } from "../../src/shared/scripted-clients.ts";
 import {
   dynamo,
   merge,

@@ -7,11 +7,12 @@ import {
   links,
   partiallySynchronous,
   restart,
+  scripted,
+  type ScriptLine,
   simulate,
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import { type Line, scripted } from "../../src/shared/scripted-clients.ts";
 import { raft } from "../../src/raft/index.ts";
 import { server } from "../fixtures/raft-server.ts";
 
@@ -23,7 +24,12 @@ const model = systemModel({
 const write = (value: number) => ({ f: "write", value });
 
 /** The result of each request, in the order in which they ended. */
-function ends(nodes: readonly string[], lines: readonly Line[], faults: readonly Fault[], seed: number) {
+function ends(
+  nodes: readonly string[],
+  lines: readonly ScriptLine[],
+  faults: readonly Fault[],
+  seed: number,
+) {
   const workload = scripted(lines, { patienceMs: 5_000 });
   const run = simulate(raft(), {
     nodes,

@@ -8,12 +8,12 @@ import {
   links,
   partiallySynchronous,
   restart,
+  scripted,
   simulate,
   systemModel,
 } from "@lightcone/simulation";
 import { expect, it } from "vitest";
 import { server } from "../fixtures/raft-server.ts";
-import { scripted } from "../../src/shared/scripted-clients.ts";
 import { raft } from "../../src/raft/index.ts";
 import { leaderCompleteness, stateMachineSafety } from "../../src/raft/properties.ts";
 

@@ -6,12 +6,12 @@ import {
   links,
   partiallySynchronous,
   restart,
+  scripted,
   simulate,
   type SimulateOptions,
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import { scripted } from "../../src/shared/scripted-clients.ts";
 import { raft } from "../../src/raft/index.ts";
 
 const next = raft({ preVote: true });

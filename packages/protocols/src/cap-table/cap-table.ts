@@ -12,10 +12,10 @@ import {
   type NodeId,
   partiallySynchronous,
   partition,
+  type ScriptLine,
   systemModel,
   trueTime,
 } from "@lightcone/simulation";
-import type { Line } from "../shared/scripted-clients.ts";
 import { type Mode, modes, nodes, type Played, replicas } from "./stores.ts";
 
 export type Row = {
@@ -102,7 +102,7 @@ function baselineOf({ read, write, readyMs, play }: Mode): Baseline {
 
 type Sides = { readonly majority: readonly NodeId[]; readonly minority: readonly NodeId[] };
 
-const ask = (client: string, at: NodeId, atMs: number, operation: unknown): Line => ({
+const ask = (client: string, at: NodeId, atMs: number, operation: unknown): ScriptLine => ({
   client,
   at,
   atMs,

@@ -2,8 +2,13 @@
  * The counterpart of `scripted` for Spanner: each client asks the nearest replica once. A replica forwards what only a
  * leader can do.
  */
-import { cleverClients, defineProtocol, effects, type Workload } from "@lightcone/simulation";
-import type { Line } from "../shared/scripted-clients.ts";
+import {
+  cleverClients,
+  defineProtocol,
+  effects,
+  type ScriptLine,
+  type Workload,
+} from "@lightcone/simulation";
 import type { Message as SpannersMessage } from "../spanner/index.ts";
 
 /** A write of one key without a read before it, or a read of the value that the key had `agoMs` ago. */
@@ -14,7 +19,7 @@ export type Asked =
 type Message = Extract<SpannersMessage, { type: "ReadAt" | "Commit" | "Values" | "Committed" }>;
 const { send, setTimer, invoke, complete } = effects<Message, "ask">();
 
-export function spannerClients(lines: readonly Line[]): Workload {
+export function spannerClients(lines: readonly ScriptLine[]): Workload {
   const lineOf = (client: string) => lines.find((line) => line.client === client)!;
   const protocol = defineProtocol<null, Message, "ask">({
     name: "client of Spanner",

@@ -3,6 +3,8 @@ import {
   type HistoryEvent,
   type NodeId,
   type Protocol,
+  scripted,
+  type ScriptLine,
   simulate,
   type SimulateOptions,
   type Value,
@@ -13,7 +15,6 @@ import { dynamo } from "../dynamo/index.ts";
 import { dynamodb, isLeading } from "../dynamodb/index.ts";
 import { etcd } from "../etcd/index.ts";
 import { preferenceList, ringOf } from "../hash-ring/index.ts";
-import { type Line, scripted } from "../shared/scripted-clients.ts";
 import { isLeading as leadsGroup, spanner } from "../spanner/index.ts";
 import { zookeeper } from "../zookeeper/index.ts";
 import { zookeeperClients } from "./zookeeper-clients.ts";
@@ -39,7 +40,10 @@ export type Mode = {
   readonly found: (result: Value) => readonly Value[];
   /** The time from which on the store serves requests. */
   readonly readyMs: number;
-  readonly play: (lines: readonly Line[], options: Omit<SimulateOptions, "nodes" | "workload">) => Played;
+  readonly play: (
+    lines: readonly ScriptLine[],
+    options: Omit<SimulateOptions, "nodes" | "workload">,
+  ) => Played;
 };
 
 export type Played = {
@@ -49,7 +53,7 @@ export type Played = {
 };
 
 type Tagged = { readonly type: string };
-type Clients = (lines: readonly Line[]) => Workload;
+type Clients = (lines: readonly ScriptLine[]) => Workload;
 
 /**
  * Runs a protocol and finds its leader. The properties are checked in the protocol's own tests; here they would take

@@ -1,12 +1,11 @@
 /** The counterpart of `scripted` for ZooKeeper: each client has a session with one server, and asks once. */
-import type { Workload } from "@lightcone/simulation";
-import type { Line } from "../shared/scripted-clients.ts";
+import type { ScriptLine, Workload } from "@lightcone/simulation";
 import { type Operation, type Program, sessions } from "../zookeeper/index.ts";
 
 const startMs = 500;
 
 /** A client starts to wait once it has its session, so it asks later than its line says, by the time that this took. */
-export function zookeeperClients(lines: readonly Line[]): Workload {
+export function zookeeperClients(lines: readonly ScriptLine[]): Workload {
   const lineOf = (client: string) => lines.find((line) => line.client === client)!;
   const program: Program<null> = {
     initial: null,

@@ -1,6 +1,6 @@
 /** `@lightcone/protocols/cassandra` */
 export * from "./aliases.ts";
-export { scripted, type Line } from "../shared/scripted-clients.ts";
+export { scripted } from "@lightcone/simulation";
 export { adders, type Adding, addsIn, type Way, ways } from "./adders.ts";
 export { cassandra, standardRules, standard } from "./cassandra.ts";
 export { type Cell, compacted, lastWritten, reconcile, type Row } from "./cells.ts";

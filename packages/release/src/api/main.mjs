@@ -21,10 +21,9 @@ mkdirSync(drafts, { recursive: true });
 const folder = mkdtempSync(join(drafts, "api-"));
 try {
   writeBareDeclarations(folder);
-  const points = entryPoints().map(({ name, source, isRecommended }) => ({
+  const points = entryPoints().map(({ name, source }) => ({
     name,
     file: inPackage(declarationsOf(source)),
-    isRecommended,
   }));
   const report = reportOf(folder, points);
   const problems = publishedSentences(report);

@@ -18,8 +18,8 @@ export type State = { hub: import("./ring.js").State };`,
 };
 
 const entryPoints = [
-  { name: "ring", file: "ring.d.ts", isRecommended: true },
-  { name: "star", file: "star.d.ts", isRecommended: false },
+  { name: "ring", file: "ring.d.ts" },
+  { name: "star", file: "star.d.ts" },
 ];
 
 let folder: string;

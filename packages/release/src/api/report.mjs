@@ -9,7 +9,7 @@ import { extract, namespaceOf } from "./extract.mjs";
 
 /** @import { Declared } from "./declared.mjs" */
 
-/** @typedef {{ name: string, file: string, isRecommended: boolean }} EntryPoint `file` has its declarations. */
+/** @typedef {{ name: string, file: string }} EntryPoint `file` has its declarations. */
 
 /** @typedef {object} Section The part of the report for one entry point.
  * @property {string} title
@@ -36,10 +36,10 @@ export function reportOf(folder, entryPoints) {
     points.map(({ file }) => file),
   );
   const { imports, declared } = readDeclared(code);
-  const sections = points.map(({ name, isRecommended }, i) => {
+  const sections = points.map(({ name }, i) => {
     const exports = declared.get(namespaceOf(i))?.members ?? [];
     if (exports.length === 0) throw new Error(`The entry point ${specifierOf(name)} exports nothing.`);
-    const title = `${specifierOf(name)}${isRecommended ? "" : " (only for compatibility)"}`;
+    const title = specifierOf(name);
     return { title, prefix: name === "." ? "lightcone" : name, exports, values: values[i] ?? new Set() };
   });
   /** @type {Homes} */

@@ -1,5 +1,4 @@
 import type { CellResult } from "../result.ts";
-import { type Crew, poolOf } from "./crew.ts";
 import type { WorkerPool, PoolWorker } from "./worker-pool.ts";
 import { byTeam } from "./team.ts";
 import type { Answer, Pending } from "./work.ts";
@@ -31,8 +30,7 @@ const mostSets = 256;
  * work takes long. Helpers run the chain to the same point and compute parts of the work. Then the chain runs again,
  * and the work has an answer. The result equals that of `executeChain`, whatever the size of the pool.
  */
-export async function executeDivided(given: WorkerPool | Crew, options: DividedOptions): Promise<CellResult> {
-  const pool = "hire" in given ? poolOf(given) : given;
+export async function executeDivided(pool: WorkerPool, options: DividedOptions): Promise<CellResult> {
   const answers: Answer[] = [];
   for (;;) {
     const { result, pending } = await pool.attempt(answers);

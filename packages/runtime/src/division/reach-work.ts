@@ -32,8 +32,7 @@ export function reachWork(request: RunRequest, host: Host, answers: readonly Ans
   });
   const helping = found as Helping | null; // the compiler does not know that the callback has run
   if (helping === null) return null;
-  const { seed, restore, remove } =
-    (host.warmRealm ?? host.standing)?.prepared ?? prelude(host.realm, request.seed);
+  const { seed, restore, remove } = host.warmRealm?.prepared ?? prelude(host.realm, request.seed);
   seed("", request.seed);
   return {
     compute(from, count) {

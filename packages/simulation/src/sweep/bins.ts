@@ -14,8 +14,8 @@ export function binOf(value: number): number {
 }
 
 /** The integer in the middle of a bin; if there are two, the one closer to 0. */
-export function middleOf(bin: number): number {
-  if (bin < 0) return -middleOf(-bin);
+export function middleOfBin(bin: number): number {
+  if (bin < 0) return -middleOfBin(-bin);
   if (bin < 128) return bin;
   const shift = Math.floor(bin / 64) - 1;
   return (bin - shift * 64) * 2 ** shift + 2 ** (shift - 1) - 1;

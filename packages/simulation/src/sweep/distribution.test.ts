@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Mistake } from "../values/mistake.ts";
-import { binOf, middleOf } from "./bins.ts";
+import { binOf, middleOfBin } from "./bins.ts";
 import {
   type Distribution,
   distributionOf,
@@ -23,7 +23,7 @@ describe("bins", () => {
     fc.assert(
       fc.property(anyInteger, anyInteger, (a, b) => {
         if (a < b) expect(binOf(a)).toBeLessThanOrEqual(binOf(b));
-        const middle = middleOf(binOf(a));
+        const middle = middleOfBin(binOf(a));
         expect(binOf(middle)).toBe(binOf(a));
         expect(Math.abs(middle - a)).toBeLessThanOrEqual(Math.abs(a) / 128);
       }),

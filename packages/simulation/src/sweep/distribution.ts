@@ -1,5 +1,5 @@
 import { Mistake } from "../values/mistake.ts";
-import { binOf, middleOf } from "./bins.ts";
+import { binOf, middleOfBin } from "./bins.ts";
 
 /** The number of samples in each bin (`binOf`), in ascending order. */
 export type Bins = readonly (readonly [bin: number, count: number])[];
@@ -115,5 +115,5 @@ export function orderStatistic({ count, min, max, bins }: Distribution, rank: nu
   if (rank === count) return max!;
   let below = 0;
   const [bin] = bins.find(([, inBin]) => (below += inBin) >= rank)!;
-  return Math.max(min!, Math.min(max!, middleOf(bin)));
+  return Math.max(min!, Math.min(max!, middleOfBin(bin)));
 }

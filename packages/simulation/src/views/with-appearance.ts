@@ -1,7 +1,6 @@
 /** Calls the functions that describe a picture. If one fails, the picture says so and is drawn without it. */
 import type { Phrased } from "@lightcone/base";
 import type { ReadOptions } from "../engine/options.ts";
-import type { SystemModel } from "../model/system-model.ts";
 import { isLive } from "../protocol/live.ts";
 import type { AnyProtocol } from "../protocol/protocol.ts";
 import type { Execution } from "../trace/execution.ts";
@@ -29,8 +28,6 @@ type Background = {
   readonly deeds?: Appearance["deeds"];
   /** @internal */
   readonly warnings?: Appearance["warnings"];
-  /** This option has no effect. Programs for 1.0.0 pass it. */
-  readonly model?: SystemModel;
 };
 
 /**

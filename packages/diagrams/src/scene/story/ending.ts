@@ -1,5 +1,5 @@
 /** The last step of a run that the reader has changed. Its sentences come from the run's final state. */
-import { deadEndCaption, groupBy, inOneLanguage, isolated } from "@lightcone/base";
+import { groupBy, inOneLanguage, isolated } from "@lightcone/base";
 import { type Execution, noExceptions } from "@lightcone/simulation";
 import { guestPatienceMs, type StoredGoal } from "@lightcone/simulation/parts";
 import { instantAfter, instantAt, spanOf } from "../../cluster/clock.ts";
@@ -79,7 +79,7 @@ export function closingStep(staging: Staging, steps: readonly Step[], change: Ch
     );
   const end = { ...instantAt(staging.layout, Infinity), subject: null, isClosing: true, changes };
   if (goal !== undefined) {
-    const judged = withDeadEnd(withVerdict(goal, staging));
+    const judged = withVerdict(goal, staging);
     const missed = change.isOutsideRules ? undefined : judged.missed;
     const outcome = () => (missed === undefined ? playWords(staging, change) : readable(missed, 400));
     const words = () => outcome() + horizonWords(staging, change);
@@ -99,11 +99,6 @@ export function closingStep(staging: Staging, steps: readonly Step[], change: Ch
 export function withVerdict(goal: StoredGoal, staging: Staging): StoredGoal {
   const missed = goal.missed ?? verdictOf(staging)?.text;
   return missed === undefined ? goal : { ...goal, missed };
-}
-
-function withDeadEnd(goal: StoredGoal): StoredGoal {
-  const missed = deadEndCaption(goal.missed ?? "");
-  return missed === null ? goal : { ...goal, missed, isDeadEnd: true };
 }
 
 function statusWords(
