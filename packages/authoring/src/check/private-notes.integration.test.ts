@@ -20,10 +20,10 @@ test.each(['<Cite id="nobody" />', "$\\nothing{x}$", "[Next](/lessons/gone/)", "
     expect((await checked(notes)).printed).toMatch(/a\/lesson\.mdx:10:\d+ .*(nobody|nothing|gone)/),
 );
 
-test("sound notes pass, and a warning about the public text appears once", async () => {
+test("sound notes pass, and a warning about other text appears once", async () => {
   const { status, printed } = await checked(
     "See [above](#drift): $x^2$.",
-    '<div className="notes">Shown</div>',
+    '<div className="notes">Omitted</div>',
   );
   expect(status).toBe(0);
   expect(printed.match(/lesson\.mdx:\d+/g)).toEqual(["lesson.mdx:14"]);

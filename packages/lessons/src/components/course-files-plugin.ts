@@ -4,6 +4,7 @@ import { join, posix } from "node:path";
 import type { Loader, OnLoadResult, OnResolveArgs, OnResolveResult, Plugin } from "esbuild";
 import type { CourseFolder } from "../files/course-folder.ts";
 import { decodeText } from "../files/decode-text.ts";
+import { hidingReasons, reasonNotToBundle } from "../files/publishable.ts";
 import { similarFile } from "../files/similar-file.ts";
 
 /** esbuild writes this word and a colon before the paths of the course's own files. */
@@ -60,7 +61,7 @@ export function courseFiles(
     kind,
     namespace: from,
   }: OnResolveArgs): Promise<OnResolveResult | null> {
-    if (importer === "<stdin>") return { path, namespace };
+    if (importer === "<stdin>") return admit(path, path);
     if (shared.includes(path)) return { path, external: true };
     if (kind === "url-token" && /^(?:data:|#)/.test(path)) return { path, external: true };
     if (/^(?:https?:)?\/\//i.test(path))
@@ -77,8 +78,17 @@ export function courseFiles(
     const isPath = /^\.{0,2}(?:\/|$)/.test(path) || kind === "url-token";
     if (!isPath && kind !== "import-rule") return null;
     const found = await findFile(folder, importer, path.replace(/[?#][^/]*$/, ""));
-    if (typeof found === "string") return { path: found, namespace };
-    return isPath ? refuse(found.message, found.hint) : null;
+    if (typeof found !== "string") return isPath ? refuse(found.message, found.hint) : null;
+    return admit(found, path);
+  }
+
+  async function admit(path: string, written: string): Promise<OnResolveResult> {
+    const reason = await reasonNotToBundle(folder, path);
+    if (reason === null) return { path, namespace };
+    return refuse(
+      `\`${written}\` ${hidingReasons[reason]}, so a component cannot import it`,
+      "Readers get everything that a component imports. Copy the part that they may see into another file.",
+    );
   }
 
   async function load({ path }: { readonly path: string }): Promise<OnLoadResult> {

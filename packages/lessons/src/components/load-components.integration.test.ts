@@ -68,3 +68,14 @@ test("an import may be inside an element", async () => {
   const line = '<div>\n\nimport Dial from "./dial.tsx"\n\n</div>';
   expect(await problemsWith(withDial({ line }))).toEqual([]);
 });
+
+test.each(["recorded/later.json", "exercises/x/final-test.ts", ".marks.json"])(
+  "a component cannot import %s",
+  async (path) => {
+    const files = {
+      ...withDial({ before: `import "../../other/${path}";\n` }),
+      [`other/${path}`]: "{}",
+    };
+    expect(await problemsWith(files)).toEqual([expect.stringContaining("so a component cannot import it")]);
+  },
+);

@@ -26,6 +26,7 @@ export function readComponents(
   const reads: DataRead[] = [];
   const pieces = [...defined.pieces];
   const fromModule = new Set<string>();
+  const used = new Set<string>();
 
   function report(position: Position, words: Pick<LessonProblem, "message" | "hint"> | null): void {
     if (words !== null) problems.push({ file, ...position, ...words });
@@ -140,6 +141,7 @@ export function readComponents(
           )
         : node.name!;
     if (isDefined) fromModule.add(name);
+    else used.add(name);
     setMark(node, { name, attributes, reads: own, isInline });
     return { name, props: values, ...(own.length > 0 && { reads: own }), position };
   }
@@ -152,7 +154,15 @@ export function readComponents(
   const definitions = fromModule.size > 0 && {
     definitions: { code: moduleOf(pieces), names: [...fromModule], position: defined.position! },
   };
-  return { components: { imports, uses, ...definitions, ...(reads.length > 0 && { reads }) }, problems };
+  // The bundler drops the other names, such as those that only omitted notes have used.
+  const needed = imports.map((each) => ({
+    ...each,
+    names: each.names.filter(({ local }) => used.has(local)),
+  }));
+  return {
+    components: { imports: needed, uses, ...definitions, ...(reads.length > 0 && { reads }) },
+    problems,
+  };
 }
 
 /** The page covers or fades a drawing as a whole, and readers must still reach everything that they work with. */

@@ -60,6 +60,17 @@ export async function reasonToHide(
   return (await folder.locate(path))!.bytes > mostMegabytes * 1e6 ? "large" : null;
 }
 
+/** Why a component cannot import a file; null if it can. Code may come from anywhere, and may read the table of contents. */
+export async function reasonNotToBundle(
+  folder: CourseFolder,
+  path: string,
+): Promise<keyof typeof hidingReasons | null> {
+  if (path === "course.json") return null;
+  const reason = await reasonToHide(folder, path);
+  if (reason === "hidden") return posix.basename(path).startsWith(".") ? reason : null;
+  return reason === "outside" || reason === "unlisted" || reason === "large" ? null : reason;
+}
+
 /** Each reason as the end of a sentence about the file. */
 export const hidingReasons = {
   outside: "is outside the folder of the course",

@@ -1,4 +1,4 @@
-/** Reads a lesson in Markdown as GitHub does. Only its cells can have errors. */
+/** Reads a lesson in Markdown as GitHub does. Only its cells and private text can have errors. */
 import { ownAnchors } from "../text/addresses.ts";
 import { readAddresses } from "../files/written-addresses.ts";
 import { mixedParenthesesWarnings } from "../text/escaped-parentheses.ts";

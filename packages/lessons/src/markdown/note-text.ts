@@ -9,7 +9,7 @@ import { publicText, withoutSplitComments } from "./private-text.ts";
 import { withSafeHtml } from "./safe-html.ts";
 import { parseGitHubMarkdown } from "./syntax.ts";
 import { escapeUnknownTags } from "./tags.ts";
-import { unconvertedWarnings } from "./unconverted.ts";
+import { findUnconverted } from "./unconverted.ts";
 
 export const warnIn =
   (file: string, problems: LessonProblem[]): Warn =>
@@ -35,7 +35,7 @@ export function parseNoteText<Prepared>(
       /\bts\s+cell\b|\bcell\s+id=/.test(lines[problem.line - 1]!) ? problem : asWarning(problem),
     ),
   );
-  problems.push(...unconvertedWarnings(written, rest, file));
+  problems.push(...findUnconverted(written, rest, file));
   markDisplayed(written, rest);
   const prepared = prepare(written);
   escapeUnknownTags(written, rest, warn);

@@ -11,10 +11,6 @@ function warningsOf(text: string) {
 }
 
 test.each([
-  ["private comment", "Final. %%Ask this in the exam.%%"],
-  ["private comment", "%%\n\nExam\n\n%%"],
-  ["private comment", "{% comment %}Exam{% endcomment %}"],
-  ["private comment", "::: {.notes}\nExam\n:::"],
   ["does not fold", '??? question "Why?"\n    Because.'],
   ["does not fold", "> [!faq]- Why?\n> Because."],
   ["does not fold", '::: {.callout-tip collapse="true"}\nBecause.\n:::'],
@@ -24,6 +20,10 @@ test.each([
   expect(warningsOf(text)).toEqual([expect.stringMatching(`^9 .*${words}`)]);
   expect(warningsOf(`~~~md\n${text}\n~~~`)).toEqual([]);
   expect(warningsOf(`<!--\n${text}\n-->`)).toEqual([]);
+});
+
+test("a comment of MDX is refused, because Markdown would show it", () => {
+  expect(() => warningsOf("Final. {/* Ask this in the exam. */}")).toThrow("private comment");
 });
 
 test("ordinary punctuation gives no warning", () => {

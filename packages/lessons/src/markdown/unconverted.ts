@@ -1,23 +1,23 @@
 /** Other tools hide some parts of a note with markers that mean nothing in Markdown, so the page would show those parts. */
 import { visit } from "unist-util-visit";
 import type { LessonProblem } from "../model/ir.ts";
-import { asWarning, startOf } from "../diagnostics/problem.ts";
+import { startOf } from "../diagnostics/problem.ts";
 import type { Tree } from "../model/tree.ts";
 import { withoutCode } from "./private-text.ts";
 import { comments } from "./tags.ts";
 
 const comment = {
-  message: "the page shows this private comment to everyone",
+  message: "the page would show this private comment to everyone",
   hint: "Write `<!-- ... -->`, or convert the notes with `lightcone import FOLDER`.",
 };
 const fold = {
+  severity: "warning",
   message: "the page does not fold this part, so readers see its content at once",
   hint: "Write `<details><summary>Title</summary> ... </details>`, or convert the notes with `lightcone import FOLDER`.",
-};
+} as const;
 
 const markers = [
-  [/(?<!\\)%%[^]*?%%|(?<!\S)%%|\{%-?\s*comment\b|\{::comment\}|\{\s*\/\*|\{>>/g, comment],
-  [/(?<!:):{3,} *(?:\{ *\.)?(?:notes|hidden|content-hidden|instructor)\b/g, comment],
+  [/(?<!\\)\{\s*\/\*/g, comment],
   [/^[ \t>]*(?:\?\?\?-? *\p{L}[\p{L} -]*(?:".*)?$|=== +"|\/{3,} *details\b)|> *\[![^\]\n]{1,50}\]-/gmu, fold],
   [
     /(?<!:):{3,} *(?:\{?\.?(?:details|dropdown|toggle|spoiler|solution)\b|\{.*collapse=["']?true)|:class:.*\bdropdown/g,
@@ -27,7 +27,7 @@ const markers = [
 ] as const;
 
 /** `tree` is that of `text` as it was written. */
-export function unconvertedWarnings(tree: Tree, text: string, file: string): LessonProblem[] {
+export function findUnconverted(tree: Tree, text: string, file: string): LessonProblem[] {
   const prose = withoutCode(tree, text).replace(comments, ({ length }) => " ".repeat(length));
   const problems: LessonProblem[] = [];
   for (const [pattern, words] of markers) {
@@ -52,5 +52,5 @@ export function unconvertedWarnings(tree: Tree, text: string, file: string): Les
       );
     if (isFolded) problems.push({ file, ...startOf(node), ...fold });
   });
-  return problems.map(asWarning);
+  return problems;
 }

@@ -26,6 +26,8 @@ function expectOmitted(ending: string, text: string) {
 describe.each([
   ["md", "<Notes>", "</Notes>"],
   ["md", '<aside class="notes">', "</aside>"],
+  ["md", '<div class="notes">', "</div>"],
+  ["mdx", '<div className="notes">', "</div>"],
   ["md", '<div data-slide="Notizen">', "</div>"],
   ["mdx", '<aside className="small notes">', "</aside>"],
   ["mdx", '<div data-slide="Notizen">', "</div>"],
@@ -77,7 +79,31 @@ test.each([
   ["mdx", '<aside class="notes">secret</aside>'],
   ["mdx", '<p title={"a > b"} data-slide={1 + 1}>secret</p>'],
   ["mdx", '{true && <aside className="notes">secret</aside>}'],
+  ["md", "<notes>secret</notes>"],
+  ["md", "<speaker-notes>secret</speaker-notes>"],
+  ["md", '<p class="private">secret</p>'],
+  ["mdx", 'Shown <span className="notes">secret</span>'],
+  ["mdx", '<section className="small notes">secret</section>'],
+  ["mdx", '<div className={"speaker-notes"}>secret</div>'],
+  ["mdx", '<section data-notes="secret">x</section>'],
+  ["md", '<div data-type="notes">secret</div>'],
+  ["mdx", "::: notes\nsecret\n:::"],
+  ["md", "::: {.small .notes}\n\n::: inner\none\n:::\n\nsecret\n\n:::"],
+  ["md", "::: box\nShown\n\n::: notes\nsecret\n:::\n\nShown\n:::"],
+  ["md", "Shown %%secret%% Shown"],
+  ["md", "%%\n\nsecret\n\n%%"],
+  ["md", "{% comment %}secret{% endcomment %}"],
+  ["md", "{::comment}\nsecret\n{:/comment}"],
+  ["md", "Shown {>> secret <<}"],
 ])("in .%s, %j is omitted", expectOmitted);
+
+test.each(["::: notes\nsecret", "%%\nsecret", "{% comment %}secret", "{>> secret"])(
+  "%j is refused, because it never ends",
+  (text) =>
+    expect(parse("md", text)).toMatchObject({
+      problems: [{ line: 6, message: expect.stringContaining("unclear where they end") }],
+    }),
+);
 
 test.each([
   ["md", "List<Notes> Shown", 0],
@@ -85,7 +111,9 @@ test.each([
   ["md", "\\<Notes> Shown \\</Notes>", 0],
   ["md", '<aside class="note footnotes release-notes">Shown</aside>', 0],
   ["md", '<a href="#a" data-slide="next">Shown</a>', 0],
-  ["md", "<notes>Shown</notes>", 1],
+  ["md", "::: note\nShown\n:::", 0],
+  ["md", "Shown `%%a%%`, 50%% or 100%%, and \\%% too", 0],
+  ["md", "~~~\n::: notes\nShown\n:::\n~~~", 0],
   ["md", "The tag <Notes> is Shown", 1],
   ["mdx", "export const Notes = ({ children }) => <b>{children}</b>;\n\n<Notes>Shown</Notes>", 0],
   ["mdx", "export const Step = ({ n }) => <b data-slide={n}>Shown</b>;\n\n<Step n={1} />", 1],

@@ -1,14 +1,17 @@
 /**
- * Text that its author probably meant as private notes: `<Notes>` and `<aside class="notes">` from other tools, and elements with an
+ * Text that its author probably meant as private notes: `<Notes>`, `class="notes"` and `::: notes` from other tools, and elements with an
  * unknown value of `data-slide`. The lesson leaves it out, with a warning.
  */
 import type { Range, Replacement } from "../markdown/private-text.ts";
 import { beginsLine, lineBreaksOf } from "../markdown/tags.ts";
-import { isPublicValue, type Mistake, published } from "./slide-marks.ts";
+import { doubtAbout, isPublicValue, type Mistake, notesName, published } from "./slide-marks.ts";
 import type { WrittenElement } from "./written-elements.ts";
 
+/** A name for notes in a tag, a class or another attribute. Most texts have none, and need no second parse. */
 export const mayHaveDoubtfulNotes = (text: string): boolean =>
-  /<(?:notes|aside)\b/i.test(text) && /notes/i.test(text);
+  /(?:<|=\W{0,3}|class\w*\s*=[^<>]{0,500}?)(?:notes|private)\b|(?:notes|private)\s*=|(?:speaker|presenter|lecturer|private|slide)[-_]?note/i.test(
+    text,
+  );
 
 /** `elements` are in the order of `prose`. `isPrivate` tells whether an offset is in correctly marked notes. */
 export function findDoubtfulNotes(
@@ -21,7 +24,9 @@ export function findDoubtfulNotes(
   const omittedNames = new Set<string>();
   const isLeftOut = (offset: number) => isPrivate(offset) || offset < (omitted.at(-1)?.end ?? 0);
   // In MDX, which a `.md` file can be too, `Notes` is the author's own component, or an unknown element.
-  const mayBeComponent = isMdx || /^(?:import [^"'\n]*|export \w+ )\bNotes\b/m.test(prose);
+  const mayBeComponent = (name: string) =>
+    /^[A-Z]/.test(name) &&
+    (isMdx || new RegExp(`^(?:import [^"'\\n]*|export \\w+ )\\b${name}\\b`, "m").test(prose));
 
   for (const element of elements) {
     const { name, start, end, lacks } = element;
@@ -30,9 +35,9 @@ export function findDoubtfulNotes(
       if (omittedNames.has(name.toLowerCase())) mistakes.push(unclearEnd(start, `</${name}>`));
       continue;
     }
-    const isNotesTag = !mayBeComponent && name.toLowerCase() === "notes";
+    const isNotesTag = notesName.test(name) && !mayBeComponent(name);
     const isMention = lacks === "end" && !beginsLine(prose, start); // as in `List<Notes>`
-    const mark = isNotesTag && name === "Notes" && !isMention ? "<Notes>" : doubtfulMark(element, isMdx);
+    const mark = isNotesTag && !isMention ? `<${name}>` : doubtfulMark(element, isMdx);
     if (mark === null) {
       if (isNotesTag && !/\w/.test(prose.charAt(start - 1))) warnings.push(published(start, `<${name}>`));
     } else if (lacks === "end" || isLeftOut(start) || isPrivate(end - 1)) {
@@ -46,21 +51,23 @@ export function findDoubtfulNotes(
   return { omitted, mistakes, warnings };
 }
 
-/** The attribute that makes an element doubtful, as a message shows it. */
-function doubtfulMark({ name: tag, attributes }: WrittenElement, isMdx: boolean): string | null {
+/** The attribute or the mark that makes an element doubtful, as a message shows it. */
+function doubtfulMark({ name: tag, attributes, isForeign }: WrittenElement, isMdx: boolean): string | null {
+  if (isForeign) return shorten(tag);
+  const isHtml = !isMdx || /^[a-z]/.test(tag);
   for (const { name, value } of attributes) {
     if (value === null) continue;
-    if (/^data-slide$/i.test(name) && !isPublicValue(value, isMdx))
-      return `data-slide="${value.slice(0, 40).replace(/\s+/g, " ")}"`;
-    if (
-      /^(?:aside|ASIDE)$/.test(tag) &&
-      /^class(?:Name)?$/i.test(name) &&
-      /(?<![\w-])notes(?![\w-])/i.test(value)
-    )
-      return `<aside ${name}="notes">`;
+    if (/^data-slide$/i.test(name) && !isPublicValue(value, isMdx)) return `data-slide="${shorten(value)}"`;
+    if (!isHtml) continue;
+    const classes = /^class(?:Name)?$/i.test(name) ? (value.match(/[\w-]+/g) ?? []) : [];
+    const ofNotes = classes.find((each) => notesName.test(each));
+    if (ofNotes !== undefined) return `<${tag} ${name}="${ofNotes}">`;
+    if (doubtAbout({ tag: tag.toLowerCase(), name, value }) === "warning") return `<${tag} ${name}>`;
   }
   return null;
 }
+
+const shorten = (text: string) => text.slice(0, 40).replace(/\s+/g, " ");
 
 /** The lines of a range without their text. A quotation around them continues. */
 function emptyLines(text: string, { start, end }: Range): string {
@@ -79,5 +86,5 @@ const leftOut = (at: number, mark: string): Mistake => ({
 const unclearEnd = (at: number, mark: string): Mistake => ({
   at,
   message: `\`${mark}\` may mark private notes, but it is unclear where they end`,
-  hint: 'Give each element one end tag. For private notes, write `<div data-slide="notes">` and `</div>`.',
+  hint: 'End it exactly once, or write `\\` before a mark that is only text. For private notes, write `<div data-slide="notes">` and `</div>`.',
 });

@@ -57,20 +57,6 @@ describe.each(["md", "mdx"])("private notes in .%s", (ending) => {
   });
 
   test.each([
-    '<div class="notes">x</div>',
-    '<section className="small notes">x</section>',
-    '<div className={"speaker-notes"}>x</div>',
-    '<section data-notes="Say it">x</section>',
-    '<div data-type="notes">x</div>',
-  ])("%s stays public, with a warning", (text) => {
-    expect(lesson(`${text}\n\n<div data-slide="b"></div>`).warnings).toMatchObject([
-      { line: 6, severity: "warning", message: expect.stringContaining("readers will see") },
-      { line: 8 },
-    ]);
-    expect(lesson(text).warnings).toHaveLength(1);
-  });
-
-  test.each([
     '<div class="note footnotes hidden">x</div>',
     '<div data-side="left" data-size="hidden" id="notes" title="my notes here">x</div>',
     '`<div data-silde="notes">` and `<div class="notes">`',

@@ -10,6 +10,7 @@ import { commentsIn, type Range, rangeOf, rangesOf, without } from "../markdown/
 import { parseGitHubMarkdown } from "../markdown/syntax.ts";
 import { beginsLine, endsLine } from "../markdown/tags.ts";
 import { findDoubtfulNotes, mayHaveDoubtfulNotes } from "./doubtful-notes.ts";
+import { findForeignNotes, mayHaveForeignNotes } from "./foreign-notes.ts";
 import type { LessonProblem } from "../model/ir.ts";
 import { mayHaveMarks, type Mistake, readSlideMarks } from "./slide-marks.ts";
 import { parseTree } from "../text/tree.ts";
@@ -36,7 +37,7 @@ const ownLines =
 
 /** The text of a file without its private notes. The other lines keep their numbers. */
 export function withoutPrivateNotes(text: string, file: string): Removal {
-  if (!mayHaveMarks(text) && !mayHaveDoubtfulNotes(text))
+  if (!mayHaveMarks(text) && !mayHaveDoubtfulNotes(text) && !mayHaveForeignNotes(text))
     return { ok: true, value: { text, preview: text, warnings: [], hasDoubtfulAttribute: false } };
   const tooLarge = sizeProblem(text);
   if (tooLarge !== null) return { ok: false, problems: [{ file, ...tooLarge }] };
@@ -63,9 +64,11 @@ function removeNotes(text: string, file: string): Removal {
   const marks = openings.size + mistakes.length;
   const notes = findNotes(prose, openings, isMdx, mistakes);
   const isPrivate = within(notes);
-  const elements = isMdx
-    ? elementsInMdx(tree, prose)
-    : elementsInHtml(without(prose, commentsIn(tree, rest), blank));
+  const uncommented = without(prose, commentsIn(tree, rest), blank);
+  const elements = [
+    ...(isMdx ? elementsInMdx(tree, prose) : elementsInHtml(uncommented)),
+    ...findForeignNotes(uncommented, isMdx),
+  ].sort((a, b) => a.start - b.start);
   const doubtful = findDoubtfulNotes(elements, { prose, isMdx, isPrivate });
   const isOmitted = within(doubtful.omitted);
   const definitions = privateDefinitions(tree, (at) => isPrivate(at) || isOmitted(at), mistakes);

@@ -13,7 +13,7 @@ const privateWords = ["note", "notes", "speaker", "presenter", "private", "secre
 const otherWords = ["none", "node", "nodes", "vote", "votes", "side", "wide"];
 
 /** The names that other tools give to notes. The singular is usually a public box. */
-const notesName = /^(?:notes|private|(?:speaker|presenter|lecturer|private|slide)[-_]?notes?)$/i;
+export const notesName = /^(?:notes|private|(?:speaker|presenter|lecturer|private|slide)[-_]?notes?)$/i;
 
 /** In Markdown, "prev" and "next" belong to a carousel in an imported page. */
 export const isPublicValue = (value: string, isMdx: boolean): boolean =>
@@ -49,8 +49,12 @@ export function readSlideMarks(prose: string, isMdx: boolean) {
   return { openings, mistakes, warnings };
 }
 
-/** Whether another attribute was meant to mark private notes. It is only a warning if public text could have it too. */
-function doubtAbout({ tag, name, value }: Attribute): "error" | "warning" | null {
+/** Whether another attribute was meant to mark private notes. It is only a warning if public text could have it too, and its element is then left out. */
+export function doubtAbout({
+  tag,
+  name,
+  value,
+}: Pick<Attribute, "tag" | "name" | "value">): "error" | "warning" | null {
   if (name.length > 30 || name.search(marks) >= 0) return null;
   const isBlock = ["div", "aside", "section"].includes(tag);
   if (isBlock && notesName.test(name.replace(/^data-?/i, ""))) return value === null ? "error" : "warning";

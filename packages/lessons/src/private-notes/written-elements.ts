@@ -13,6 +13,8 @@ export type WrittenElement = Range & {
   readonly lacks?: "start" | "end";
   /** Whether it is inside the braces of MDX. */
   readonly isExpression?: boolean;
+  /** Whether it has the syntax of another tool instead of tags. */
+  readonly isForeign?: boolean;
 };
 
 const tags = /(?<!\\)<(\/?)([a-z][\w-]*)(?=[\s/>])(?:=\s*"[^"]*"|=\s*'[^']*'|[^<>])*(>?)/gi;

@@ -59,7 +59,7 @@ export const sharedParts: readonly Mistake[] = [
     broken: withPart("", standard.replace(".mdx", ".md"), { "shared/model.md": "{/* secret */}" }),
     fixed: withPart("", standard.replace(".mdx", ".md"), { "shared/model.md": "<!-- secret -->" }),
     message:
-      "shared/model.md:1:1 the page shows this private comment to everyone — Write `<!-- ... -->`, or convert the notes with `lightcone import FOLDER`.",
+      "shared/model.md:1:1 the page would show this private comment to everyone — Write `<!-- ... -->`, or convert the notes with `lightcone import FOLDER`.",
   },
   inPart("a cell", "```ts cell id=a\n1\n```", `1:1 a shared part cannot contain a cell — ${onlyText}`),
   inPart("an input", '<Toggle name="a" />', `1:1 a shared part cannot contain \`<Toggle>\` — ${onlyText}`),
