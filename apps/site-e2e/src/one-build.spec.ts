@@ -100,7 +100,7 @@ test("a build without an origin and without compression has no local address and
     );
 });
 
-test("a build has the embed of a removed cell, and never an outdated output @quick", async ({
+test("a build has the embed of a removed cell, and never an outdated or a failed output @quick", async ({
   folder,
   page,
 }) => {
@@ -119,9 +119,13 @@ test("a build has the embed of a removed cell, and never an outdated output @qui
   await rm(join(folder, "modules"), { recursive: true });
   await write("40 + 1", "7");
   await lightcone("record");
-  await write("40 + 2", "{");
-  const { stdout } = await lightcone("build", "--origin=https://example.org", "--no-compress");
-  expect(stdout).toContain("warning: the site shows no output for cell `parsed`");
+  await write("40 + 2", "8");
+  await lightcone("build", "--origin=https://example.org", "--no-compress");
+  await write("40 + 3", "{");
+  await expect(lightcone("build")).rejects.toMatchObject({
+    code: 1,
+    stdout: expect.stringMatching(/The site was not built[^]*half\/lesson\.mdx:15:/),
+  });
   const read = (path: string) => readFile(join(folder, path), "utf8");
   expect(await read("half/recorded/sum.json")).toContain('"41"');
   expect(await read("out/embed/half/gone/oembed.json")).toContain("https://example.org/embed/half/gone/");
@@ -131,8 +135,7 @@ test("a build has the embed of a removed cell, and never an outdated output @qui
     const course = new Course(page, url);
     await course.open("lessons/half/");
     await expect(course.cell("sum").value).toContainText("42");
-    await expect(course.cell("parsed").status).toHaveText("not run yet");
-    await expect(course.cell("parsed").value).toHaveCount(0);
+    await expect(course.cell("parsed").value).toContainText("8");
     expect(course.messages).toEqual([]);
   });
 });

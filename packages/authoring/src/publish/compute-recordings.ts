@@ -1,4 +1,4 @@
-/** Computes the recordings of a lesson in memory. Unlike `record`, it checks no types, and one failure does not cost the other outputs. */
+/** Computes the recordings of a lesson in memory. Unlike `record`, it checks no types, and it goes on after a failure to find the others. */
 import { isDeepStrictEqual } from "node:util";
 import { isError, piecesOf, type LessonExercise, type LessonIR } from "@lightcone/lessons";
 import type { CourseReader } from "@lightcone/lessons/load";
@@ -7,16 +7,17 @@ import type { CellResult, RunRequest } from "@lightcone/runtime";
 import { resultProblems, dependencyProblems } from "../cells/cell-problems.ts";
 import { choiceFailures, contentOf, runChoices } from "../recordings/recorded-choices.ts";
 import { cellRequests } from "../cells/cell-requests.ts";
+import { thisRelease } from "../compare/release.ts";
 import type { Problem } from "../course/problem.ts";
 import { firstVariants } from "../drills/check-drills.ts";
 import { execute, type ExecuteOptions } from "../execute/execute.ts";
 import { readJudged, recordingOf } from "../recordings/exercise-recording.ts";
 import { judgeExercises } from "../exercises/judge-exercises.ts";
 import { judgeRequest } from "../exercises/judge-request.ts";
-import { thrownAsDeclared } from "../recordings/recording.ts";
+import { readOutput, thrownAsDeclared } from "../recordings/recording.ts";
 
-export type Computed = {
-  /** The recordings by their ids. A cell or an exercise that fails has none. */
+type Computed = {
+  /** The recordings by their ids. They are complete only if no problem is an error. */
   readonly recordings: ReadonlyMap<string, object>;
   readonly problems: readonly Problem[];
 };
@@ -35,15 +36,14 @@ export async function computeRecordings(
 
   const requests = cellRequests(lesson, cells).filter(canRun);
   const results = await execute(requests, options);
-  const thrown = await thrownAsDeclared(course, lesson);
+  const reworded = await findReworded(course, lesson, results);
   for (const result of results) {
-    if (isIntended(lesson, result, thrown)) recordings.set(result.cell, result);
+    if (isDeclared(lesson, result) || reworded.includes(result.cell)) recordings.set(result.cell, result);
     else failed.add(result.cell);
   }
 
   const choices = await runChoices(lesson, requests.filter(canRun), options);
-  for (const choice of choices)
-    if (isIntended(lesson, choice.result, thrown)) recordings.set(choice.recording, contentOf(choice));
+  for (const choice of choices) recordings.set(choice.recording, contentOf(choice));
 
   const drills = await firstVariants(lesson, options);
   for (const [id, result] of drills.results) recordings.set(id, result);
@@ -51,7 +51,7 @@ export async function computeRecordings(
   const ran = lesson.cells.filter(({ id }) => results.some(({ cell }) => cell === id));
   const problems = [
     ...dependencyProblems(lesson, cells),
-    ...resultProblems({ ...lesson, cells: ran }, results, thrown),
+    ...resultProblems({ ...lesson, cells: ran }, results, reworded),
     ...choiceFailures(lesson, choices),
     ...drills.problems,
   ];
@@ -64,12 +64,24 @@ export async function computeRecordings(
   return { recordings, problems };
 }
 
-/** The library may have reworded the errors of the cells in `thrown` since they were recorded. */
-function isIntended(lesson: LessonIR, { cell, error }: CellResult, thrown: readonly string[]): boolean {
+/** Whether a cell has no error, or the one that its fence declares. */
+export function isDeclared(lesson: LessonIR, { cell, error }: CellResult): boolean {
   if (error === null) return true;
   const { expectThrows } = lesson.cells.find(({ id }) => id === cell)!;
-  if (expectThrows !== null && error.message.includes(expectThrows)) return true;
-  return thrown.includes(cell) && !["timeout", "crashed"].includes(error.kind);
+  return expectThrows !== null && error.message.includes(expectThrows);
+}
+
+/** The cells that fail at the place where another release recorded their declared error. Only the library's words have changed. */
+async function findReworded(course: CourseReader, lesson: LessonIR, results: readonly CellResult[]) {
+  const ids: string[] = [];
+  for (const id of await thrownAsDeclared(course, lesson)) {
+    const recording = await readOutput(course, lesson, id);
+    if (!recording.ok || recording.release === thisRelease) continue;
+    const before = (recording.value as CellResult).error!;
+    const now = results.find(({ cell }) => cell === id)?.error;
+    if (now?.kind === before.kind && now.cell === before.cell && now.line === before.line) ids.push(id);
+  }
+  return ids;
 }
 
 async function judge(

@@ -4,10 +4,11 @@ import { dirname, join } from "node:path";
 import { textsOf } from "@lightcone/lessons";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { courseIn } from "../../test/course-in.ts";
+import { thisRelease } from "../compare/release.ts";
 import { openCourseAt } from "../course/load.ts";
 import { locateCompiled } from "../course/locate.ts";
 import { recordedTexts } from "../recordings/recording.ts";
-import { checksumProblems } from "./checksum.ts";
+import { checksumProblems, libraryHashOf, writeChecksum } from "./checksum.ts";
 import { recordingsForSite } from "./site-recordings.ts";
 
 const cell = (fence: string, code: string) => `\`\`\`ts cell id=${fence}\n${code}\n\`\`\``;
@@ -137,27 +138,43 @@ test("recordings of an earlier release have no checksum, and are not trusted", a
 test.each([
   ["throws", 'price = JSON.parse("{")'],
   ["needs itself", "price = half"],
-])("a cell that %s has no output, and neither have those that need it", async (_, code) => {
+])("a cell that %s fails the build, at its line", async (_, code) => {
   await edit(text, "price = 10", code);
-  const { shown, printed } = await build();
-  expect(Object.keys(shown)).toEqual(["alone", "refusal"]);
-  expect(printed).toContain("no output for cell `sum`");
-  expect(printed).toContain("lightcone check --lesson");
-  expect(printed).toMatch(/a\/lesson\.mdx:10:\d+ {2}warning: /);
+  await expect(build()).rejects.toThrow(/a\/lesson\.mdx:10:\d+ {2}(?!warning)/);
 });
 
-test("a cell that hangs is stopped", { tags: "deep" }, async () => {
+test("an error with only one of the recorded choices fails the build", async () => {
+  await edit(text, "price + tax", 'if (size === "XL") throw new Error("too large");\nprice + tax');
+  await expect(build()).rejects.toThrow('with size = "XL", cell `sum` fails');
+});
+
+test("the recording of a declared error excuses no other one", async () => {
+  await edit(text, 'throw new Error("sold out");', 'JSON.parse("{");');
+  await expect(build()).rejects.toThrow("a/lesson.mdx:23:");
+});
+
+test("a declared error that another release worded differently does not fail the build", async () => {
+  await edit(text, 'Error("sold out")', 'Error("none left")');
+  await edit("a/recorded/refusal.json", `"release": "${thisRelease}"`, '"release": "1.0.0"');
+  expect((await build()).shown.refusal.error.message).toContain("none left");
+});
+
+test("a recorded error fails the build, although its checksum fits", async () => {
+  await edit(text, ' expect-throws="sold out"', "");
+  const { course, lesson } = await open();
+  await writeChecksum({ course, libraryHash: libraryHashOf(course) }, lesson);
+  expect(await outdated()).toEqual([]);
+  await expect(build()).rejects.toThrow(/a\/lesson\.mdx:23:\d+ {2}.*sold out/);
+});
+
+test("a cell that hangs fails the build", { tags: "deep" }, async () => {
   await edit(text, "price = 10;", "price = 10;\nwhile (price > 0);");
-  const { shown, printed } = await build(2);
-  expect(shown).not.toHaveProperty("sum");
-  expect(printed).toContain("warning: The cell ran for 2 s");
+  await expect(build(2)).rejects.toThrow("The cell ran for 2 s");
 });
 
-test("an exercise whose solution fails loses only its feedback", { tags: "deep" }, async () => {
+test("a solution that fails its test fails the build", { tags: "deep" }, async () => {
   await edit("a/exercises/half/solution.ts", "/ 2", "/ 3");
-  const { shown, printed } = await build();
-  expect(Object.keys(shown)).toEqual(["price", "sum", "alone", "refusal", "choices/sum.1"]);
-  expect(printed).toContain("lacks your feedback on wrong answers to `half`");
+  await expect(build()).rejects.toThrow("a/exercises/half/solution.ts");
 });
 
 test("a recording of a newer release is refused", async () => {
@@ -172,7 +189,7 @@ test("an included lesson runs only if the course has its own library", async () 
   expect(built.printed).not.toContain("Computing");
   expect(built).toMatchObject({ shown: { "cut-the-cable": { error: null } } });
   await write("library.ts", 'throw new Error("broken");');
-  expect(await build()).toEqual({ printed: expect.stringContaining("cannot be loaded"), shown: {} });
+  await expect(build()).rejects.toThrow("cannot be loaded");
 });
 
 test.for(["e2b1c9e", "03b44aab"])(

@@ -1,11 +1,17 @@
 /** The outputs that a built site shows: the recorded ones if they belong to the code, and otherwise computed ones. */
 import { join } from "node:path";
-import type { LessonIR } from "@lightcone/lessons";
-import { hiddenSolutionWarnings, openCourse, type CourseReader } from "@lightcone/lessons/load";
+import { combinationsOf, isError, type LessonIR } from "@lightcone/lessons";
+import {
+  hiddenSolutionWarnings,
+  openCourse,
+  readRecording,
+  type CourseReader,
+} from "@lightcone/lessons/load";
+import type { CellResult } from "@lightcone/runtime";
 import { libraryProblem } from "../cells/cell-problems.ts";
 import type { CommandContext } from "../command/arguments.ts";
 import { isCheckedByRelease, libraryFile } from "../course/course-files.ts";
-import { formatProblem } from "../course/problem.ts";
+import { formatProblem, type Problem } from "../course/problem.ts";
 import type { Runner } from "../execute/execute.ts";
 import { LibraryError } from "../execute/run-in-thread.ts";
 import { course as builtIn } from "../course/folders.ts";
@@ -18,13 +24,13 @@ import {
   type RecordedTexts,
 } from "../recordings/recording.ts";
 import { libraryHashOf, matchesChecksum } from "./checksum.ts";
-import { computeRecordings, type Computed } from "./compute-recordings.ts";
+import { computeRecordings, isDeclared } from "./compute-recordings.ts";
 
 type Context = Pick<CommandContext, "course" | "print" | "locate" | "stallSeconds" | "cache">;
 
 /**
- * The text of each recording of these lessons, by the name of its file, which begins with `shownAs`. It writes nothing into the course,
- * and prints a warning for each failure. Rejects if a recording cannot be read.
+ * The text of each recording of these lessons, by the name of its file, which begins with `shownAs`. It writes nothing into the course.
+ * Rejects with the errors of all lessons, in the words of `check`.
  */
 export async function recordingsForSite(
   context: Context,
@@ -35,6 +41,7 @@ export async function recordingsForSite(
   const setting = { course, libraryHash: libraryHashOf(course) };
   const runners: Runner[] = [];
   const files: Record<string, string> = {};
+  const errors = new Set<string>(); // all lessons have the same error if the library is broken
   for (const warning of await hiddenSolutionWarnings(course, lessons))
     context.print(`${formatProblem(warning)}\n\n`);
   try {
@@ -44,24 +51,41 @@ export async function recordingsForSite(
       const recorded = await recordedTexts(course, lesson);
       const isCurrent =
         (lesson.reuse === "included" && isCheckedByRelease(course.folder, {})) ||
-        (await matchesChecksum(setting, lesson, recorded));
-      const texts = isCurrent ? recorded : await computedTexts(context, course, lesson, runners);
+        ((await matchesChecksum(setting, lesson, recorded)) && areAllIntended(lesson, recorded));
+      const { texts, problems } = isCurrent
+        ? { texts: recorded, problems: [] }
+        : await computeTexts(context, course, lesson, runners);
       for (const [id, text] of texts) files[recordingFile(lesson, id)] = text;
+      for (const problem of problems) {
+        if (isError(problem)) errors.add(formatProblem(problem));
+        else context.print(`${formatProblem(problem)}\n\n`);
+      }
     }
   } finally {
     await Promise.all(runners.map((runner) => runner.end()));
   }
+  if (errors.size > 0) throw new Error(`\n${[...errors].join("\n\n")}`);
   return files;
 }
 
-async function computedTexts(
+/** Whether each cell has a recording, without an error that its fence does not declare. Otherwise a run finds the place of the error. */
+function areAllIntended(lesson: LessonIR, texts: RecordedTexts): boolean {
+  const outputs = [...lesson.cells.map(({ id }) => ({ cell: id, recording: id })), ...combinationsOf(lesson)];
+  return outputs.every(({ cell, recording }) => {
+    const source = { file: recordingFile(lesson, recording), slug: lesson.slug };
+    const reading = readRecording(texts.get(recording) ?? "", source);
+    return reading.ok && isDeclared(lesson, { ...(reading.value as CellResult), cell });
+  });
+}
+
+async function computeTexts(
   { print, locate, stallSeconds, cache }: Context,
   course: CourseReader,
   lesson: LessonIR,
   runners: Runner[],
-): Promise<RecordedTexts> {
+): Promise<{ readonly texts: RecordedTexts; readonly problems: readonly Problem[] }> {
   const broken = await brokenRecordings(course, lesson);
-  if (broken.length > 0) throw new Error(broken.map(formatProblem).join("\n\n"));
+  if (broken.length > 0) return { texts: new Map(), problems: broken };
   print(
     lesson.reuse === "included"
       ? `- ${lesson.slug}  Computing its outputs with your ${libraryFile}.\n`
@@ -69,29 +93,11 @@ async function computedTexts(
   );
   const library = locate(join(course.folder, libraryFile));
   const options = { library, stallSeconds, cache, runners, modules: await modulesOf(course) };
-  const computed = await computeRecordings(course, lesson, options).catch((error: unknown): Computed => {
+  try {
+    const { recordings, problems } = await computeRecordings(course, lesson, options);
+    return { texts: new Map([...recordings].map(([id, value]) => [id, formatRecording(value)])), problems };
+  } catch (error) {
     if (!(error instanceof LibraryError)) throw error;
-    return { recordings: new Map(), problems: [libraryProblem(error, course.nameOf(libraryFile))] };
-  });
-  for (const warning of warningsAbout(lesson, computed)) print(`${warning}\n`);
-  return new Map([...computed.recordings].map(([id, recording]) => [id, formatRecording(recording)]));
+    return { texts: new Map(), problems: [libraryProblem(error, course.nameOf(libraryFile))] };
+  }
 }
-
-const warningsAbout = (
-  { slug, cells, exercises }: LessonIR,
-  { recordings, problems }: Computed,
-): string[] => [
-  ...cells
-    .filter(({ id }) => !recordings.has(id))
-    .map(
-      ({ id }) =>
-        `  warning: the site shows no output for cell \`${id}\`, because it or code that it needs fails`,
-    ),
-  ...exercises
-    .filter(({ id }) => !recordings.has(`exercises/${id}`))
-    .map(({ id }) => `  warning: the site lacks your feedback on wrong answers to \`${id}\``),
-  ...problems.map((problem) => `\n${formatProblem({ ...problem, severity: "warning" })}\n`),
-  ...(problems.length === 0
-    ? []
-    : [`  Before you publish, run \`npx --no lightcone check --lesson ${slug}\`.`]),
-];
