@@ -1,12 +1,12 @@
 /** An instructor publishes a graded exercise, a student solves it, and the instructor grades the receipt. */
 import { execFile } from "node:child_process";
-import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import { serve } from "@lightcone/site-builder";
+import { findCanaries } from "./canaries.ts";
 import { Course, expect, saveData, test } from "./course.ts";
 import { button, downloaded } from "./notebook/notebook.ts";
 
@@ -46,23 +46,6 @@ const files = {
     "/** canaryfeedback */\nconst double = (canarywrong: number) => 2;\n",
 };
 
-/** The words that begin with "canary" in all files of a folder, compressed or not. */
-async function canariesIn(folder: string): Promise<string[]> {
-  const found = new Set<string>();
-  for (const entry of await readdir(folder, { recursive: true, withFileTypes: true })) {
-    if (!entry.isFile()) continue;
-    const bytes = await readFile(join(entry.parentPath, entry.name));
-    const isGzip = bytes[0] === 0x1f && bytes[1] === 0x8b;
-    const plain = entry.name.endsWith(".br")
-      ? brotliDecompressSync(bytes)
-      : isGzip
-        ? gunzipSync(bytes)
-        : bytes;
-    for (const [word] of plain.toString("latin1").matchAll(/canary[a-z]+/g)) found.add(word);
-  }
-  return [...found].sort();
-}
-
 test("the site has no secret of a graded exercise, and its receipt is graded", async ({ page }) => {
   const cwd = await mkdtemp(join(tmpdir(), "class-"));
   const lightcone = (...args: string[]) => promisify(execFile)("node", [command, ...args], { cwd });
@@ -72,7 +55,7 @@ test("the site has no secret of a graded exercise, and its receipt is graded", a
   }
   await lightcone("record");
   await lightcone("build");
-  expect(await canariesIn(join(cwd, "out"))).toEqual(["canarystart", "canarytest"]);
+  expect(await findCanaries(join(cwd, "out"))).toEqual(["canarystart", "canarytest"]);
 
   const served = await serve({ dir: join(cwd, "out"), port: 0, basePath: "" });
   await page.addInitScript(saveData); // for the light editor
@@ -100,12 +83,12 @@ test("the site has no secret of a graded exercise, and its receipt is graded", a
     await course.open(path);
     await expect(later.button("Edit")).toBeEnabled();
     await expect(later.button("Run")).toBeDisabled();
-    await expect(later.locator).toContainText("once your answer to “Half” passes");
-    await expect(later.value).toContainText("42");
+    await expect(later.locator).toContainText("once you have solved “Half”");
+    await expect(later.value).toHaveCount(0);
   }
   await course.cell("half").write("const half = (n: number) => Math.min(n / 2, 17);");
   await page.locator("#exercise-half").getByRole("button", { name: "Check" }).click();
-  await later.run();
+  await later.locator.scrollIntoViewIfNeeded();
   await expect(later.value).toContainText("17");
   await page.getByRole("link", { name: "Halves" }).click();
   await expect(page.locator(".lc-assignment-total")).toHaveText("3 of 3 points");

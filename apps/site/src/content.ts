@@ -2,7 +2,7 @@
 import { join, posix } from "node:path";
 import type { CellResult } from "@lightcone/components";
 import type { Course, Definition, LessonIR, LessonReading, RecordedClaim, Work } from "@lightcone/lessons";
-import { successorsIn } from "@lightcone/lessons";
+import { successorsIn, usesHiddenSolution } from "@lightcone/lessons";
 import {
   loadWhole,
   openCourse,
@@ -148,22 +148,22 @@ export async function builtInData(): Promise<ReferenceData> {
 const byId = <Entry extends { readonly id: string }>(entries: readonly Entry[]) =>
   new Map(entries.map((entry) => [entry.id, entry]));
 
-/** The recorded output of each cell of a lesson, by the cell's id. */
+/** The recorded output of each cell of a lesson that readers may see, by the cell's id. */
 export async function recorded(lesson: LessonIR): Promise<ReadonlyMap<string, CellResult>> {
-  const results = await Promise.all(
-    lesson.cells.map(({ id }) => recording<CellResult>(lesson, `${id}.json`)),
-  );
-  // The prints of a secret solution could give it away. A named scene has run the starter.
-  const isPublicIn = (cell: string) => (output: CellResult["outputs"][number]) =>
-    !lesson.exercises.some(
-      ({ id, isGraded, scene }) => isGraded && scene !== cell && "from" in output && output.from === id,
-    );
-  return new Map(
-    results.flatMap((result) =>
-      result ? [[result.cell, { ...result, outputs: result.outputs.filter(isPublicIn(result.cell)) }]] : [],
-    ),
-  );
+  const results = new Map<string, CellResult>();
+  for (const { id } of lesson.cells) {
+    const result = await recording<CellResult>(lesson, `${id}.json`);
+    if (result === null) continue;
+    if (!usesHiddenSolution(lesson, id)) results.set(id, result);
+    // The page must still know that a cell only defines names, so that it promises no output.
+    else if (isSilent(result)) results.set(id, { cell: id, outputs: [], error: null, events: 0 });
+  }
+  return results;
 }
+
+/** Whether a cell shows nothing of its own. An output with `from` is a print of earlier code. */
+const isSilent = ({ outputs, error }: CellResult) =>
+  error === null && outputs.every((output) => "from" in output);
 
 /** The recorded verdicts on the answers to an exercise. */
 export type RecordedVerdicts = {

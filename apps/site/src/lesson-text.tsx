@@ -1,5 +1,5 @@
 import * as grammar from "@lightcone/components";
-import type { FormerLesson, LessonIR } from "@lightcone/lessons";
+import { usesHiddenSolution, type FormerLesson, type LessonIR } from "@lightcone/lessons";
 import { cutCellsOf, replacedCellsOf } from "@lightcone/lessons/successors";
 import { compileLesson, foldedImports, orderOfCells } from "@lightcone/lessons/compile";
 import { getMDXComponent } from "mdx-bundler/client/index.js";
@@ -90,7 +90,9 @@ export async function LessonText({
     .filter(({ outputs, error }) => outputs.length === 0 && error === null)
     .map(({ cell }) => cell);
   const cutCells = cutCellsOf(lesson);
-  const figures = [...results.keys()].filter((id) => !silentCells.includes(id));
+  const figures = lesson.cells
+    .map(({ id }) => id)
+    .filter((id) => (results.has(id) || usesHiddenSolution(lesson, id)) && !silentCells.includes(id));
   // The ending must not separate the references from a heading that the author has written.
   const hasOwnHeading = endsWithReferences(lesson.headings, lesson.translation);
   const Text = getMDXComponent(await compileLesson(lesson, isOpening ? { figures } : {}));

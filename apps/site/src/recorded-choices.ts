@@ -1,17 +1,14 @@
 /** The outputs of cells with `record=choices`. They are a file of their own, so that they do not delay their page. */
 import type { CellResult } from "@lightcone/components";
-import { combinationsOf, type Combination, type LessonIR } from "@lightcone/lessons";
+import { combinationsOf, usesHiddenSolution, type Combination, type LessonIR } from "@lightcone/lessons";
 import { assetOf, type Asset } from "@lightcone/lessons/load";
 import { recording, type ReadCourse } from "./content.ts";
 
 /** Null if the lesson has no such outputs. */
 export async function choicesAsset(lesson: LessonIR): Promise<Asset | null> {
-  // A page never runs a cell with a secret solution, and its prints could give that solution away.
-  const isPublic = ({ cell }: Combination) =>
-    !lesson.exercises.some(({ isGraded, usedBy }) => isGraded && usedBy.includes(cell));
   const read = await Promise.all(
     combinationsOf(lesson)
-      .filter(isPublic)
+      .filter(({ cell }) => !usesHiddenSolution(lesson, cell))
       .map(async (combination) => {
         const file = `${combination.recording}.json`;
         const recorded = await recording<CellResult & Partial<Pick<Combination, "inputs">>>(lesson, file);

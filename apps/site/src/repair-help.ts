@@ -1,6 +1,6 @@
 /** Everything that the site publishes of stored repairs. Each round has a file of its own, which "Stuck?" loads. */
 import type { RepairHelp } from "@lightcone/components";
-import type { LessonIR } from "@lightcone/lessons";
+import { hasSecretRepair, type LessonIR } from "@lightcone/lessons";
 import type { LessonRepair } from "@lightcone/lessons/repair";
 import { type Asset, assetOf } from "@lightcone/lessons/load";
 import { assetAddress } from "./assets.ts";
@@ -8,8 +8,7 @@ import type { ReadCourse } from "./content.ts";
 import { asideHtml } from "./exercise-data.ts";
 
 function helpAsset(lesson: LessonIR, { game, file, hints, solution, explanation }: LessonRepair): Asset {
-  // A repair of code that uses a graded answer could give that answer away.
-  const isSecret = lesson.exercises.some(({ isGraded, usedBy }) => isGraded && usedBy.includes(game));
+  const isSecret = hasSecretRepair(lesson, game);
   const help: RepairHelp = {
     hintsHtml: hints.map((hint) => asideHtml(hint, file, lesson)),
     ...(solution && !isSecret && { solution: solution.text }),

@@ -50,6 +50,7 @@ import type { CourseReader, WholeCourse } from "./course/reader.ts";
 
 export { assetOf, type Asset } from "./files/assets.ts";
 export { examSeedFile } from "./files/publishable.ts";
+export { listPublishedModules } from "./course/published-modules.ts";
 export { loadTasks } from "./course/load-tasks.ts";
 export type { Bundle } from "./components/bundle.ts";
 export { standardColors } from "./theme/colors.ts";

@@ -1,3 +1,4 @@
+import { hasSecretRepair } from "@lightcone/lessons";
 import { successorsOfGuide } from "@lightcone/lessons/moved-guides";
 import type { ReadCourse } from "../content.ts";
 import { guideGroups } from "./groups.ts";
@@ -21,7 +22,10 @@ export function neededDocs({
   const texts = JSON.stringify([
     lessons.map(({ body, exercises, repairs = [] }) => [
       body,
-      repairs.map(({ hints, explanation }) => [hints, explanation?.text]),
+      repairs.map(({ game, hints, explanation }) => [
+        hints,
+        hasSecretRepair({ exercises }, game) ? "" : explanation?.text,
+      ]),
       exercises.map(({ start, hints, isGraded, explanation }) => [
         start.text,
         hints,

@@ -21,14 +21,15 @@ test("the page gets the reference only if the lab is not graded, and never its b
   expect(await published(true)).not.toContain("state.values");
 });
 
-test("a graded lab keeps its recorded scenes", async () => {
+test("a graded lab keeps only the scene of its starter", async () => {
   const execution = { events: [] };
-  const stages = lab.value.stages.map((stage, place) => ({
-    ...stage,
-    scene: { file: "", execution: place === 0 ? execution : null },
-  }));
-  const data = await labData({ ...lab.value, stages, isGraded: true }, { title: "", parts: [] });
-  expect(data.stages.map(({ scene }) => scene)).toEqual([execution, undefined]);
+  const stages = lab.value.stages.map((stage) => ({ ...stage, scene: { file: "", execution } }));
+  const published = async (isGraded: boolean) =>
+    (await labData({ ...lab.value, stages, isGraded }, { title: "", parts: [] })).stages.map(
+      ({ scene, isSceneWithheld }) => scene ?? isSceneWithheld,
+    );
+  expect(await published(false)).toEqual([execution, execution]);
+  expect(await published(true)).toEqual([execution, true]);
 });
 
 test("the words around the overview have the language of the course", async () => {

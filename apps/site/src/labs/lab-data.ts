@@ -16,7 +16,7 @@ const link = (title: string, path: string) => `[${escapeText(title)}](${path})`;
 const toMarkdown = (parts: readonly (string | { readonly markdown: string })[]) =>
   parts.map((part) => (typeof part === "string" ? escapeText(part) : part.markdown)).join("");
 
-/** Everything that the site publishes of a lab: never its bugs and other solutions, and the reference only if it is not graded. */
+/** Everything that the site publishes of a lab: never its bugs and other solutions, and the reference and its runs only if it is not graded. */
 export async function labData(
   lab: Lab,
   course: Pick<ReadCourse, "title" | "parts" | "assignments" | "translation">,
@@ -37,16 +37,20 @@ export async function labData(
   );
   links.push(link(t("howLabsWork"), "/docs/labs/"));
   const reading = toMarkdown(t.parts("readFirst", { links: { markdown: links.join(" · ") } }));
-  const stages = lab.stages.map(async ({ id, number, title, checks, task, hints, reference, scene }) => ({
-    id,
-    number,
-    title,
-    checks,
-    taskHtml: await html(task.text, task),
-    hintsHtml: await Promise.all(hints.map((hint) => html(hint, task))),
-    reference: lab.isGraded ? null : reference,
-    ...(scene?.execution && { scene: scene.execution }),
-  }));
+  const stages = lab.stages.map(async ({ id, number, title, checks, task, hints, reference, scene }) => {
+    const stage = {
+      id,
+      number,
+      title,
+      checks,
+      taskHtml: await html(task.text, task),
+      hintsHtml: await Promise.all(hints.map((hint) => html(hint, task))),
+      reference: lab.isGraded ? null : reference,
+    };
+    // Only the first scene runs the starter. Each later one runs the solution of the stage before it.
+    if (scene && lab.isGraded && number > 1) return { ...stage, isSceneWithheld: true };
+    return scene?.execution ? { ...stage, scene: scene.execution } : stage;
+  });
   return {
     name: lab.name,
     title: lab.title,

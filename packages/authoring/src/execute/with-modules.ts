@@ -8,8 +8,8 @@ export type ModuleScript = { readonly code: string; readonly needs: readonly str
 export type CourseModules = {
   /** The modules and the code that they share, by name. */
   readonly scripts: ReadonlyMap<string, ModuleScript>;
-  /** The paths of the third-party files in the scripts. */
-  readonly packageFiles: readonly string[];
+  /** The paths of the third-party files in each script, by its name. */
+  readonly packageFiles: ReadonlyMap<string, readonly string[]>;
 };
 
 /** A request with the scripts that its cells need. They are part of it, so a result is remembered only for the same scripts. */

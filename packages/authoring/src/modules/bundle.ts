@@ -60,11 +60,9 @@ export async function bundleModules(files: ModuleFiles): Promise<Loaded<CourseMo
       );
       return [scriptName(path), await scriptOf(texts.get(basename(path))!, [...new Set(needs)])] as const;
     });
-    const packageFiles = outputs
-      .flatMap(([, { inputs }]) => Object.keys(inputs))
-      .filter((path) => !/^(?:<|[^/]{2,}:)/.test(path)) // the bundler's own, such as `(disabled):fs`
-      .map((path) => resolve(files.folder, path))
-      .filter((path) => files.inside(path) === null);
+    const packageFiles = new Map(
+      outputs.map(([path, { inputs }]) => [scriptName(path), findPackageFiles(Object.keys(inputs), files)]),
+    );
     return { ok: true, value: { scripts: new Map(await Promise.all(scripts)), packageFiles } };
   } catch (error) {
     const errorsIn = (specifier: string) =>
@@ -74,6 +72,13 @@ export async function bundleModules(files: ModuleFiles): Promise<Loaded<CourseMo
       }).then(() => [], errorsOf);
     return { ok: false, problems: await problemsOfFailure(errorsOf(error), { files, seen, errorsIn }) };
   }
+}
+
+function findPackageFiles(inputs: readonly string[], files: ModuleFiles): string[] {
+  return inputs
+    .filter((path) => !/^(?:<|[^/]{2,}:)/.test(path)) // the bundler's own, such as `(disabled):fs`
+    .map((path) => resolve(files.folder, path))
+    .filter((path) => files.inside(path) === null);
 }
 
 function errorsOf(error: unknown) {

@@ -18,7 +18,7 @@ export function restrictModules(course: CourseReader, files: ModuleFiles | null)
 }
 
 async function bundle(files: ModuleFiles | null): Promise<Loaded<CourseModules>> {
-  if (files === null) return { ok: true, value: { scripts: new Map(), packageFiles: [] } };
+  if (files === null) return { ok: true, value: { scripts: new Map(), packageFiles: new Map() } };
   return (await import("./bundle.ts")).bundleModules(files);
 }
 

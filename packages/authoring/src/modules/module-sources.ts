@@ -15,6 +15,8 @@ import { packageAround } from "./packages.ts";
 export type ModuleSources = {
   /** Texts by path on the virtual disk. */
   readonly files: Readonly<Record<string, string>>;
+  /** The course's modules among these files. */
+  readonly modules: readonly string[];
   /** The modules of Lightcone that these files import. */
   readonly needs: readonly string[];
   /** The imports of packages in the course's own files. */
@@ -73,7 +75,10 @@ export function sourcesOf(
     files[place] = text;
   }
   const packageFiles = [...reached].map(({ fileName }) => fileName).filter((path) => inside(path) === null);
-  return { files, needs: [...needs], packages, packageFiles, exports: exportsOf(entry, checker) };
+  const modules = [...entries]
+    .filter(([, path]) => reached.has(program.getSourceFile(path)!))
+    .map(([each]) => each);
+  return { files, modules, needs: [...needs], packages, packageFiles, exports: exportsOf(entry, checker) };
 }
 
 /** The quoted path with which one file imports another. */

@@ -28,13 +28,14 @@ test("the site gets the types, the versions and the licenses of packages", async
   const typed = typesOfModules(files, undefined);
   const site = siteModules(await modulesOf(open()), typed.ok ? typed.value : new Map(), files.folder);
   expect(JSON.stringify(site)).not.toContain(folder);
-  expect(site.notices.map(({ name, license }) => `${name} ${license}`)).toEqual([
+  const { notices } = site.entries[0]!;
+  expect(notices.map(({ name, license }) => `${name} ${license}`)).toEqual([
     "@types/sum ISC",
     "inner ISC",
     "loose not stated",
     "sum ISC",
   ]);
-  expect(site.notices.at(-1)!.text).toBe("Use sum freely.");
+  expect(notices.at(-1)!.text).toBe("Use sum freely.");
 
   const sources = site.entries[0]!.sources!;
   expect(sources.exports).toContainEqual({ name: "total", isType: false, says: "One." });

@@ -4,7 +4,7 @@ import type { CourseModules } from "../execute/with-modules.ts";
 import type { ModuleSources } from "./module-sources.ts";
 import { noticesOf, requirementOf, type Notice } from "./packages.ts";
 
-/** Everything that the site needs of a course's modules. */
+/** Everything that a site can need of a course's modules. It publishes only those that its pages import. */
 export type SiteModules = {
   readonly entries: readonly {
     readonly name: string;
@@ -12,9 +12,10 @@ export type SiteModules = {
     /** The scripts and the modules of Lightcone that the code imports. */
     readonly imports: readonly string[];
     /** Null for code that modules share, which cells cannot import. */
-    readonly sources: Pick<ModuleSources, "files" | "needs" | "exports"> | null;
+    readonly sources: Pick<ModuleSources, "files" | "modules" | "needs" | "exports"> | null;
+    /** The licenses of the packages in its code and its sources. */
+    readonly notices: readonly Notice[];
   }[];
-  readonly notices: readonly Notice[];
 };
 
 /** `folder` is that of the modules. */
@@ -25,17 +26,22 @@ export function siteModules(
 ): SiteModules {
   const entries = [...bundled.scripts].map(([name, { code, needs: imports }]) => {
     const sources = typed.get(name);
-    if (sources === undefined) return { name, code, imports, sources: null };
+    const notices = noticesOf([...bundled.packageFiles.get(name)!, ...(sources?.packageFiles ?? [])]);
+    if (sources === undefined) return { name, code, imports, notices, sources: null };
+    const { modules, needs, exports } = sources;
     const files = {
       ...sources.files,
       [projectNeeds + name]: JSON.stringify(needsOfProject(sources, folder)),
     };
-    return { name, code, imports, sources: { files, needs: sources.needs, exports: sources.exports } };
+    return {
+      name,
+      code,
+      imports,
+      notices,
+      sources: { files, modules, needs, exports },
+    };
   });
-  return {
-    entries,
-    notices: noticesOf([bundled, ...typed.values()].flatMap(({ packageFiles }) => packageFiles)),
-  };
+  return { entries };
 }
 
 /** The packages that a downloaded project installs for a module, and the imports that it must declare. */

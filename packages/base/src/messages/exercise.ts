@@ -13,7 +13,7 @@ export const exerciseMessages = {
     why: "Why the solution works",
     receipt: "Download receipt",
     cellsUseReference: "Later examples use the lesson’s solution until yours passes.",
-    cellsWait: "The examples that use this answer show recordings until it passes.",
+    outputsWait: "The examples that use this answer show their outputs once it passes.",
     partOf: "In a class, this counts toward “{title}”.",
     cellsUseOwn: "Later examples use your solution.",
     cellsUseEarlier: "Later examples use your code that passed, until your new code passes too.",

@@ -33,6 +33,7 @@ export const labMessages = {
     results: "Results by stage",
     goTo: "Go to stage {number}",
     scene: "What went wrong",
+    sceneWithheld: "The scene of this stage appears with your own code once the stage passes.",
     aboutFirst: "About this lab: read this first",
     about: "About this lab",
     stageTitle: "Stage {number}: {title}",

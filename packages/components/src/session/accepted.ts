@@ -42,7 +42,7 @@ export function passedAnswer({ references, done }: LessonState, id: string): str
 export const acceptedSource = (state: LessonState, id: string): string | undefined =>
   passedAnswer(state, id) ?? state.references[id]?.solution;
 
-/** Whether a cell of the lesson keeps its recording, because it uses a graded exercise that the reader has not passed. */
+/** Whether a cell of the lesson cannot run, because it uses a graded exercise that the reader has not passed. */
 export const isLocked = (state: LessonState, cell: string): boolean =>
   Object.entries(state.references).some(
     ([id, { graded }]) => graded?.usedBy.includes(cell) && passedAnswer(state, id) === null,

@@ -1,6 +1,7 @@
 /** Connects the texts of lessons and labs with the other pages and the files of their course. */
 import { posix } from "node:path";
 import { addressMistake } from "../text/addresses.ts";
+import { hasSecretRepair } from "../model/published.ts";
 import { isGradedIn } from "../assignments/mark-graded.ts";
 import { ownerOf } from "../assignments/tasks.ts";
 import type { CourseFolder } from "../files/course-folder.ts";
@@ -76,17 +77,18 @@ export function openLinker(folder: CourseFolder, course: Course, drafts: readonl
   return {
     async lesson(lesson) {
       const isNote = lesson.format === "markdown";
-      const graded = lesson.exercises.filter(
-        ({ id, isGraded }) => isGraded || isGradedIn(course, lesson.slug, id),
-      );
-      const asides = lesson.exercises.flatMap(({ id, start, explanation, hints, wrong }) => [
+      const exercises = lesson.exercises.map((each) => ({
+        ...each,
+        isGraded: each.isGraded || isGradedIn(course, lesson.slug, each.id),
+      }));
+      const asides = exercises.flatMap(({ isGraded, start, explanation, hints, wrong }) => [
         // The pictures of a secret explanation are secret too.
-        ...(explanation && !graded.some((one) => one.id === id) ? [explanation] : []),
+        ...(explanation && !isGraded ? [explanation] : []),
         ...hintsBeside(start, hints),
         ...wrong.map(({ file, feedback }) => ({ file, text: feedback })),
       ]);
       for (const repair of lesson.repairs ?? []) {
-        const isSecret = graded.some(({ usedBy }) => usedBy.includes(repair.game));
+        const isSecret = hasSecretRepair({ exercises }, repair.game);
         if (repair.explanation && !isSecret) asides.push(repair.explanation);
         asides.push(...hintsBeside(repair, repair.hints));
       }

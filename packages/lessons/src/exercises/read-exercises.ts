@@ -152,17 +152,29 @@ function unknownForbids(
   );
 }
 
-/** The cells that use the answer to an exercise, directly or through other cells. */
+/** The cells that use the answer to an exercise, directly or through other code. */
 function usersOf(
   id: string,
   cells: readonly LessonCell[],
   exercises: readonly LessonExercise[],
 ): readonly string[] {
-  const answers = exercises.map((one) => ({ id: one.id, source: one.solution.text, position: one.position }));
-  const inText = [...cells, ...answers].sort((a, b) => a.position.line - b.position.line);
-  return notebook(inText)
-    .dependentsOf(id)
-    .filter((user) => cells.some((cell) => cell.id === user));
+  const findUsers = (unsolved?: LessonExercise) => {
+    const answers = exercises.map((one) => ({
+      id: one.id,
+      source: (one === unsolved ? one.start : one.solution).text,
+      position: one.position,
+    }));
+    return notebook([...cells, ...answers].sort((a, b) => a.position.line - b.position.line)).dependentsOf(
+      id,
+    );
+  };
+  const users = new Set(findUsers());
+  // A scene is recorded with the starter of its exercise, which may use more than the solution does.
+  for (const other of exercises) {
+    if (other.id === id || other.scene === undefined) continue;
+    if (findUsers(other).includes(other.scene)) users.add(other.scene);
+  }
+  return cells.map((cell) => cell.id).filter((cell) => users.has(cell));
 }
 
 /** Whether the wrong attributes of an exercise only name it. Any other one, such as a misspelled budget, may change a verdict. */

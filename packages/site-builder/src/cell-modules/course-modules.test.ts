@@ -16,9 +16,10 @@ test("a course's modules join the standard ones, and a change gives them new add
       code,
       imports: ["course/shared.A"],
       sources: { files: {}, needs: [], exports: [] },
+      notices: [],
     };
-    const shared = { name: "course/shared.A", code: "", imports: [], sources: null };
-    return moduleFiles({ entries: [ring, shared], notices: [] }, readStandardModules(standard));
+    const shared = { name: "course/shared.A", code: "", imports: [], sources: null, notices: [] };
+    return moduleFiles({ entries: [ring, shared] }, readStandardModules(standard));
   };
   const files = filesWith("one");
   const { entryPoints, exports } = JSON.parse(files.get("doors.json")!);

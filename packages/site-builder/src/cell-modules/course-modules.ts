@@ -7,10 +7,17 @@ import { compiled } from "../folders.ts";
 import { hashOf, type ModuleIndex } from "./module-index.ts";
 
 /** The command for authors makes these; see `SiteModules` there. */
-export type Modules = { entries: readonly Module[]; notices: readonly object[] };
-type Module = { name: string; code: string; imports: readonly string[]; sources: Sources | null };
+export type Modules = { entries: readonly Module[] };
+type Module = {
+  name: string;
+  code: string;
+  imports: readonly string[];
+  sources: Sources | null;
+  notices: readonly object[];
+};
 type Sources = {
   files: Readonly<Record<string, string>>;
+  modules: readonly string[];
   needs: readonly string[];
   exports: readonly object[];
 };
@@ -45,7 +52,7 @@ export function moduleFiles(modules: Modules | null, standard: ReturnType<typeof
   }
   if (modules !== null) index.exports = put(JSON.stringify(exported), "json");
   return files
-    .set("notices.json", JSON.stringify(modules?.notices ?? []))
+    .set("notices.json", JSON.stringify(modules?.entries.flatMap(({ notices }) => notices) ?? []))
     .set("doors.json", JSON.stringify(index));
 }
 

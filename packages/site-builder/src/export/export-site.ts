@@ -19,19 +19,24 @@ type Export = BuildOptions & {
 };
 
 /** Exports the site of a course, and returns notices for its author. Rejects with all its mistakes. */
-export const exportCourse = ({ out, compress = true, ...course }: Export): Promise<string[]> =>
-  replaceSite({ out, course: course.folder }, async (folder) => {
-    const rules = await writeCourse(course, folder);
+export async function exportCourse({ out, compress = true, ...course }: Export): Promise<string[]> {
+  const notices: string[] = [];
+  const aboutFolder = await replaceSite({ out, course: course.folder }, async (folder) => {
+    const written = await writeCourse(course, folder);
+    notices.push(...written.notices);
     if (compress) await compressFolder(folder, [out]);
-    return rules;
+    return written.rules;
   });
+  return [...notices, ...aboutFolder];
+}
 
 /** Exports each course of a list under its name, and the front page. Rejects with the mistakes of all courses. */
 export async function exportCourses(
   { out, compress = true, ...site }: Export & { readonly folder: string },
   list: CourseList,
 ): Promise<string[]> {
-  const notices = await replaceSite({ out, course: site.folder }, async (folder) => {
+  const notices: string[] = [];
+  const aboutFolder = await replaceSite({ out, course: site.folder }, async (folder) => {
     const { basePath = "" } = site;
     const first = join(folder, list.courses[0]?.name ?? "");
     const mistakes: string[] = [];
@@ -46,7 +51,8 @@ export async function exportCourses(
       };
       try {
         const own = await writeCourse(course, join(folder, name));
-        rules.push(...own.filter(({ pattern }) => pattern !== `${course.basePath}/*`)); // the site has this rule
+        notices.push(...own.notices.map((notice) => `${name}: ${notice}`));
+        rules.push(...own.rules.filter(({ pattern }) => pattern !== `${course.basePath}/*`)); // the site has this rule
         await rm(join(folder, name, "robots.txt"));
         if (compress) await compressFolder(join(folder, name), [join(out, name), first]);
       } catch (error) {
@@ -63,14 +69,14 @@ export async function exportCourses(
     .map(
       ({ name }) => `warning: the site lacks ${name}/${HOST_FILES}/. Move that folder beside courses.json.`,
     );
-  return [...notices, ...misplaced];
+  return [...notices, ...aboutFolder, ...misplaced];
 }
 
-async function writeCourse(course: BuildOptions, folder: string): Promise<Rule[]> {
+async function writeCourse(course: BuildOptions, folder: string) {
   const build = await openBuild(course, folder);
   await build.writeAll().finally(build.close);
   await pruneCompiled(folder);
-  return build.rules();
+  return { rules: build.rules(), notices: build.notices };
 }
 
 /** Writes the files that hosts read only at the top of a site. */

@@ -3,6 +3,7 @@ import { cp } from "node:fs/promises";
 import { basename, join } from "node:path";
 import type { LessonIR } from "@lightcone/lessons";
 import { openCourseModules, type Modules } from "../cell-modules/course-modules.ts";
+import { describeOmitted, selectPublishedModules } from "../cell-modules/published-modules.ts";
 import { compiled } from "../folders.ts";
 import { moveScripts } from "../html/base-path.ts";
 import { prepareOffline } from "../offline/manifests.ts";
@@ -31,8 +32,8 @@ export type BuildOptions = Omit<Course, "generated" | "isExport" | "stays"> & {
 export async function openBuild({ modulesOf, recordingsOf, ...course }: BuildOptions, out: string) {
   requireCompiledSite();
   const { folder, basePath = "" } = course;
-  const own = folder === undefined ? null : await modulesOf?.(folder);
-  const modules = own ? openCourseModules(own) : null;
+  const own = folder === undefined || modulesOf === undefined ? null : await modulesOf(folder);
+  const modules = own ? openCourseModules(null) : null;
   let renderer: Renderer | undefined;
   const close = async () => {
     await renderer?.close();
@@ -45,12 +46,15 @@ export async function openBuild({ modulesOf, recordingsOf, ...course }: BuildOpt
     await cp(compiled.scripts, join(out, "_next/static"), { recursive: true });
     // Only the renderer reads the data of the reference.
     await cp(compiled.files, out, { recursive: true, filter: (path) => basename(path) !== "reference.json" });
-    modules?.addTo(out);
     if (basePath !== "") await moveScripts(join(out, "_next/static/chunks"), basePath);
     const lessons = await reading;
+    const published = await selectPublishedModules(renderer, own);
+    modules?.replace(published);
+    modules?.addTo(out);
     if (recordingsOf !== undefined)
       await renderer.setRecordings(await recordingsOf(folder ?? compiled.builtIn, lessons, course.shownAs));
-    return { ...(await openPages(renderer, out, basePath, await prepareOffline(out, basePath))), close };
+    const pages = await openPages(renderer, out, basePath, await prepareOffline(out, basePath));
+    return { ...pages, notices: describeOmitted(own, published), close };
   } catch (error) {
     await close();
     throw error;

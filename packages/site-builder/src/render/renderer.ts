@@ -158,7 +158,11 @@ export const partsOf = (renderer: Renderer): Promise<Parts> => dataAt(renderer, 
 export const lessonsOf = (renderer: Renderer): Promise<readonly LessonIR[]> =>
   dataAt(renderer, "/lessons.json");
 
-async function dataAt<Data>(renderer: Renderer, path: string): Promise<Data> {
+/** The names of the course's own modules that its pages import. Rejects with all problems of the course. */
+export const fetchModuleNames = (renderer: Pick<Renderer, "render">): Promise<readonly string[]> =>
+  dataAt(renderer, "/modules.json");
+
+async function dataAt<Data>(renderer: Pick<Renderer, "render">, path: string): Promise<Data> {
   const { body } = await renderer.render(path);
   const data = JSON.parse(String(body));
   if ("problem" in data) throw new Error(data.problem);

@@ -18,7 +18,7 @@ const megabytes = 320;
 
 /** Runs one test at a time. All tests end early enough for the result to be written within the time limit. */
 export function runOf({ library, modules, stallSeconds, minutes }: Omit<Plan, "subjects">): Run {
-  const own = { scripts: new Map(modules), packageFiles: [] };
+  const own = { scripts: new Map(modules), packageFiles: new Map() };
   const limits = { megabytes, deadlineMs: performance.now() + 0.9 * minutes * 60_000 };
   const bundleFor = (request: FullRequest) => ({
     program: library.program,

@@ -26,7 +26,7 @@ import {
   originOf,
   showsError,
 } from "../../session/origin.ts";
-import { isLesson, runsCells, type Session } from "../../session/session.ts";
+import { isLesson, lessonIn, runsCells, type Session } from "../../session/session.ts";
 import { drawnRun, type LessonState } from "../../session/lesson-state.ts";
 import { isEdited } from "../../session/saved-work/cell-work.ts";
 import { drawnOutput, inputsShownBy, shownOutput } from "../../session/shown-output.ts";
@@ -46,6 +46,7 @@ import { OriginNote } from "./origin-note.tsx";
 import { Outputs } from "./outputs.tsx";
 import { PredictFirst } from "./predict-first.tsx";
 import { useFollowing } from "./use-following.ts";
+import { findAwaited, isWithheld, WithheldNote } from "./withheld-note.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
 import { ErrorBoundary } from "../../ui/error-boundary.tsx";
 
@@ -118,7 +119,8 @@ function OutputContent({ id, recorded, title, inputs, code }: CellOutputProps) {
     );
   // Below the picture, this note would come after the sentences that it takes back.
   const isStandIn = origin?.kind === "lesson" && origin.mistake !== null;
-  const status =
+  const isMissing = !hasContent && !isRunning && isWithheld(lessonIn(session), id);
+  const ownStatus =
     origin !== null
       ? !isStandIn && <OriginNote id={id} origin={origin} />
       : note !== null && (
@@ -127,6 +129,7 @@ function OutputContent({ id, recorded, title, inputs, code }: CellOutputProps) {
             {runsCells(session) && !isLocked(state, id) && <UpdateButton onClick={() => session.run(id)} />}
           </p>
         );
+  const status = isMissing ? <MissingOutput id={id} /> : ownStatus;
   const { host, setInUse } = useInputHost(outputs);
   const hasTextFrame = host === "text" && Boolean(inputs || (!hasPictures && (title || code)));
   const parts = {
@@ -177,6 +180,25 @@ function OutputContent({ id, recorded, title, inputs, code }: CellOutputProps) {
         <LargerBudget cell={id} />
       </PredictFirst>
     </div>
+  );
+}
+
+/** Takes the place of a withheld output until the cell has run with the reader's answers. */
+function MissingOutput({ id }: { readonly id: string }) {
+  const t = useMessages(cellMessages);
+  const { session, state } = useNotebook(null);
+  const exercise = findAwaited(lessonIn(session)!, state, id);
+  if (exercise !== undefined)
+    return (
+      <p className="lc-origin">
+        <WithheldNote exercise={exercise} />
+      </p>
+    );
+  if (shownOutput(state, id).from === "run" && shownOutput(state, id).isCurrent) return null;
+  return (
+    <p className="lc-old-output">
+      {t.node("outputNotRun")} <UpdateButton onClick={() => session.run(id)} />
+    </p>
   );
 }
 

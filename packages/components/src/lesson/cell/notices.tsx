@@ -10,6 +10,7 @@ import { lessonIn } from "../../session/session.ts";
 import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 import { useMessages } from "../../ui/page/language.tsx";
 import { NotLoaded, Pending } from "../../ui/not-loaded.tsx";
+import { isWithheld } from "./withheld-note.tsx";
 
 export type NoticesProps = {
   readonly work: CellWork;
@@ -57,13 +58,14 @@ export function UsedAnswers({ id }: { readonly id: string }) {
   const used = lessonIn(session)?.exercises?.filter(({ usedBy }) => usedBy.includes(id)) ?? [];
   return used.map(({ id: exercise, title, gradedNote, href }) => {
     const own = passedAnswer(state, exercise);
+    if (gradedNote && own === null && isWithheld(lessonIn(session), id)) return null; // its output says so
     const isOnScreen = own === state.cells[exercise]!.source;
     return (
       <p className="lc-used-answer" key={exercise}>
         <a href={href ?? `#${exerciseAnchor(exercise)}`} target={href && "_blank"}>
           {own === null
             ? gradedNote
-              ? t.node("showsRecording", { title })
+              ? t.node("waitsForAnswer", { title })
               : t.node("usesReference", { title })
             : isOnScreen
               ? t.node("usesOwn", { title })

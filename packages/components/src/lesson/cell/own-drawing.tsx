@@ -11,6 +11,7 @@ import { cellName } from "../../session/cell-name.ts";
 import { type DataRead, drawnData, type Lag } from "../../session/drawn-data.ts";
 import type { LessonSession } from "../../session/session.ts";
 import { useFollowing } from "./use-following.ts";
+import { findAwaited, isWithheld, WithheldNote } from "./withheld-note.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
 
 export type OwnDrawingProps = {
@@ -31,9 +32,16 @@ export function OwnDrawing({ reads, recorded, isInline, draw }: OwnDrawingProps)
   const box = useRef<HTMLDivElement>(null);
   const all = reads.map((read) => drawnData(session, state, read, recorded[read.name] ?? null));
   const values = all.flatMap(({ data }) => (data !== null && "value" in data ? [data.value] : []));
-  const drawing =
-    values.length === reads.length ? draw(values) : <span className="lc-own-note">{noData}</span>;
   const cells = Object.keys(recorded);
+  const drawing =
+    values.length === reads.length ? draw(values) : <span className="lc-own-note">{explainGap()}</span>;
+  function explainGap() {
+    const withheld = cells.filter((id) => isWithheld(session.lesson, id));
+    if (withheld.length === 0) return noData;
+    const [exercise] = withheld.flatMap((id) => findAwaited(session.lesson, state, id) ?? []);
+    // After the exercise, the cell is about to run, or the note below says why it is not.
+    return exercise ? <WithheldNote exercise={exercise} isInline={isInline} /> : "…";
+  }
   if (cells.length === 0) return drawing;
 
   const lags = all.flatMap(({ lag }, place) => (lag === null ? [] : [{ lag, id: reads[place]!.name }]));

@@ -1,7 +1,8 @@
 import { type RefObject, useEffect } from "react";
 import type { CellResult } from "../../session/result.ts";
 import { isSlow } from "../../session/following.ts";
-import { isLesson, type Session } from "../../session/session.ts";
+import { isLesson, lessonIn, type Session } from "../../session/session.ts";
+import { isWithheld } from "./withheld-note.tsx";
 
 /** Lets the output of a lesson's cell follow the reader's code while it is on or near the screen, unless it is slow. */
 export function useFollowing(
@@ -10,7 +11,7 @@ export function useFollowing(
   id: string,
   recorded: CellResult | null,
 ): void {
-  const waitsForClick = recorded === null || isSlow(recorded);
+  const waitsForClick = recorded === null ? !isWithheld(lessonIn(session), id) : isSlow(recorded);
   useEffect(() => {
     if (waitsForClick || !isLesson(session)) return undefined;
     let unwatch: (() => void) | null = null;

@@ -21,7 +21,7 @@ export function Remarks({ exercise }: { readonly exercise: ExerciseData }) {
   const receipt = state.done[id]?.receipt ?? null;
   const form = useLoaded(isReceiptOpen, () => import("./receipt-form.tsx"));
   const passed = passedAnswer(state, id);
-  const untilPassed = gradedNote ? t.node("cellsWait") : t.node("cellsUseReference");
+  const untilPassed = gradedNote ? t.node("outputsWait") : t.node("cellsUseReference");
   const oncePassed = passed === source ? t.node("cellsUseOwn") : t.node("cellsUseEarlier");
   return (
     <div className="lc-remarks">

@@ -119,6 +119,7 @@ function LabWorkbench({ lab, session }: { readonly lab: LabData; readonly sessio
           <>
             <Task lab={lab} stage={stage} />
             {stage.scene && <StageScene execution={stage.scene} />}
+            {stage.isSceneWithheld && <p className="lc-remark">{t.node("sceneWithheld")}</p>}
           </>
         }
         taskKey={stage.id}

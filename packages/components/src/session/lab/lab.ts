@@ -37,6 +37,8 @@ export type StageData = {
   readonly reference: string | null;
   /** A recorded execution: the first check with seed 1, as the code from before the stage fails it. */
   readonly scene?: object;
+  /** Whether the site leaves the scene out, because it was recorded with the solution of a graded lab. */
+  readonly isSceneWithheld?: boolean;
 };
 
 /** The id of the run of the new checks of a stage. */
