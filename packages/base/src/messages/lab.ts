@@ -33,7 +33,8 @@ export const labMessages = {
     results: "Results by stage",
     goTo: "Go to stage {number}",
     scene: "What went wrong",
-    sceneWithheld: "The scene of this stage appears with your own code once the stage passes.",
+    sceneWithheld:
+      "Pass the stage before this one, and then check this stage to see its scene with your own code.",
     aboutFirst: "About this lab: read this first",
     about: "About this lab",
     stageTitle: "Stage {number}: {title}",

@@ -163,16 +163,14 @@ test("no link publishes a private file, not even through a symbolic link", { tag
   await expect(load(courseWith({ "../a.md": "" }))).rejects.toThrow("outside the folder");
 });
 
-test("a link to the course's own export of works warns that it publishes everything", async () => {
+test("a link can publish a copy of the course's export of works, but not the export", async () => {
   const files = ["bibliography.bib", "handouts/bibliography.bib"];
   const text = "[a](../bibliography.bib)\n[b](/handouts/bibliography.bib)";
-  for (const own of [{ "x/a.md": text }, { "x/a.mdx": mdx + text }]) {
-    const { published, warnings } = await first(courseWith(own, files));
-    expect(published.map(({ path }) => path)).toEqual(files);
-    expect(warnings).toMatchObject([
-      { severity: "warning", message: expect.stringContaining("publishes all of `../bibliography.bib`") },
-    ]);
-  }
+  const refusal = "does not publish `../bibliography.bib`";
+  const { published, warnings } = await first(courseWith({ "x/a.md": text }, files));
+  expect(published.map(({ path }) => path)).toEqual(["handouts/bibliography.bib"]);
+  expect(warnings).toMatchObject([{ message: expect.stringContaining(refusal) }]);
+  await expect(load(courseWith({ "x/a.mdx": mdx + text }, files))).rejects.toThrow(refusal);
 });
 
 test("an SVG file that may run code becomes a picture of itself", () => {

@@ -64,10 +64,9 @@ export function openLinker(folder: CourseFolder, course: Course, drafts: readonl
       else if (isNew && !slugs.includes(to.slug))
         found = { url: null, mistake: linkProblems([{ slug: "", file, links: [to] }], slugs)[0]! };
       else if (isNew && (isNote || isStrict)) links.push(to);
-      const { published, mistake, warning, ...target } = found;
+      const { published, mistake, ...target } = found;
       if (address.lacksDescription) report(undescribed(address.url));
       report(mistake, absent !== null || !isStrict);
-      report(warning, true);
       if (published) files.set(published.address, published);
       if (target.url !== address.url || target.isLink) targets[targetKey(address)] = target;
     }

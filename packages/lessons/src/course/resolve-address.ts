@@ -28,8 +28,6 @@ export type AddressContext = {
 export type Resolution = Target & {
   readonly published?: PublishedFile;
   readonly mistake?: { readonly message: string; readonly hint: string };
-  /** The address works, but its author may not want it. */
-  readonly warning?: Resolution["mistake"];
 };
 
 export const dead = (message: string, hint: string): Resolution => ({
@@ -105,6 +103,7 @@ async function publish(
         ? "Add it there, or remove the link."
         : "Remove the link, or put a file for readers into a folder such as `handouts`.",
     );
+  if (exportedFiles.includes((await realPathOf(folder, path)).toLowerCase())) return wholeExport(name);
   const address = isOwn
     ? page + publishedName(path.slice(home.length))
     : `/files/${publishedName(path.replace(/(^|\/)\./g, "$1dot-"))}`;
@@ -113,17 +112,14 @@ async function publish(
     published: { path, address },
     ...(kind !== "link" && !isShown && { isLink: true }),
     ...(!isPassive(path) && { download: posix.basename(path) }),
-    ...(exportedFiles.includes((await realPathOf(folder, path)).toLowerCase()) && {
-      warning: wholeExport(name),
-    }),
   };
 }
 
-/** Earlier releases published these files like any other, so this is not an error. */
-const wholeExport = (name: string) => ({
-  message: `this publishes all of \`${name}\`, with its notes, abstracts, file paths and uncited works`,
-  hint: "Remove the link, or link to a copy without private fields in a folder such as `handouts`.",
-});
+const wholeExport = (name: string) =>
+  dead(
+    `the site does not publish \`${name}\`, which may contain your notes, abstracts and file paths`,
+    "Remove the link, or link to a copy without private fields in a folder such as `handouts`.",
+  );
 
 /** An address that names no file may still name a page of the site. */
 function missing({ url, kind, isStrict, isMdxTag }: WrittenAddress, name: string, page: string): Resolution {
