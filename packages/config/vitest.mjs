@@ -25,7 +25,12 @@ const ofRun = {
 /** The test configuration of every project. */
 const shared = defineConfig({
   // As in the command: Immer's default build reads `process.env`, and cells have no `process`.
-  resolve: { alias: { immer: join(dirname(resolve("immer/package.json")), "dist/immer.production.mjs") } },
+  resolve: {
+    alias: {
+      immer: join(dirname(resolve("immer/package.json")), "dist/immer.production.mjs"),
+      lightcone: "@lightcone", // tests import the drills of lessons
+    },
+  },
   test: {
     include: [testFiles],
     exclude: ["**/{node_modules,fixtures,out,dist,.next}/**"],

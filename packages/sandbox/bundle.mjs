@@ -57,9 +57,10 @@ export async function bundleEntryPoint({ entryPoint, core, resolveDir, dev = fal
   const withoutCore = {
     name: "without the core",
     setup: (build) =>
-      build.onResolve({ filter: /^[^.]/ }, ({ path }) =>
-        core.includes(path) ? { path, external: true } : undefined,
-      ),
+      build.onResolve({ filter: /^[^.]/ }, ({ path }) => {
+        const name = path.replace(/^@/, ""); // the worker has `@lightcone/simulation` under the name that cells write
+        return core.includes(name) ? { path: name, external: true } : undefined;
+      }),
   };
   const code = await bundle({ ...entry, format: "cjs", plugins: [withoutCore] }, dev);
   return `function (module, require) {${code}\n}`;

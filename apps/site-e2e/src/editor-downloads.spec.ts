@@ -54,7 +54,7 @@ test("the open editor gets Monaco, its compiler and further types after their do
   await expect(editor.errors).toHaveCount(1);
 
   const types = network.cut(/protocols-raft.*\.json/);
-  await page.keyboard.insertText('import * as all from "@lightcone/protocols/raft";');
+  await page.keyboard.insertText('import * as all from "lightcone/protocols/raft";');
   await expect(editor.notice).toContainText(inMonaco);
   await expect(editor.errors).toHaveCount(2);
   await editor.pressAfter(types, inMonaco);

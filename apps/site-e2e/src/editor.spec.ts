@@ -21,7 +21,7 @@ function takeKeysOutsideFields(): AbortController {
 
 test("the editor shows a type error, and the error of a run has its line @quick", async ({ sharedTab }) => {
   const cell = sharedTab.cell("gst");
-  await cell.write('import { synchronous } from "@lightcone/simulation"; synchronous({ deltaMs: "fifty" });');
+  await cell.write('import { synchronous } from "lightcone/simulation"; synchronous({ deltaMs: "fifty" });');
   await expect(cell.locator.locator(".squiggly-error").first()).toBeVisible();
   await cell.run(/failed/);
   await expect(cell.locator.locator(".lc-output")).toContainText(
@@ -81,11 +81,11 @@ test("the editor knows the types of the simulation, F12 opens the source, and Es
 }) => {
   const { page } = sharedTab;
   const cell = sharedTab.cell("gst");
-  await cell.write('import { simulate } from "@lightcone/simulation"; simulate;');
+  await cell.write('import { simulate } from "lightcone/simulation"; simulate;');
   await cell.locator.locator(".view-line span", { hasText: "simulate" }).last().hover();
   await expect(page.locator(".monaco-hover").first()).toContainText("Runs a protocol under a system model");
 
-  await cell.write('import { abd } from "@lightcone/protocols/abd"; abd;');
+  await cell.write('import { abd } from "lightcone/protocols/abd"; abd;');
   await page.keyboard.press("ControlOrMeta+End");
   await page.keyboard.press("ArrowLeft");
   await page.keyboard.press("ArrowLeft");
@@ -174,13 +174,13 @@ test.describe("in the light editor", () => {
     await course.open();
     const cell = course.cell("timeouts");
     await cell.write(
-      'import { explore } from "@lightcone/checkers"; import { twoGenerals } from "@lightcone/checkers/impossibility"; import * as raft from "@lightcone/protocols/ring-election"; [explore, twoGenerals, Object.keys(raft).length > 0].map((each) => typeof each).join();',
+      'import { explore } from "lightcone/checkers"; import { twoGenerals } from "lightcone/checkers/impossibility"; import * as raft from "lightcone/protocols/ring-election"; [explore, twoGenerals, Object.keys(raft).length > 0].map((each) => typeof each).join();',
     );
     await cell.run();
     await expect(cell.value).toHaveText('"function,function,boolean"');
 
     await cell.write(
-      'import { explore } from "@lightcone/checkers"; explore({ initial: [0], next: (state: number) => [{ label: "more", state: state + 1 }] });',
+      'import { explore } from "lightcone/checkers"; explore({ initial: [0], next: (state: number) => [{ label: "more", state: state + 1 }] });',
     );
     await cell.run();
     await expect(cell.locator.locator(".lc-output")).toContainText("the cell's budget of events");

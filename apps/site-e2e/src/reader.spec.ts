@@ -85,7 +85,7 @@ test.describe("in the light editor", () => {
     await expect(cell.locator.locator(".lc-output")).toContainText("another value");
 
     await cell.write(
-      'import { crash, crashStop, drop, lossy, simulate, synchronous, systemModel } from "@lightcone/simulation"; import { ping } from "@lightcone/protocols/ping"; simulate(ping(), { nodes: 3, model: systemModel({ timing: synchronous({ deltaMs: 50 }), failures: crashStop({ f: 1 }), links: lossy({ probability: 0 }) }), faults: [drop("A", "B", { nth: 1 }), crash("C", { atMs: 150 })], until: { timeMs: 310 } });',
+      'import { crash, crashStop, drop, lossy, simulate, synchronous, systemModel } from "lightcone/simulation"; import { ping } from "lightcone/protocols/ping"; simulate(ping(), { nodes: 3, model: systemModel({ timing: synchronous({ deltaMs: 50 }), failures: crashStop({ f: 1 }), links: lossy({ probability: 0 }) }), faults: [drop("A", "B", { nth: 1 }), crash("C", { atMs: 150 })], until: { timeMs: 310 } });',
     );
     await cell.run();
     await expect(cell.scene.drawings).toHaveAccessibleName(/Ping from A to B is lost/);

@@ -4,7 +4,6 @@ import { openLesson } from "@lightcone/components/test/open-lesson";
 import { piecesOf } from "@lightcone/lessons";
 import { orderOfCells } from "@lightcone/lessons/compile";
 import { notebook, parseCell } from "@lightcone/notebook";
-import { moduleName } from "@lightcone/notebook/module-names";
 import { rootHomes, rootModule } from "@lightcone/notebook/root-module";
 import { executeChain } from "@lightcone/runtime";
 import { expect, test } from "vitest";
@@ -49,7 +48,7 @@ function plainResult(lesson, { id, seed, budget }, changed = {}) {
 
 async function pageAfterRun(lesson, id: string, source: string) {
   const imports = piecesOf(lesson).flatMap((piece) => parseCell(piece.source).cell.imports);
-  const modules = imports.flatMap(({ module }) => (module === rootModule ? rootHomes : moduleName(module)));
+  const modules = imports.flatMap(({ module }) => (module === rootModule ? rootHomes : module));
   await library.load(modules);
   const exercises = lesson.exercises.map((each) => ({
     ...each,

@@ -2,7 +2,6 @@
 import { library } from "@lightcone/cell-library";
 import { piecesOf } from "@lightcone/lessons";
 import { notebook, parseCell } from "@lightcone/notebook";
-import { moduleName } from "@lightcone/notebook/module-names";
 import { executeChain } from "@lightcone/runtime";
 import { expect, test } from "vitest";
 import { realLesson } from "./fixtures/real-course.ts";
@@ -21,7 +20,7 @@ async function figureAfter(slug: string, figure: string, replacements: Record<st
     .chainOf(figure)
     .map((id) => pieces.find((piece) => piece.id === id));
   const imports = chain.flatMap(({ source }) => parseCell(source).cell.imports);
-  await library.load(imports.map(({ module }) => moduleName(module)));
+  await library.load(imports.map(({ module }) => module));
   const { seed, budget } = lesson.cells.find(({ id }) => id === figure);
   const { error, outputs } = await executeChain({ chain, seed, budget }, { library, realm: globalThis });
   expect(error).toBeNull();

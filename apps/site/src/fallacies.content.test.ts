@@ -6,7 +6,7 @@ import { library } from "@lightcone/cell-library";
 import { piecesOf } from "@lightcone/lessons";
 import { notebook, parseCell } from "@lightcone/notebook";
 import { testId } from "@lightcone/notebook/exercises";
-import { moduleName, opponentModule } from "@lightcone/notebook/module-names";
+import { opponentModule } from "@lightcone/notebook/module-names";
 import { executeChain } from "@lightcone/runtime";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -16,7 +16,7 @@ import { realLesson } from "./fixtures/real-course.ts";
 
 const lesson = await realLesson("fallacies");
 const imports = lesson.cells.flatMap(({ source }) => parseCell(source).cell.imports);
-await library.load([opponentModule, ...imports.map(({ module }) => moduleName(module))]);
+await library.load([opponentModule, ...imports.map(({ module }) => module)]);
 
 const folder = join(import.meta.dirname, "../../../content/lessons/00-first-course/02-fallacies/exercises");
 const fileOf = (exercise: string, name: string) => readFileSync(join(folder, exercise, name), "utf8");

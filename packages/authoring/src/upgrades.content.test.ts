@@ -25,6 +25,9 @@ function restore(release: string) {
       join(cwd, file),
       read(file).replaceAll(`"release": "${latestRelease.version}"`, '"release": "0.9.0"'),
     );
+  // The step in the changelog of 2.0.0.
+  for (const file of files.filter((each) => /\.(ts|mdx)$/.test(each)))
+    writeFileSync(join(cwd, file), read(file).replaceAll("@lightcone/", "lightcone/"));
 }
 
 async function run(...args: string[]) {
@@ -155,11 +158,25 @@ describe("after a new recording", () => {
   });
 });
 
+test("a course that imports the former names is told what to replace", async () => {
+  restore("e2b1c9e");
+  edit(lesson, 'sweep } from "lightcone/', 'sweep } from "@lightcone/');
+  edit(
+    "lessons/outputs/exercises/quorum/test.ts",
+    '"lightcone/checkers/judge"',
+    '"@lightcone/checkers/judge"',
+  );
+  edit("claims.ts", "lightcone/", "@lightcone/");
+  const { status, text } = await run("check");
+  expect(status).toBe(1);
+  for (const name of ["simulation", "checkers/judge", "protocols/claims"])
+    expect(text).toContain(`Replace "@lightcone/${name}" with "lightcone/${name}".`);
+});
+
 describe("a course's claims", () => {
   beforeEach(() => restore("e2b1c9e"));
 
-  test("are reproduced from TypeScript, with the public names", async () => {
-    edit("claims.ts", "@lightcone/", "lightcone/");
+  test("are reproduced from TypeScript", async () => {
     expect(await run("reproduce")).toEqual(ends(0, "all are as claimed"));
   });
 

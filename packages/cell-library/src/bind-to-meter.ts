@@ -27,13 +27,13 @@ export type Divide = <Result>(work: {
 
 /** The exports of a module that replace its own, because they use the meter. */
 export function bindToMeter(name: string, module: Module, meter: Meter, divide: Divide): Module {
-  if (name === "@lightcone/simulation")
+  if (name === "lightcone/simulation")
     return withFailedSweeps(withOrigins(meteredSimulation(module as Simulation, meter, divide)), meter);
-  if (name === "@lightcone/checkers") return meteredCheckers(module as Checkers, meter, divide);
-  if (name === "@lightcone/checkers/impossibility") return meteredMachines(module as Machines, meter);
-  if (name === "@lightcone/checkers/judge") return meteredJudge(module as Judge, meter, divide);
-  if (name === "@lightcone/checkers/transactions") return meteredTransactions(module as Transactions, meter);
-  if (name === "@lightcone/services") return meteredServices(module as Services, meter);
+  if (name === "lightcone/checkers") return meteredCheckers(module as Checkers, meter, divide);
+  if (name === "lightcone/checkers/impossibility") return meteredMachines(module as Machines, meter);
+  if (name === "lightcone/checkers/judge") return meteredJudge(module as Judge, meter, divide);
+  if (name === "lightcone/checkers/transactions") return meteredTransactions(module as Transactions, meter);
+  if (name === "lightcone/services") return meteredServices(module as Services, meter);
   return {};
 }
 

@@ -2,7 +2,7 @@ import { compileChain, executeChain } from "@lightcone/runtime";
 import { beforeAll, expect, test } from "vitest";
 import { library } from "./library.ts";
 
-beforeAll(() => library.load(["@lightcone/simulation", "@lightcone/services"]));
+beforeAll(() => library.load(["lightcone/simulation", "lightcone/services"]));
 
 const scene = `import { links, simulate, synchronous, systemModel } from "lightcone"; import { defineServices } from "lightcone/services";
 const B = () => ({ url }) => url.endsWith("/old") ? Response.redirect("http://b/") : Response.json(7);

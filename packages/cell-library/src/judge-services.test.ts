@@ -3,9 +3,9 @@ import { executeChain } from "@lightcone/runtime";
 import { beforeAll, describe, expect, test } from "vitest";
 import { library } from "./library.ts";
 
-const opponent = "@lightcone/diagrams/opponent";
+const opponent = "lightcone/diagrams/opponent";
 
-beforeAll(() => library.load(["@lightcone/simulation", "@lightcone/services", opponent]));
+beforeAll(() => library.load(["lightcone/simulation", "lightcone/services", opponent]));
 
 function evaluate(answer, code) {
   const imports = `import { simulateServices } from "lightcone/services";

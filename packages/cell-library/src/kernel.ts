@@ -2,4 +2,4 @@
 import * as simulation from "@lightcone/simulation";
 import * as parts from "@lightcone/simulation/parts";
 
-export const kernel = { "@lightcone/simulation": simulation, "@lightcone/simulation/parts": parts };
+export const kernel = { "lightcone/simulation": simulation, "lightcone/simulation/parts": parts };

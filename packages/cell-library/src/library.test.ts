@@ -25,8 +25,8 @@ function run(source: string, budget: number) {
 
 describe("the modules for cells", () => {
   it("are the kernel and the entry points of the checkers and the protocols, and all can be imported", () => {
-    expect(names.slice(0, 2)).toEqual(["@lightcone/simulation", "@lightcone/checkers"]);
-    for (const name of ["@lightcone/checkers/impossibility", "@lightcone/protocols/ping"])
+    expect(names.slice(0, 2)).toEqual(["lightcone/simulation", "lightcone/checkers"]);
+    for (const name of ["lightcone/checkers/impossibility", "lightcone/protocols/ping"])
       expect(names).toContain(name);
     const imports = names.map((name, place) => `import * as module${place} from "${name}";`).join("\n");
     const modules = names.map((_, place) => `module${place}`).join();
@@ -39,17 +39,17 @@ describe("the modules for cells", () => {
   });
 
   it("do not include entry points that are only for other packages", () => {
-    const { error } = run('import { Digest } from "@lightcone/simulation/parts"; Digest', 1);
-    expect(error?.message).toBe('There is no module "@lightcone/simulation/parts" for cells.');
-    expect(run('import { a } from "@lightcone/protocols/package.json"; a', 1).error?.kind).toBe("name");
+    const { error } = run('import { Digest } from "lightcone/simulation/parts"; Digest', 1);
+    expect(error?.message).toBe('There is no module "lightcone/simulation/parts" for cells.');
+    expect(run('import { a } from "lightcone/protocols/package.json"; a', 1).error?.kind).toBe("name");
   });
 });
 
 /** Cells that would run forever, or for much too long. */
 const endless = {
-  explore: `import { explore } from "@lightcone/checkers";
+  explore: `import { explore } from "lightcone/checkers";
     explore({ initial: [0], next: (state) => [{ label: "more", state: state + 1 }] });`,
-  checkLinearizability: `import { checkLinearizability, queue } from "@lightcone/checkers";
+  checkLinearizability: `import { checkLinearizability, queue } from "lightcone/checkers";
     const ids = Array.from({ length: 14 }, (_, i) => i);
     const event = (kind, i, operation, at, result = null) =>
       ({ kind, client: "c" + i, id: "o" + i, operation, at, result });
@@ -78,15 +78,15 @@ describe("long work", () => {
   });
 
   it("an exploration within its budget returns the number of its states", () => {
-    const counting = `import { explore } from "@lightcone/checkers";
+    const counting = `import { explore } from "lightcone/checkers";
       explore({ initial: [0], next: (state) => (state < 999 ? [{ label: "more", state: state + 1 }] : []) }).distinct`;
     expect(run(counting, 10_000).outputs).toEqual([{ kind: "value", text: "1000" }]);
   });
 
   it("shrinking a failing run and sweeping a suite of checks use the budget too", () => {
-    const head = `import { ping } from "@lightcone/protocols/ping";
-      import { asynchronous, simulate, systemModel } from "@lightcone/simulation";
-      import { bySweep, shrink } from "@lightcone/checkers";
+    const head = `import { ping } from "lightcone/protocols/ping";
+      import { asynchronous, simulate, systemModel } from "lightcone/simulation";
+      import { bySweep, shrink } from "lightcone/checkers";
       const model = systemModel({ timing: asynchronous({ medianMs: 20 }) });
       const options = { nodes: 3, model, until: { timeMs: 900 } };`;
     const shrinking = `const small = shrink(simulate(ping({ timeoutMs: 30 }), { ...options, seed: 5 }));
@@ -103,8 +103,8 @@ describe("long work", () => {
 });
 
 it("a sweep without a callback for progress can be divided among workers", () => {
-  const source = `import { ping } from "@lightcone/protocols/ping";
-    import { asynchronous, sweep, systemModel } from "@lightcone/simulation";
+  const source = `import { ping } from "lightcone/protocols/ping";
+    import { asynchronous, sweep, systemModel } from "lightcone/simulation";
     sweep(ping(), { nodes: 3, model: systemModel({ timing: asynchronous({ medianMs: 20 }) }), until: { timeMs: 900 } },
       { from: 1, count: 50 }).runs`;
   const host = { library: library as Library, realm: globalThis };
@@ -113,7 +113,7 @@ it("a sweep without a callback for progress can be divided among workers", () =>
 });
 
 describe("a parallel exploration has the same outputs and events with a team as with one worker", () => {
-  const grid = (always: string, limits: string) => `import { explore } from "@lightcone/checkers";
+  const grid = (always: string, limits: string) => `import { explore } from "lightcone/checkers";
     explore({
       initial: [[0, 0, 0, 0]],
       next: (state) => state.flatMap((n, i) => (n < 11 ? [{ label: "up", state: state.with(i, n + 1) }] : [])),

@@ -12,25 +12,25 @@ import { type Describer, runEvents } from "./run-events.ts";
 /** Every protocol is a folder with an `index.ts`. The package also exports its claims and its package.json. */
 const protocolNames = Object.entries(protocols.exports)
   .filter(([path, file]) => file === `./src/${path.slice("./".length)}/index.ts`)
-  .map(([path]) => protocols.name + path.slice(1));
+  .map(([path]) => `lightcone/protocols${path.slice(1)}`);
 
 /** The names that cells may write in an import. Each is also a recommended entry point of the package `lightcone`. */
 export const names: readonly string[] = [
-  "@lightcone/simulation",
-  "@lightcone/checkers",
-  "@lightcone/checkers/drill",
-  "@lightcone/checkers/examine",
-  "@lightcone/checkers/impossibility",
-  "@lightcone/checkers/judge",
-  "@lightcone/checkers/raft",
-  "@lightcone/checkers/transactions",
+  "lightcone/simulation",
+  "lightcone/checkers",
+  "lightcone/checkers/drill",
+  "lightcone/checkers/examine",
+  "lightcone/checkers/impossibility",
+  "lightcone/checkers/judge",
+  "lightcone/checkers/raft",
+  "lightcone/checkers/transactions",
   ...protocolNames,
-  "@lightcone/matrix",
-  "@lightcone/simulation/draft",
-  "@lightcone/services",
+  "lightcone/matrix",
+  "lightcone/simulation/draft",
+  "lightcone/services",
 ];
 
-const opponent = "@lightcone/diagrams/opponent";
+const opponent = "lightcone/diagrams/opponent";
 
 /** The loaded modules, by name. */
 type Loaded = Readonly<Record<string, Module>>;
@@ -53,7 +53,7 @@ export const libraryOf = (loaded: Loaded) => ({
   answer: (value: unknown, question: unknown, meter: Meter, describer?: Describer) =>
     isForOpponent(question)
       ? askOpponent(value, question, meter, loaded[opponent])
-      : answer(value, question, meter, loaded["@lightcone/checkers"]?.["shrink"] as Shrink, describer),
+      : answer(value, question, meter, loaded["lightcone/checkers"]?.["shrink"] as Shrink, describer),
 });
 
 /** The only function of the opponent that a test gets. */
@@ -61,12 +61,20 @@ const sceneJudge = ({ judgeScene }: Module, meter: Meter): Module => ({
   judgeScene: (scene: unknown) => (judgeScene as (scene: unknown, meter: Meter) => unknown)(scene, meter),
 });
 
+declare const BUILD_HASH: string | undefined;
+
+/** A build has a file for each module beside this one. In the sources, a module belongs to a package of the workspace. */
+function importModule(name: string): Promise<Module> {
+  const specifier = typeof BUILD_HASH === "string" ? `${name.replace("lightcone", ".")}.mjs` : `@${name}`;
+  return import(specifier);
+}
+
 const loaded: Record<string, Module> = {};
 
 /** The library for Node, which can load modules by name. Call `load` before a run that imports them. */
 export const library = {
   ...libraryOf(loaded),
-  async load(wanted: readonly string[]): Promise<void> {
-    await Promise.all(wanted.map(async (name) => (loaded[name] ??= (await import(name)) as Module)));
+  async load(wanted: readonly string[], open = importModule): Promise<void> {
+    await Promise.all(wanted.map(async (name) => (loaded[name] ??= await open(name))));
   },
 };

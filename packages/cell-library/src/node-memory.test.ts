@@ -2,7 +2,7 @@ import { compileChain, executeChain, openWarmRealm } from "@lightcone/runtime";
 import { beforeAll, describe, expect, test } from "vitest";
 import { library } from "./library.ts";
 
-beforeAll(() => library.load(["@lightcone/simulation", "@lightcone/services"]));
+beforeAll(() => library.load(["lightcone/simulation", "lightcone/services"]));
 
 /** Ann and Bob ask the shop, Cid asks the kiosk, and Dan asks the shop after its restart. The cell simulates this twice. */
 const sceneWith = (table) => `import { crash, restart } from "lightcone/simulation";

@@ -6,7 +6,7 @@ import { library, libraryOf, names } from "./library.ts";
 
 beforeAll(() => library.load(names));
 
-const onlySimulator = libraryOf({ "@lightcone/simulation": simulation });
+const onlySimulator = libraryOf({ "lightcone/simulation": simulation });
 
 /** The value or the error of the last cell. */
 function run(cells: (string | Partial<CellSource>)[], used = library) {

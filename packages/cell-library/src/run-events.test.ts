@@ -11,7 +11,7 @@ import { library } from "./library.ts";
 
 beforeAll(() =>
   library.load(
-    ["simulation", "simulation/draft", "checkers", "checkers/judge"].map((name) => `@lightcone/${name}`),
+    ["simulation", "simulation/draft", "checkers", "checkers/judge"].map((name) => `lightcone/${name}`),
   ),
 );
 

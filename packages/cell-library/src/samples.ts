@@ -5,7 +5,7 @@
 const counter = `import {
   asynchronous, closedLoop, constant, crash, crashStop, defineProtocol, effects, links, partiallySynchronous, simulate,
   storyOf, sweep, synchronous, systemModel,
-} from "@lightcone/simulation";
+} from "lightcone/simulation";
 
 type State = { readonly count: number; readonly heard: readonly string[] };
 type Message = { readonly type: "Ping"; readonly count: number } | { readonly type: "Pong" };
@@ -62,7 +62,7 @@ console.log(storyOf(run));
  */
 const sweepOf = (
   kind: number,
-) => `import { defineProtocol, effects, sweep, synchronous, systemModel } from "@lightcone/simulation";
+) => `import { defineProtocol, effects, sweep, synchronous, systemModel } from "lightcone/simulation";
 
 const { send, setTimer } = effects();
 const protocol = defineProtocol({

@@ -4,7 +4,7 @@ import { web } from "@lightcone/services";
 import { beforeAll, expect, test } from "vitest";
 import { library } from "./library.ts";
 
-beforeAll(() => library.load(["@lightcone/simulation", "@lightcone/services"]));
+beforeAll(() => library.load(["lightcone/simulation", "lightcone/services"]));
 
 const imports = `import { simulate, synchronous, systemModel } from "lightcone"; import { defineServices } from "lightcone/services";`;
 const running = (services) => `${imports}

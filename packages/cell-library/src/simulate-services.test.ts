@@ -2,7 +2,7 @@ import { executeChain } from "@lightcone/runtime";
 import { beforeAll, expect, test } from "vitest";
 import { library } from "./library.ts";
 
-beforeAll(() => library.load(["@lightcone/simulation", "@lightcone/services"]));
+beforeAll(() => library.load(["lightcone/simulation", "lightcone/services"]));
 
 const imports = `import { simulateServices } from "lightcone/services"; import { crash, drop, restart } from "lightcone/simulation";
 const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));

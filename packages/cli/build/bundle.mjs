@@ -1,11 +1,11 @@
 // @ts-check
 import { readFileSync } from "node:fs";
-import { mkdir, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
-import { dirname, join, posix } from "node:path";
+import { dirname, join } from "node:path";
 import { build } from "esbuild";
 import { builtNameOf, entryPoints, inside, modulesOf } from "./entry-points.mjs";
-import { manifestOf, root } from "./sources.mjs";
+import { root } from "./sources.mjs";
 
 const { resolve } = createRequire(join(root, "packages/lessons/package.json"));
 
@@ -19,7 +19,7 @@ const { resolve } = createRequire(join(root, "packages/lessons/package.json"));
 export async function bundle(dist, hash, options) {
   // The library loads the opponent by its name, like the modules of cells.
   const opponent = modulesOf("diagrams").filter(({ name }) => name === "diagrams/opponent");
-  const points = [...entryPoints(), ...modulesOf("cell-library"), ...opponent];
+  const points = [...entryPoints(), ...opponent];
   const { metafile } = await build({
     entryPoints: {
       ...inside,
@@ -49,7 +49,6 @@ export async function bundle(dist, hash, options) {
     logLevel: "warning",
     ...options,
   });
-  await addInnerNames(dist, points.filter(hasInnerName));
   await addFormulaStyles(dist);
   const syntax = await addMdxSyntax(dist);
   return { ...metafile, inputs: { ...metafile.inputs, ...syntax.inputs } };
@@ -82,41 +81,4 @@ async function addFormulaStyles(dist) {
     (_, font) => `src:url(data:font/woff2;base64,${readFileSync(join(dirname(file), font), "base64")})`,
   );
   await writeFile(join(dist, "lib/KaTeX_styles.css"), styles);
-}
-
-/** Whether a module can also be imported as `@lightcone/NAME`. @param {{ name: string }} module */
-export const hasInnerName = ({ name }) => name !== ".";
-
-/** The module to which an entry point's name in this repository leads, from `dist` and without an extension. @param {string} name */
-export const innerModule = (name) => `node_modules/@lightcone/${name.includes("/") ? name : `${name}/index`}`;
-
-/**
- * The library of the cells imports modules by names such as `@lightcone/simulation`, and reads these names from our manifests.
- * @param {string} dist
- * @param {readonly import("./entry-points.mjs").Module[]} points
- */
-async function addInnerNames(dist, points) {
-  /** @param {string} file @param {string} text */
-  async function write(file, text) {
-    await mkdir(dirname(join(dist, file)), { recursive: true });
-    await writeFile(join(dist, file), `${text}\n`);
-  }
-  for (const layer of new Set(points.map(({ name }) => name.replace(/\/.*/, "")))) {
-    const folder = `node_modules/@lightcone/${layer}`;
-    /** @type {Record<string, string>} */
-    const exports = {};
-    for (const { name } of points.filter((point) => point.name.split("/")[0] === layer)) {
-      const file = `${innerModule(name)}.mjs`;
-      await write(file, `export * from "${posix.relative(posix.dirname(file), `lib/${name}.mjs`)}";`);
-      exports[`.${name.slice(layer.length)}`] = `.${file.slice(folder.length)}`;
-    }
-    if (layer !== "node") {
-      await write(`${folder}/original.json`, JSON.stringify(manifestOf(layer)));
-      exports["./package.json"] = "./original.json";
-    }
-    await write(
-      `${folder}/package.json`,
-      JSON.stringify({ name: `@lightcone/${layer}`, type: "module", exports }),
-    );
-  }
 }

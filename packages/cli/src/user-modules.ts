@@ -1,7 +1,8 @@
 /** How the commands compile a user's module, and describe its errors. */
 import { existsSync } from "node:fs";
 import type { BuildFailure, BuildOptions, Message, Plugin } from "esbuild";
-import { builtFile } from "@lightcone/authoring/built";
+import { builtModule } from "@lightcone/authoring/built";
+import { adviseRenaming, isFormerName } from "@lightcone/notebook/former-names";
 import { messageOf } from "./sweep/sweep-error.ts";
 
 /** Packages in CommonJS need `require` for the modules of Node. */
@@ -12,7 +13,8 @@ const ownModules: Plugin = {
   name: "lightcone",
   setup: (bundler) =>
     bundler.onResolve({ filter: /^(?:lightcone$|@?lightcone\/)/ }, ({ path }) => {
-      const file = builtFile(path === "lightcone" ? "index" : path.slice(path.indexOf("/") + 1));
+      if (isFormerName(path)) return { errors: [{ text: adviseRenaming(path) }] };
+      const file = builtModule(path);
       return existsSync(file) ? { path: file } : undefined;
     }),
 };

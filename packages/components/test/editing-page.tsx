@@ -11,7 +11,7 @@ import { Cells, showPage } from "./show-page.tsx";
 const cells = [
   cellOf(
     "share",
-    'import { quarter } from "@lightcone/protocols/toy";\n\nconst share = (n: number) => quarter(n) + 1;',
+    'import { quarter } from "lightcone/protocols/toy";\n\nconst share = (n: number) => quarter(n) + 1;',
   ),
   cellOf("use", "const part = share(8);\n\npart;"),
   cellOf("free", "// nothing yet\n"),

@@ -9,7 +9,7 @@ const cells = [
   cellOf("told", "`${waitMs} ms, ${quorum}, ${writeBack}, seed ${seed}`;"),
   cellOf("alone", "let runs = 0;\nruns + 1;"),
   // With a delay of 60 ms, this cell never ends.
-  cellOf("slow", 'import { hang } from "@lightcone/simulation";\nif (delta === 60) hang();\ndelta;'),
+  cellOf("slow", 'import { hang } from "lightcone/simulation";\nif (delta === 60) hang();\ndelta;'),
 ];
 
 showPage("inputs", (slug) => (

@@ -19,7 +19,7 @@ import { fakeBrowser } from "./fake-browser.ts";
 import { openLesson } from "./open-lesson.ts";
 import { playSandbox } from "./play-sandbox.ts";
 
-await library.load(["@lightcone/simulation", "@lightcone/diagrams/opponent"]);
+await library.load(["lightcone/simulation", "lightcone/diagrams/opponent"]);
 
 const input = { ...delay, cell: "late", position: { line: 1, column: 1 } };
 const results = new Map<string, CellResult>();

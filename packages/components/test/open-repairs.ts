@@ -17,7 +17,7 @@ export async function openRepairs(
   questions: readonly QuestionData[] = [],
   exercises = repairs.exercises,
 ) {
-  await library.load(["@lightcone/simulation", "@lightcone/diagrams/opponent"]);
+  await library.load(["lightcone/simulation", "lightcone/diagrams/opponent"]);
   const results = recordedChains.map((chain) => execute({ chain, seed: 1, budget: 100_000 }));
   const recorded = Object.fromEntries(results.map((result) => [result.cell, result]));
   const page = await (await stage.reader(device)).newPage();

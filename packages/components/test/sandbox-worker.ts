@@ -8,7 +8,7 @@ const { Memory } = WebAssembly;
 /** Blocks the worker like an endless loop, but leaves the processor idle. */
 const hang = () => wait(new Int32Array(new Memory({ initial: 1, maximum: 1, shared: true }).buffer), 0, 0);
 
-const loaded = openEntryPoints({ "@lightcone/simulation": { half: (n: number) => n / 2, hang } });
+const loaded = openEntryPoints({ "lightcone/simulation": { half: (n: number) => n / 2, hang } });
 
 // A cell shows a picture with a value like `{ picture: { type, data } }`.
 startWorker({ doors: () => loaded, present: (value) => Object(value).picture ?? null });

@@ -1,6 +1,6 @@
 /** The code of the toy protocol for the sandbox. */
 const toyCode = `function (module, require) {
-  const { half } = require("@lightcone/simulation");
+  const { half } = require("lightcone/simulation");
   module.exports = { quarter: (n) => half(half(n)), rule: "first come, first served" };
 }`;
 
@@ -9,8 +9,8 @@ const toyCode = `function (module, require) {
  * one protocol.
  */
 export function toyEntryPoints(): Record<string, string> {
-  const simulation = "node_modules/@lightcone/simulation";
-  const protocols = "node_modules/@lightcone/protocols";
+  const simulation = "node_modules/lightcone/simulation";
+  const protocols = "node_modules/lightcone/protocols";
   const files: Record<string, unknown> = {
     "/doors/simulation.json": {
       [`${simulation}/index.ts`]: 'export * from "./src/index.ts";\n',
@@ -21,7 +21,7 @@ export function toyEntryPoints(): Record<string, string> {
       [`${protocols}/toy/index.ts`]: 'export * from "../src/toy/index.ts";\n',
       [`${protocols}/src/toy/index.ts`]: 'export { quarter, rule } from "./rules.ts";\n',
       [`${protocols}/src/toy/rules.ts`]: [
-        'import { half } from "@lightcone/simulation";',
+        'import { half } from "lightcone/simulation";',
         "",
         "/** A quarter of a number: half of a half. */",
         "export const quarter = (n: number): number => half(half(n));",
@@ -31,11 +31,11 @@ export function toyEntryPoints(): Record<string, string> {
       ].join("\n"),
     },
     "/doors/exports.json": {
-      "@lightcone/simulation": [
+      "lightcone/simulation": [
         { name: "half", isType: false, says: "Half of a number." },
         { name: "Half", isType: true, says: "" },
       ],
-      "@lightcone/protocols/toy": [
+      "lightcone/protocols/toy": [
         { name: "habit", isType: false, says: "" },
         { name: "quarter", isType: false, says: "A quarter of a number: half of a half." },
         { name: "rule", isType: false, says: "" },
@@ -45,12 +45,12 @@ export function toyEntryPoints(): Record<string, string> {
       provided: "declare function show(value: unknown, caption?: string): void;",
       exports: "doors/exports.json",
       entryPoints: {
-        "@lightcone/simulation": { isInner: false, code: null, sources: "doors/simulation.json", needs: [] },
-        "@lightcone/protocols/toy": {
+        "lightcone/simulation": { isInner: false, code: null, sources: "doors/simulation.json", needs: [] },
+        "lightcone/protocols/toy": {
           isInner: false,
           code: "doors/toy.js",
           sources: "doors/toy.json",
-          needs: ["@lightcone/simulation"],
+          needs: ["lightcone/simulation"],
         },
       },
     },

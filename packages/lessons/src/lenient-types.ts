@@ -15,11 +15,11 @@ export const missingAnnotations = [
  * narrow. A copy of a typed protocol, as in `{ ...raft }`, keeps its types, because it may have `assumes`.
  */
 export const untypedProtocols: string = `
-import type { Effects, Protocol } from "@lightcone/simulation";
+import type { Effects, Protocol } from "lightcone/simulation";
 
 type Untyped = Protocol<any, any, string>;
 
-declare module "@lightcone/simulation" {
+declare module "lightcone/simulation" {
   /** Checks a protocol's shape. Write \`defineProtocol<State, Message, Timer>\` to have its handlers checked too. */
   function defineProtocol(protocol: Partial<Untyped> & Pick<Untyped, "name" | "init"> & { assumes?: undefined }): Untyped;
   /** Builds effects. Write \`effects<Message, Timer>()\` to have messages and timers checked. */

@@ -1,7 +1,7 @@
 import type { Import, ImportedName } from "./imports.ts";
-import { moduleName, publicName } from "./module-names.ts";
 import { homeOf, rootHomes, rootModule, rootValues } from "./root-module.ts";
 import type { CellProblem } from "./rules.ts";
+import { adviseRenaming, isFormerName } from "./former-names.ts";
 
 /**
  * The first import of an answer that is not allowed; null if there is none. `import type` brings no code, so it is always allowed.
@@ -23,13 +23,16 @@ export function forbiddenImport(
         : forbiddenPart(statement, atHomes);
     if (what === null) continue;
     const listed = permits
-      .map(({ module, names }) => `${names ? `{ ${names.join(", ")} } from ` : ""}"${publicName(module)}"`)
+      .map(({ module, names }) => `${names ? `{ ${names.join(", ")} } from ` : ""}"${module}"`)
       .join(", ");
+    const permitted = listed === "" ? "No imports are allowed here." : `You may import ${listed}.`;
     return {
       line: statement.line,
       column: statement.column,
       message: `This answer may not import ${what}.`,
-      hint: `Write this part yourself. ${listed === "" ? "No imports are allowed here." : `You may import ${listed}.`}`,
+      hint: isFormerName(statement.module)
+        ? adviseRenaming(statement.module)
+        : `Write this part yourself. ${permitted}`,
     };
   }
   return null;
@@ -39,7 +42,7 @@ type Permit = { readonly module: string; readonly names: readonly string[] | und
 
 function readPermit(text: string): Permit {
   const [module = "", names] = text.split(":");
-  return { module: moduleName(module.trim()), names: names?.split(",").map((name) => name.trim()) };
+  return { module: module.trim(), names: names?.split(",").map((name) => name.trim()) };
 }
 
 /** A permit for names of the root becomes permits for the same names at their homes. */
@@ -76,7 +79,7 @@ function forbiddenPart(
   { module, names }: Pick<Import, "module" | "names">,
   permits: readonly Permit[],
 ): string | null {
-  const ofModule = permits.filter((permit) => permit.module === moduleName(module));
+  const ofModule = permits.filter((permit) => permit.module === module);
   if (ofModule.length === 0) return `"${module}"`;
   const found = names.find(
     ({ imported, isTypeOnly }) =>

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { forbiddenImport } from "./allowed-imports.ts";
-import { mayImport, publicName } from "./module-names.ts";
+import { mayImport } from "./module-names.ts";
 import { parseCell } from "./parse-cell.ts";
 import { homeOf, homesNeededBy, rootHomes, rootNames, rootValues } from "./root-module.ts";
 
@@ -51,7 +51,7 @@ describe("permits", () => {
   test.each([
     [[]],
     [["lightcone/simulation"]],
-    [["@lightcone/checkers"]],
+    [["lightcone/checkers"]],
     [["lightcone/checkers: shrink, counter", "lightcone/simulation: effects"]],
     [["lightcone/checkers/judge"]],
     [["lightcone"]],
@@ -66,7 +66,7 @@ describe("permits", () => {
       ]) {
         const isAllowed = (module: string) =>
           refusal(`import ${clause} from "${module}"; x;`, allowed) === null;
-        expect(isAllowed("lightcone"), clause).toBe(isAllowed(publicName(homeOf(name))));
+        expect(isAllowed("lightcone"), clause).toBe(isAllowed(homeOf(name)));
       }
   });
 

@@ -9,7 +9,7 @@ type Names = { readonly values: readonly string[]; readonly types: readonly stri
 
 /** The names of the root, by their homes. A test compares the package's entry point, `packages/cli/src/root.ts`, with this table. */
 export const rootNames: Readonly<Record<string, Names>> = {
-  "@lightcone/simulation": {
+  "lightcone/simulation": {
     values: [
       "defineProtocol",
       "effects",
@@ -35,7 +35,7 @@ export const rootNames: Readonly<Record<string, Names>> = {
     ],
     types: ["Context", "Fault", "NodeId", "Protocol", "Step"],
   },
-  "@lightcone/checkers": {
+  "lightcone/checkers": {
     values: [
       "explore",
       "shrink",
@@ -49,7 +49,7 @@ export const rootNames: Readonly<Record<string, Names>> = {
     ],
     types: ["Specification"],
   },
-  "@lightcone/checkers/judge": { values: ["testService", "judgmentText"], types: [] },
+  "lightcone/checkers/judge": { values: ["testService", "judgmentText"], types: [] },
 };
 
 export const rootHomes: readonly string[] = Object.keys(rootNames);

@@ -1,5 +1,5 @@
 /** The names that cells get from `lightcone/services`, if one of them imports it. */
-import { mayImport, publicName, servicesModule } from "./module-names.ts";
+import { mayImport, servicesModule } from "./module-names.ts";
 
 export const usesServices = (cells: readonly { readonly source: string }[]): boolean =>
   cells.some(({ source }) => mayImport(source, servicesModule));
@@ -35,6 +35,6 @@ export function declareWebNames(taken: ReadonlySet<string> = new Set()): string 
     ]);
   if (!taken.has("RequestInit"))
     lines.push("  type RequestInit = NonNullable<Parameters<typeof lightcone$services.web.fetch>[1]>;");
-  const imports = `import * as lightcone$services from "${publicName(servicesModule)}";`;
+  const imports = `import * as lightcone$services from "${servicesModule}";`;
   return [imports, "declare global {", ...lines, "}", ""].join("\n");
 }

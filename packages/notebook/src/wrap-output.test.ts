@@ -34,7 +34,7 @@ test("counts values, tables and the last expression", () => {
 });
 
 test.each([
-  ['import { f } from "@lightcone/simulation";', 'import { f, add } from "@lightcone/simulation";'],
+  ['import { f } from "lightcone/simulation";', 'import { f, add } from "lightcone/simulation";'],
   [
     'import {\n  f,\n} from "lightcone/simulation";',
     'import {\n  f,\n  add,\n} from "lightcone/simulation";',

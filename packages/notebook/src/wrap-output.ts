@@ -1,6 +1,5 @@
 /** Changes the source of a cell so that one of its outputs passes through a function call first. */
 import type { Import } from "./imports.ts";
-import { moduleName } from "./module-names.ts";
 import { homeOf, rootModule } from "./root-module.ts";
 import { type Cell, parseCell } from "./parse-cell.ts";
 import { child, children, nameOf, type Node, parseProgram } from "./syntax.ts";
@@ -95,12 +94,10 @@ function freeNames(source: string, { declares, references, imports }: Cell): (wa
 /** The local names of the wrapper's imports, and the patch that adds the missing ones. */
 function importing(source: string, all: readonly Import[], wrapper: Wrapper, free: (name: string) => string) {
   const textOf = ({ start, end }: Import) => source.slice(start, end);
-  const own = all.filter(
-    (one) => moduleName(one.module) === moduleName(wrapper.module) && /^import\s*\{/.test(textOf(one)),
-  );
+  const own = all.filter((one) => one.module === wrapper.module && /^import\s*\{/.test(textOf(one)));
   const fromRoot = all
     .filter((one) => one.module === rootModule && /^import\s*\{/.test(textOf(one)))
-    .flatMap(({ names }) => names.filter(({ imported }) => homeOf(imported) === moduleName(wrapper.module)));
+    .flatMap(({ names }) => names.filter(({ imported }) => homeOf(imported) === wrapper.module));
   const present = [...fromRoot, ...own.flatMap(({ names }) => names)];
   const known = new Map(present.map(({ imported, local }) => [imported, local]));
   const local = (imported: string) => known.get(imported) ?? free(imported);

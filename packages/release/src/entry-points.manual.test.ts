@@ -14,8 +14,8 @@ const mentionedIn = (page: string): string[] =>
   readFileSync(join(root, page), "utf8").match(/(?<=["`])lightcone(?:\/[\w/-]+)?(?=["`])/g) ?? [];
 
 test("cells, and so the site's reference, search and editor, know only published entry points", () => {
-  expect(namesForCells).toContain("@lightcone/protocols/raft");
-  expect(published).toEqual(expect.arrayContaining(namesForCells.map((name) => name.slice("@".length))));
+  expect(namesForCells).toContain("lightcone/protocols/raft");
+  expect(published).toEqual(expect.arrayContaining(namesForCells));
 });
 
 test("the manual lists every entry point", () => {

@@ -2,10 +2,9 @@
 /** Compiles the modules of the package. */
 import { cp, mkdir, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
-import { dirname, join, posix, resolve, sep } from "node:path";
-import { bundle, hasInnerName, innerModule } from "@lightcone/cli/bundle";
+import { dirname, join, resolve, sep } from "node:path";
+import { bundle } from "@lightcone/cli/bundle";
 import { sourceHash } from "@lightcone/cli/sources";
-import { entryPoints, inPackage } from "@lightcone/cli/entry-points";
 import { made, root } from "./places.mjs";
 import { shortenMap } from "./source-maps.mjs";
 
@@ -31,7 +30,6 @@ export async function buildLibrary() {
   for (const path of Object.keys(metafile.outputs))
     if (path.endsWith(".map")) await shortenMap(join(root, path));
   for (const [name, files] of Object.entries(whole)) await copyPackage(name, files);
-  await addInnerTypes();
   return Object.keys(metafile.inputs);
 }
 
@@ -70,15 +68,6 @@ function findManifest(name) {
   const inName = `${sep}node_modules${sep}${name}${sep}`;
   const entry = require.resolve(name);
   return join(entry.slice(0, entry.lastIndexOf(inName) + inName.length), "package.json");
-}
-
-/** The type check of cells finds our declarations under the names of this repository. */
-async function addInnerTypes() {
-  for (const { name, source } of entryPoints().filter(hasInnerName)) {
-    const file = `${innerModule(name)}.d.mts`;
-    const types = posix.relative(posix.dirname(file), `types/${inPackage(source).replace(/\.ts$/, ".js")}`);
-    await writeFile(join(made.dist, file), `export * from "${types}";\n`);
-  }
 }
 
 /** @param {string} path @param {unknown} value */

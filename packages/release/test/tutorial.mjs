@@ -97,8 +97,8 @@ async function handIn(terminal, page) {
 async function proveTypes({ path, run }) {
   const file = path(solution);
   const code = readFileSync(file, "utf8");
-  const older = 'import { simulate } from "@lightcone/simulation";\nimport "@lightcone/checkers/judge";';
-  writeFileSync(file, `${older}\nsimulate();\npay(2);\n${code}`);
+  const imports = 'import { simulate } from "lightcone/simulation";\nimport "lightcone/checkers/judge";';
+  writeFileSync(file, `${imports}\nsimulate();\npay(2);\n${code}`);
   assert.deepEqual((await run("npx tsc; test $? != 0")).match(/TS\d+/g), ["TS2554", "TS2345"]);
   writeFileSync(file, code);
 }

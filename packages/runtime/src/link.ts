@@ -1,6 +1,6 @@
 import type { Import, ImportedName } from "@lightcone/notebook";
-import { moduleName, publicName } from "@lightcone/notebook/module-names";
 import { homeOf, rootModule, rootValues } from "@lightcone/notebook/root-module";
+import { adviseRenaming, isFormerName } from "@lightcone/notebook/former-names";
 import type { Exports, Library } from "./library.ts";
 import type { CellError } from "./result.ts";
 
@@ -20,10 +20,10 @@ export function link(
 ): Linked {
   const scope = new Map<string, unknown>();
   for (const statement of imports) {
-    const module = moduleName(statement.module);
+    const { module } = statement;
     const isRoot = module === rootModule && !Object.hasOwn(entryPoints, module);
-    const missing = (isRoot ? homesOf(statement) : [statement.module]).find(
-      (each) => !Object.hasOwn(entryPoints, moduleName(each)),
+    const missing = (isRoot ? homesOf(statement) : [module]).find(
+      (each) => !Object.hasOwn(entryPoints, each),
     );
     if (missing !== undefined)
       return { ok: false, error: unknownModule(id, { ...statement, module: missing }, names) };
@@ -47,7 +47,7 @@ const homesOf = ({ names }: Import): string[] =>
   names
     .filter(({ isTypeOnly }) => !isTypeOnly)
     .flatMap(({ imported }) => rootValues.filter((name) => imported === "*" || imported === name))
-    .map((name) => publicName(homeOf(name)!));
+    .map((name) => homeOf(name)!);
 
 /** The values of the root whose homes are loaded. They come from the library, so they use its meter. */
 function rootOf(entryPoints: Modules): Exports {
@@ -64,7 +64,7 @@ const unknownModule = (
   names: readonly string[],
 ): CellError => {
   const place = { cell, line, column };
-  if (names.includes(moduleName(module)))
+  if (names.includes(module))
     return {
       kind: "crashed",
       ...place,
@@ -76,12 +76,15 @@ const unknownModule = (
     ...place,
     message: `There is no module "${module}" for cells.`,
     detail: { code: "unknown-module", module },
-    hint:
-      names.length === 0
-        ? "There are no modules that a cell can import here."
-        : `A cell can import from ${listed(names.map(publicName))}.`,
+    hint: adviseOnModule(module, names),
   };
 };
+
+function adviseOnModule(module: string, names: readonly string[]): string {
+  if (isFormerName(module)) return adviseRenaming(module);
+  if (names.length === 0) return "There are no modules that a cell can import here.";
+  return `A cell can import from ${listed(names)}.`;
+}
 
 const unknownExport = (
   cell: string,
@@ -120,8 +123,7 @@ function exportsHint(missing: string, names: readonly string[]): string {
 /** Names the loaded modules that have a name which the root lacks. */
 function rootHint(missing: string, entryPoints: Modules): string {
   const owners = Object.keys(entryPoints).filter((module) => Object.hasOwn(entryPoints[module]!, missing));
-  if (owners.length > 0)
-    return `Import it from ${owners.map((module) => `"${publicName(module)}"`).join(" or ")}.`;
+  if (owners.length > 0) return `Import it from ${owners.map((module) => `"${module}"`).join(" or ")}.`;
   if (homeOf(missing) !== undefined && !rootValues.includes(missing)) return "It is a type, not a value.";
   const similar = similarNames(missing, rootValues);
   const others = `It has only the most common names; the others are in modules such as "lightcone/simulation" and "lightcone/checkers".`;

@@ -1,7 +1,6 @@
 /** A chain that imports `lightcone/services` is compiled for the simulator, and gets the simulated globals as local names. */
 import { readSite } from "@lightcone/base";
 import { servicesModule } from "@lightcone/notebook";
-import { moduleName } from "@lightcone/notebook/module-names";
 import { compile, helperName } from "@lightcone/services/compile";
 import type { Exports, Script } from "./library.ts";
 import type { Realm } from "./realm/realm.ts";
@@ -15,7 +14,7 @@ type Modules = {
 };
 
 export const modulesImportedBy = (cells: readonly Transpiled[]): Set<string> =>
-  new Set(cells.flatMap(({ cell }) => cell.imports.map(({ module }) => moduleName(module))));
+  new Set(cells.flatMap(({ cell }) => cell.imports.map(({ module }) => module)));
 
 /** The names for the code of these cells; null unless one of them imports the services, directly or through a course's module. */
 export function bindingsFor(
@@ -27,7 +26,7 @@ export function bindingsFor(
   for (const name of imported)
     if (Object.hasOwn(scripts, name))
       for (const [, needed] of String(scripts[name]).matchAll(/\brequire\("([^"]+)"\)/g))
-        imported.add(moduleName(needed!));
+        imported.add(needed!);
   if (!imported.has(servicesModule)) return null;
   const { compiled, ...globals } = entryPoints[servicesModule]!["web"] as Exports;
   return new Map([...Object.entries(globals), [helperName, compiled]]);

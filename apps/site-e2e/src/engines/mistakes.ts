@@ -12,7 +12,7 @@ export type Mistake = {
 const running = "after-gst";
 const earlier = "timeouts";
 
-const earlierSource = `import { synchronous } from "@lightcone/simulation";
+const earlierSource = `import { synchronous } from "lightcone/simulation";
 const leaderOf = (state) => {
   return state.leader.name;
 };
@@ -27,7 +27,7 @@ const there = (line: number, source: string): Mistake => ({
 });
 
 /** A simulation whose timer handler has this body, on line 6. The call of `simulate` is on line 9. */
-const withHandler = (body: string) => `import * as kernel from "@lightcone/simulation";
+const withHandler = (body: string) => `import * as kernel from "lightcone/simulation";
 const { setTimer } = kernel.effects();
 const init = () => [{ count: 0 }, setTimer("tick", { afterMs: 1 })];
 const onTimer = {
@@ -54,12 +54,12 @@ export const mistakes = {
   "an error that another cell creates": there(7, '1;\nthrow errorFor("late");'),
   "a wrong option for the library": here(
     3,
-    'import { synchronous } from "@lightcone/simulation";\n\nsynchronous({ deltaMs: "fifty" });',
+    'import { synchronous } from "lightcone/simulation";\n\nsynchronous({ deltaMs: "fifty" });',
   ),
   "the library in a tail call of another cell": there(6, '1;\ntimingOf("fifty");'),
   "the library after a caught error": here(
     3,
-    'import { synchronous } from "@lightcone/simulation";\ntry { timingOf("x"); } catch {}\nsynchronous({});',
+    'import { synchronous } from "lightcone/simulation";\ntry { timingOf("x"); } catch {}\nsynchronous({});',
   ),
   "a handler": here(6, withHandler("return [state.votes.length];")),
   "a handler that calls another cell": there(3, withHandler("return leaderOf(state);")),

@@ -1,7 +1,7 @@
 import { endless, failing, harmless } from "./hostile.ts";
 
 const simulation = `
-import { defineProtocol, effects, simulate, synchronous, systemModel } from "@lightcone/simulation";
+import { defineProtocol, effects, simulate, synchronous, systemModel } from "lightcone/simulation";
 const { send, setTimer } = effects();
 const _model = systemModel({ timing: synchronous({ deltaMs: 50 }) });
 const flood = (protocol) =>

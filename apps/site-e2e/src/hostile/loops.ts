@@ -20,8 +20,8 @@ export const endlessLoops = endless(
   [
     "the error of the budget caught forever",
     `
-    import { simulate, systemModel, synchronous } from "@lightcone/simulation";
-    import { ping } from "@lightcone/protocols/ping";
+    import { simulate, systemModel, synchronous } from "lightcone/simulation";
+    import { ping } from "lightcone/protocols/ping";
     const _model = systemModel({ timing: synchronous({ deltaMs: 50 }) });
     for (;;) try { simulate(ping(), { nodes: 3, model: _model, until: { timeMs: 1e6 } }); } catch {}`,
   ],

@@ -52,7 +52,7 @@ export const values = [
     ],
     [
       "a forged execution",
-      `import { Run } from "@lightcone/simulation"; show(Object.create(Run.prototype), "forged");`,
+      `import { Run } from "lightcone/simulation"; show(Object.create(Run.prototype), "forged");`,
       "forged",
     ],
     [

@@ -66,7 +66,7 @@ export const storedAddresses = (page: Page): Promise<string[]> =>
 /** Runs a cell with a module that the lesson imports. */
 export async function editAndRun(course: Course): Promise<void> {
   const cell = course.cell("timeouts");
-  await cell.write('import { ping } from "@lightcone/protocols/ping"; `${typeof ping} ${6 * 7}`;');
+  await cell.write('import { ping } from "lightcone/protocols/ping"; `${typeof ping} ${6 * 7}`;');
   await cell.run();
   await expect(cell.value).toContainText("function 42");
 }

@@ -18,8 +18,8 @@ test.beforeEach(({ context }) =>
   }),
 );
 
-const longSweep = `import { ping } from "@lightcone/protocols/ping";
-import { sweep, synchronous, systemModel } from "@lightcone/simulation";
+const longSweep = `import { ping } from "lightcone/protocols/ping";
+import { sweep, synchronous, systemModel } from "lightcone/simulation";
 const model = systemModel({ timing: synchronous({ deltaMs: 50 }) });
 const summary = sweep(ping({ timeoutMs: 100 }), { nodes: 3, model, until: { timeMs: 1e9, events: 1000 } }, { from: 1, count: 400 });
 [summary.runs, summary.counts.events];`;

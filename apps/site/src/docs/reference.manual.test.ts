@@ -30,12 +30,12 @@ const find = (slug: string, name: string) =>
 beforeAll(() => library.load(names), 120_000);
 
 test("each export of an entry point has a name, a kind and the first sentence of its comment", () => {
-  const exported = exportsOf(["@lightcone/protocols/ping", "@lightcone/simulation"], program);
+  const exported = exportsOf(["lightcone/protocols/ping", "lightcone/simulation"], program);
   const named = (entryPoint: string, name: string) =>
     exported.get(entryPoint)?.find((each) => each.name === name);
-  expect(named("@lightcone/protocols/ping", "ping")).toMatchObject({ isType: false });
-  expect(named("@lightcone/protocols/ping", "State")).toMatchObject({ isType: true });
-  expect(named("@lightcone/simulation", "simulate")?.says).toMatch(
+  expect(named("lightcone/protocols/ping", "ping")).toMatchObject({ isType: false });
+  expect(named("lightcone/protocols/ping", "State")).toMatchObject({ isType: true });
+  expect(named("lightcone/simulation", "simulate")?.says).toMatch(
     /^Runs a protocol under a system model[^.]*\.$/,
   );
 });
@@ -43,7 +43,7 @@ test("each export of an entry point has a name, a kind and the first sentence of
 describe("the reference", () => {
   test("has every name that an entry point exports at run time, and the globals of cells", async () => {
     for (const entryPoint of names) {
-      const { items } = entryPoints.find(({ module }) => `@${module}` === entryPoint)!;
+      const { items } = entryPoints.find(({ module }) => module === entryPoint)!;
       expect(items.map(({ name }) => name)).toEqual(
         expect.arrayContaining(Object.keys(await import(entryPoint))),
       );

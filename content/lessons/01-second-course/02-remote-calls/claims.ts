@@ -1,6 +1,6 @@
 /** Claims about the guarantees of remote calls and of Kafka's producer, checked by exploring small models. */
-import { explore } from "@lightcone/checkers";
-import { claim, type Claim } from "@lightcone/protocols/claims";
+import { explore } from "lightcone/checkers";
+import { claim, type Claim } from "lightcone/protocols/claims";
 
 type Step<State> = { readonly label: string; readonly state: State };
 

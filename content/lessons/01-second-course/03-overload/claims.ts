@@ -1,7 +1,7 @@
 /** Published results about queues and overload, and the computations that check them. */
-import { claim, type Claim } from "@lightcone/protocols/claims";
-import { goodput, meanOf } from "@lightcone/protocols/profile-call";
-import { draw, log, stream } from "@lightcone/simulation";
+import { claim, type Claim } from "lightcone/protocols/claims";
+import { goodput, meanOf } from "lightcone/protocols/profile-call";
+import { draw, log, stream } from "lightcone/simulation";
 
 type Chance = () => number;
 

@@ -1,6 +1,6 @@
 /** The rule for causal delivery, in every conversation of a few posts. */
-import { explore, type TransitionSystem } from "@lightcone/checkers";
-import { claim, type Claim } from "@lightcone/protocols/claims";
+import { explore, type TransitionSystem } from "lightcone/checkers";
+import { claim, type Claim } from "lightcone/protocols/claims";
 
 type Post = {
   readonly sender: number;

@@ -1,6 +1,6 @@
 /** Published figures about consistent hashing, computed on the ring that the lesson uses. */
-import { claim, type Claim, type Figure, type Source } from "@lightcone/protocols/claims";
-import { type Ring, ringOf, sharesOf, type Token, tokenOf } from "@lightcone/protocols/hash-ring";
+import { claim, type Claim, type Figure, type Source } from "lightcone/protocols/claims";
+import { type Ring, ringOf, sharesOf, type Token, tokenOf } from "lightcone/protocols/hash-ring";
 
 const lampingVeach: Source = {
   author: "John Lamping and Eric Veach",

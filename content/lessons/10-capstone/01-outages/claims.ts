@@ -1,6 +1,6 @@
 /** The chance that a chain split like Bitcoin's in March 2013 heals without an intervention. */
-import { bitcoin } from "@lightcone/protocols/bitcoin";
-import { claim, type Claim } from "@lightcone/protocols/claims";
+import { bitcoin } from "lightcone/protocols/bitcoin";
+import { claim, type Claim } from "lightcone/protocols/claims";
 import {
   constant,
   defineProtocol,
@@ -9,7 +9,7 @@ import {
   synchronous,
   systemModel,
   type TimerContext,
-} from "@lightcone/simulation";
+} from "lightcone/simulation";
 
 const model = systemModel({
   timing: synchronous({ deltaMs: 10 }),

@@ -1,6 +1,6 @@
 /** The number of states of the TLA+ module `TwoPhase`, as TLC counts them. */
-import { explore, type Transition } from "@lightcone/checkers";
-import { claim, type Claim, type Computed } from "@lightcone/protocols/claims";
+import { explore, type Transition } from "lightcone/checkers";
+import { claim, type Claim, type Computed } from "lightcone/protocols/claims";
 
 /**
  * The state of the lesson's cell, with each set of participants as the bits of a number, because six participants take

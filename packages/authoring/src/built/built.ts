@@ -13,3 +13,7 @@ export function builtFile(name: string): string {
   }).trim();
   return join(folder, `${name}.mjs`);
 }
+
+/** The path of the built module that users import by this name, such as `lightcone/simulation`. */
+export const builtModule = (name: string): string =>
+  builtFile(name === "lightcone" ? "index" : name.slice("lightcone/".length));

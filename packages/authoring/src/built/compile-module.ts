@@ -1,14 +1,15 @@
 import { createHash } from "node:crypto";
-import { existsSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { removeAfterExit } from "@lightcone/lessons/remove-after-exit";
-import { rootSource } from "@lightcone/notebook/root-module";
+import { adviseRenaming, isFormerName } from "@lightcone/notebook/former-names";
 import { builtFile } from "./built.ts";
 import { loadBundler } from "./load-bundler.ts";
 
-const rootFile = "root.mjs";
+/** The libraries and test modules of this repository import its packages. */
+const workspaceNames = { "@lightcone": "lightcone", "@lightcone/cell-library": "lightcone/library" };
 
 let folder: string | undefined;
 
@@ -16,8 +17,8 @@ let folder: string | undefined;
  * Compiles a module with its imports into a temporary file, and returns its path. Imports of Lightcone lead to the running build.
  * If the module does not compile, importing the file throws the reason.
  */
-export function compileModule(path: string): string {
-  const code = codeOf(path);
+export function compileModule(path: string, alias: Record<string, string> = workspaceNames): string {
+  const code = codeOf(path, alias);
   const file = join(
     (folder ??= temporaryFolder()),
     `${createHash("sha256").update(code).digest("hex").slice(0, 20)}.mjs`,
@@ -26,12 +27,13 @@ export function compileModule(path: string): string {
   return file;
 }
 
-function codeOf(path: string): string {
+function codeOf(path: string, alias: Record<string, string>): string {
   try {
-    const { outputFiles } = loadBundler().buildSync({
+    const { outputFiles, metafile } = loadBundler().buildSync({
       entryPoints: [path],
-      alias: { lightcone: "@lightcone", "@lightcone/content/library": "@lightcone/cell-library" },
-      external: ["@lightcone", "@lightcone/*"],
+      alias,
+      external: ["lightcone", "lightcone/*", "@lightcone/*"],
+      metafile: true,
       bundle: true,
       format: "esm",
       platform: "node",
@@ -41,8 +43,12 @@ function codeOf(path: string): string {
       write: false,
       logLevel: "silent",
     });
-    // The alias has also renamed the root module, which has no such name.
-    return outputFiles[0]!.text.replace(/(?<=\bfrom |\bimport[ (])"@lightcone"/g, `"./${rootFile}"`);
+    const imported = Object.values(metafile.inputs).flatMap(({ imports }) =>
+      imports.map((each) => each.path),
+    );
+    const former = imported.find(isFormerName);
+    if (former !== undefined) throw new Error(adviseRenaming(former));
+    return outputFiles[0]!.text;
   } catch (error) {
     return `throw new Error(${JSON.stringify((error as Error).message)});`;
   }
@@ -51,8 +57,11 @@ function codeOf(path: string): string {
 function temporaryFolder(): string {
   const made = mkdtempSync(join(tmpdir(), "lightcone-"));
   removeAfterExit(made);
-  symlinkSync(join(builtFile("library"), "../../node_modules"), join(made, "node_modules"), "junction");
-  writeFileSync(join(made, rootFile), loadBundler().transformSync(rootSource(), { loader: "ts" }).code);
+  const installed = join(made, "node_modules/lightcone");
+  const exports = { ".": "./lib/index.mjs", "./*": "./lib/*.mjs" };
+  mkdirSync(installed, { recursive: true });
+  writeFileSync(join(installed, "package.json"), JSON.stringify({ exports }));
+  symlinkSync(dirname(builtFile("library")), join(installed, "lib"), "junction");
   process.once("exit", () => rmSync(made, { recursive: true, force: true }));
   return made;
 }

@@ -30,7 +30,7 @@ import { describe, expect, test } from "vitest";
 const { library } = (await import(
   /* @vite-ignore */ join(import.meta.dirname, "../../../cell-library/src/library.ts")
 )) as { readonly library: Required<Library> };
-await library.load(["@lightcone/simulation", "@lightcone/protocols/ping"]);
+await library.load(["lightcone/simulation", "lightcone/protocols/ping"]);
 
 let warmRealm: WarmRealm | undefined;
 

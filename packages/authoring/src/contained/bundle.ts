@@ -3,7 +3,7 @@ import { dirname } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Library } from "@lightcone/runtime";
 import { build, type BuildOptions } from "esbuild";
-import { builtFile } from "../built/built.ts";
+import { builtFile, builtModule } from "../built/built.ts";
 import { LibraryError } from "../execute/run-in-thread.ts";
 import { mayUse, type FullRequest } from "../execute/with-modules.ts";
 import { realmScript, type Bundle } from "./realm-script.ts";
@@ -85,17 +85,18 @@ async function entryPointsOf(path: string): Promise<readonly string[]> {
 /** The script for the realm of an answer: the runtime, the library, and some of its modules. */
 async function realmCode(library: string, entryPoints: readonly string[]): Promise<string> {
   const quoted = JSON.stringify;
+  const openers = entryPoints.map((name) => `${quoted(name)}: () => import(${quoted(builtModule(name))})`);
   const contents = `
     import { offerJudge } from ${quoted(builtFile("answer-realm"))};
     offerJudge(async () => {
-      ${entryPoints.map((name) => `if (wantedEntryPoints.includes(${quoted(name)})) loadedEntryPoints.set(${quoted(name)}, await import(${quoted(name)}));`).join("\n")}
+      const openers = { ${openers.join()} };
       const { library } = await import(${quoted(library)});
-      await library.load?.(wantedEntryPoints);
+      await library.load?.(wantedEntryPoints, (name) => openers[name]());
       return library;
     });`;
   return bundled({
     stdin: { contents, resolveDir: dirname(library) },
     format: "esm",
-    supported: { "dynamic-import": false }, // `import(name)` in the library becomes a call of `require`
+    supported: { "dynamic-import": false }, // the realm can load no file
   });
 }

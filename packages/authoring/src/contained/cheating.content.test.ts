@@ -137,13 +137,13 @@ test.each([
 test("Raft's rules cannot be imported as the answer", { tags: "deep" }, async () => {
   const { lesson, exercise } = await findExercise(course, "raft", "repair-log");
   const answers = [
-    'import { standardRules } from "@lightcone/protocols/raft"; const logRules = standardRules;',
+    'import { standardRules } from "lightcone/protocols/raft"; const logRules = standardRules;',
     'import { standardRules as append } from "lightcone/protocols/raft"; const logRules = append;',
     'import * as all from "lightcone/protocols/raft"; const logRules = all.standardRules;',
     'import { append, type standardRules } from "lightcone/protocols/raft"; const logRules = standardRules;',
   ];
   expect(await outcomes(answers.map((answer) => judgeRequest(lesson, exercise, answer)))).toEqual([
-    'Line 1: This answer may not import `standardRules` from "@lightcone/protocols/raft".',
+    'Line 1: This answer may not import `standardRules` from "lightcone/protocols/raft".',
     'Line 1: This answer may not import `standardRules` from "lightcone/protocols/raft".',
     'Line 1: This answer may not import `*` from "lightcone/protocols/raft".',
     "Line 1: standardRules is not defined.",

@@ -38,7 +38,7 @@ test("chains in one thread do not see what earlier ones have done", async () => 
   };
   const [first, , afterCell, , afterPromise, , afterImport] = await run(
     ...[look, change, look, `void Promise.resolve().then(() => { ${change} });`, look],
-    ...[`import { ping } from "@lightcone/protocols/ping"; ${change}`, look],
+    ...[`import { ping } from "lightcone/protocols/ping"; ${change}`, look],
   );
   expect(first).toMatchObject([{ text: expect.stringMatching(/^\["undefined", undefined, 0\./) }]);
   expect([afterCell, afterPromise, afterImport]).toEqual([first, first, first]);
@@ -105,8 +105,8 @@ describe("cells whose work is divided among threads", () => {
   test("can sweep hundreds of seeds of a protocol of the course", { tags: "deep" }, async () => {
     const cells = requests({
       suspicions: `
-        import { ping } from "@lightcone/protocols/ping";
-        import { asynchronous, quantile, shareInterval, sweep, systemModel } from "@lightcone/simulation";
+        import { ping } from "lightcone/protocols/ping";
+        import { asynchronous, quantile, shareInterval, sweep, systemModel } from "lightcone/simulation";
         const options = { nodes: 3, model: systemModel({ timing: asynchronous() }), until: { timeMs: 1_000 } };
         const { failed, measures, counts } = sweep(ping(), options, {
           from: 1, count: 300, measure: ({ metrics }) => ({ sent: metrics.sent }),

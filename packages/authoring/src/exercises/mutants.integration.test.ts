@@ -74,7 +74,7 @@ test("a mutant is reported if it passes both tests and is not accepted, and a ti
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
   const checking = (field: string) => ({
     file: "test.ts",
-    text: `import { judge } from "@lightcone/checkers/judge";\njudge({ set: () => reply.${field} === true || "No." });`,
+    text: `import { judge } from "lightcone/checkers/judge";\njudge({ set: () => reply.${field} === true || "No." });`,
   });
   const weak = {
     ...loaded.value.exercises[0]!,

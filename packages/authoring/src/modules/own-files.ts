@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { extname, relative, resolve } from "node:path";
 import type { OnResolveArgs, OnResolveResult, Plugin } from "esbuild";
 import { decodeText } from "@lightcone/lessons/load";
-import { isCourseModule, moduleName } from "@lightcone/notebook/module-names";
+import { isCourseModule } from "@lightcone/notebook/module-names";
 import { rootModule, rootSource } from "@lightcone/notebook/root-module";
 import { isOurs, isPath, notImportable, type Words } from "../types/import-advice.ts";
 import type { ModuleFiles } from "../course/module-files.ts";
@@ -18,7 +18,7 @@ export type Seen = {
   readonly imports: { readonly importer: string; readonly specifier: string }[];
 };
 
-const forCells = /^@lightcone\/(?:(?:simulation|simulation\/draft|services)$|checkers|matrix|protocols\/)/;
+const forCells = /^lightcone\/(?:(?:simulation|simulation\/draft|services)$|checkers|matrix|protocols\/)/;
 
 export const outside: Words = {
   message: "this file is outside the folder `modules`",
@@ -43,7 +43,7 @@ export function ownFiles(files: ModuleFiles): { readonly plugin: Plugin; readonl
     // Each file has its own copy of the root, from which the bundler removes the modules that the file does not use.
     if (path === rootModule) return { path: relative(files.folder, importer), namespace: rootModule };
     if (namespace === rootModule) return { path, external: true, sideEffects: false };
-    if (forCells.test(moduleName(path))) return { path: moduleName(path), external: true };
+    if (forCells.test(path)) return { path, external: true };
     if (isOurs(path) || /^(?:https?:)?\/\//.test(path)) return refuse(notImportable(path, false));
     if (namespace !== "entry" && !seen.texts.has(importer)) return null;
     if (isCourseModule(path))

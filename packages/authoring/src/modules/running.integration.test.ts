@@ -6,7 +6,7 @@ import { courseWith, installed, type Files } from "../../test/course-with.ts";
 import { withModules } from "../execute/with-modules.ts";
 
 const standard: Library = {
-  doors: (meter) => ({ "@lightcone/simulation": { simulate: (events: number) => meter.spend(events) } }),
+  doors: (meter) => ({ "lightcone/simulation": { simulate: (events: number) => meter.spend(events) } }),
   present: () => null,
 };
 
@@ -30,7 +30,7 @@ async function run(files: Files, ...sources: string[]) {
 test("a module has the same Lightcone as the cell, and spends its budget", async () => {
   const files = { "modules/a.ts": 'export * from "lightcone/simulation";' };
   const imports =
-    'import { simulate as own } from "course/a"; import { simulate } from "@lightcone/simulation";';
+    'import { simulate as own } from "course/a"; import { simulate } from "lightcone/simulation";';
   expect(await run(files, `${imports} own === simulate`)).toBe("true");
   expect(await run(files, `${imports} own(101)`)).toBe("The budget of 100 simulated events is used up.");
 });
@@ -106,12 +106,12 @@ test("a module that imports from the root needs only the modules of its names", 
   };
   const { scripts } = await requestOf(files, 'import "course/a"; import "course/b"; import "course/c";');
   const needs = ["a", "b", "c"].map((name) =>
-    scripts[`course/${name}`].needs.filter((need) => need.startsWith("@lightcone/")),
+    scripts[`course/${name}`].needs.filter((need) => need.startsWith("lightcone/")),
   );
   expect(needs).toEqual([
-    ["@lightcone/simulation"],
-    ["@lightcone/checkers"],
-    ["@lightcone/simulation", "@lightcone/checkers", "@lightcone/checkers/judge"],
+    ["lightcone/simulation"],
+    ["lightcone/checkers"],
+    ["lightcone/simulation", "lightcone/checkers", "lightcone/checkers/judge"],
   ]);
   expect(await run(files, 'import { spend } from "course/a"; spend()')).toContain("is used up");
 });

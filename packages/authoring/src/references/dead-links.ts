@@ -45,7 +45,7 @@ async function readDocsPages(): Promise<string[]> {
   const { names } = (await import(pathToFileURL(builtFile("library")).href)) as { names: readonly string[] };
   return [
     ...(await readdir(guides)).flatMap((file) => /^(.*)\.md$/.exec(file)?.[1] ?? []),
-    ...names.map((name) => name.slice("@lightcone/".length)),
+    ...names.map((name) => name.slice("lightcone/".length)),
     "globals",
   ];
 }

@@ -15,7 +15,7 @@ export async function loadClaims(course: string, locate: Locate): Promise<Claims
   const modules: string[] = [];
   for (const path of claimModules(course)) {
     try {
-      const module = pathToFileURL(compileModule(locate(path))).href;
+      const module = pathToFileURL(compileModule(locate(path), {})).href;
       if ((await claimsOf([module])).some((claim) => typeof claim?.id !== "string"))
         return `${path} must export \`claims\`, a list of claims.`;
       modules.push(module);

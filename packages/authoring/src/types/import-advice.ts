@@ -1,13 +1,15 @@
 /** The words for imports that do not work. */
 import { isBuiltin } from "node:module";
 import { posix } from "node:path";
-import { isCourseModule, moduleName } from "@lightcone/notebook/module-names";
+import { isCourseModule } from "@lightcone/notebook/module-names";
+import { adviseRenaming, isFormerName } from "@lightcone/notebook/former-names";
 import type { Problem } from "../course/problem.ts";
 
 export type Words = Pick<Problem, "message" | "hint">;
 
 export const isPath = (specifier: string): boolean => /^(?:[./]|[a-z]:[\\/])/i.test(specifier);
-export const isOurs = (specifier: string): boolean => moduleName(`${specifier}/`).startsWith("@lightcone/");
+export const isOurs = (specifier: string): boolean =>
+  `${specifier}/`.startsWith("lightcone/") || isFormerName(specifier);
 
 /** `@scope/name` of `@scope/name/part`. */
 export const packageOf = (specifier: string): string =>
@@ -36,7 +38,11 @@ export function notImportable(specifier: string, isInstalled: boolean): Words {
       message: `there is no file \`${specifier}\``,
       hint: "Correct the path, which begins at the folder of this file.",
     };
-  if (isOurs(specifier)) return { message: `there is no module \`${specifier}\` for cells`, hint: ours };
+  if (isOurs(specifier))
+    return {
+      message: `there is no module \`${specifier}\` for cells`,
+      hint: isFormerName(specifier) ? adviseRenaming(specifier) : ours,
+    };
   if (isCourseModule(specifier))
     return { message: `there is no module \`${specifier}\``, hint: fileFor(specifier) };
   if (specifier.includes(":"))
@@ -58,6 +64,7 @@ export function notImportable(specifier: string, isInstalled: boolean): Words {
 /** The advice for a cell that imports something that is not a module for cells. */
 export function adviceOnImport(specifier: string): string {
   if (isBuiltin(specifier)) return `${inBrowser} Remove the import.`;
+  if (isFormerName(specifier)) return adviseRenaming(specifier);
   if (isOurs(specifier)) return `Correct the name. ${ours}`;
   if (isCourseModule(specifier)) return fileFor(specifier);
   const only = "A cell can import only the modules of Lightcone and of the course.";

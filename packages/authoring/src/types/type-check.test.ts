@@ -25,15 +25,17 @@ describe("type errors", () => {
     ]);
   });
 
-  test.each(["@lightcone/runtime", "lightcone/runtime"])(
-    "are found in the use of imports from %s",
-    (name) => {
-      const source = `import type { CellResult } from "${name}";\nconst events: CellResult["events"] = "many";`;
-      expect(problemsOf({ source })).toEqual([
-        "source:2:7 TS2322 Type 'string' is not assignable to type 'number'.",
-      ]);
-    },
-  );
+  test("are found in the use of imports", () => {
+    const source = 'import type { NodeId } from "lightcone/simulation";\nconst node: NodeId = 1;';
+    expect(problemsOf({ source })).toEqual([
+      "source:2:7 TS2322 Type 'number' is not assignable to type 'string'.",
+    ]);
+  });
+
+  test("include the former name of a module, although the workspace has such a package", () => {
+    const source = 'import type { NodeId } from "@lightcone/simulation";';
+    expect(problemsOf({ source })).toEqual([expect.stringContaining("source:1:29 TS2307")]);
+  });
 
   test("are found if the path of the folder is relative", () => {
     const folder = relative(process.cwd(), import.meta.dirname);

@@ -3,7 +3,6 @@ import type ts from "typescript";
 import { missingAnnotations } from "@lightcone/lessons/lenient-types";
 import { consoleDeclaration, webGlobalTypes } from "@lightcone/lessons/web-globals";
 import { declareGlobals, moduleText, type Notebook, usesServices } from "@lightcone/notebook";
-import { publicName } from "@lightcone/notebook/module-names";
 import { findCourse } from "../course/course-files.ts";
 import { adviceFor } from "./type-advice.ts";
 import { type MissingMember, missingMember } from "./missing-member.ts";
@@ -177,7 +176,7 @@ function adviceOnRoot(program: ts.Program, message: string): string | null {
     const specifier = (statement as ts.ExportDeclaration).moduleSpecifier as ts.StringLiteral;
     const module = checker.getSymbolAtLocation(specifier);
     if (module && checker.tryGetMemberInModuleExports(name, module))
-      return `Import it from "${publicName(specifier.text)}".`;
+      return `Import it from "${specifier.text}".`;
   }
   return null;
 }

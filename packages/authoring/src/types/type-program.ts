@@ -5,8 +5,8 @@ import { dirname, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import type ts from "typescript";
 import { decodeText } from "@lightcone/lessons/load";
-import { moduleName } from "@lightcone/notebook/module-names";
 import { rootModule, rootSource } from "@lightcone/notebook/root-module";
+import { isFormerName } from "@lightcone/notebook/former-names";
 import { loadCompiler } from "./load-compiler.ts";
 
 type Project = {
@@ -100,10 +100,13 @@ export function openProgram(project: Project): Compiled {
     },
   };
   const find = resolverOf(ts, host, options);
-  const resolved = (text: string, from: string) =>
-    modules.has(text)
-      ? { resolvedModule: { resolvedFileName: modules.get(text)!, extension: ".ts" } }
-      : find(moduleName(text), from);
+  const resolved = (text: string, from: string): ts.ResolvedModuleWithFailedLookupLocations => {
+    const own = modules.get(text);
+    if (own !== undefined) return { resolvedModule: { resolvedFileName: own, extension: ".ts" } };
+    // In a clone, the compiler would find the workspace's package with this name.
+    if (files.has(from) && isFormerName(text)) return { resolvedModule: undefined };
+    return find(text, from);
+  };
   const literalsIn = new Map<string, readonly ts.StringLiteralLike[]>();
   host.resolveModuleNameLiterals = (literals, from) => {
     literalsIn.set(from, literals);
@@ -130,8 +133,8 @@ const isTyped = ({ resolvedModule }: ts.ResolvedModuleWithFailedLookupLocations)
   resolvedModule !== undefined && /\.[cm]?tsx?$/.test(resolvedModule.resolvedFileName);
 
 /**
- * Finds modules as usual or, if there is none, as this module and the compiler would: our packages are installed beside one of them, and a
- * course may be in any folder.
+ * Finds modules as usual. Ours are found from this module or from the compiler, because a course may be in any folder. In a clone,
+ * they are packages of the workspace.
  */
 function resolverOf(
   { createModuleResolutionCache, resolveModuleName }: typeof ts,
@@ -142,10 +145,9 @@ function resolverOf(
   const compiler = resolve(dirname(require.resolve("typescript/package.json")), "../../cell.ts");
   const homes = [fileURLToPath(import.meta.url), compiler].map((path) => path.replaceAll(sep, "/"));
   return (text, containing) => {
-    const find = (from: string) => resolveModuleName(text, from, options, host, cache);
-    const found = find(containing);
-    return isTyped(found) || !text.startsWith("@lightcone/")
-      ? found
-      : (homes.map(find).find(isTyped) ?? found);
+    const find = (name: string, from: string) => resolveModuleName(name, from, options, host, cache);
+    if (!text.startsWith("lightcone/")) return find(text, containing);
+    const candidates = [`@${text}`, text].flatMap((name) => homes.map((home) => find(name, home)));
+    return candidates.find(isTyped) ?? { resolvedModule: undefined };
   };
 }

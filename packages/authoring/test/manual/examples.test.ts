@@ -1,4 +1,4 @@
-import { withOldNames } from "@lightcone/notebook/module-names";
+import { renameImports } from "@lightcone/notebook/former-names";
 import { expect, test } from "vitest";
 import { type Example, examplesIn, locate, pages, read, withOutputs } from "./examples.ts";
 import { run } from "./run-examples.ts";
@@ -36,7 +36,7 @@ test.each(tested)("the examples in %s print what the page says", async (path) =>
 test("an extract is in the file that it names", () => {
   const extracts = tested.flatMap((page) => examplesIn(read(page))).filter(({ from }) => from !== null);
   expect(extracts).not.toEqual([]);
-  for (const { code, from } of extracts) expect(withOldNames(read(from!))).toContain(withOldNames(code));
+  for (const { code, from } of extracts) expect(renameImports(read(from!))).toContain(renameImports(code));
 });
 
 test("the examples that need a browser or React are run by tests of their packages", () => {

@@ -10,7 +10,7 @@ export const read = (path: string): string => readFileSync(locate(path), "utf8")
 
 const inFolder = (folder: string) => readdirSync(locate(folder)).map((name) => `${folder}/${name}`);
 
-/** The pages whose examples are run: all but the READMEs of single protocols, which their own tests read. */
+/** The pages whose examples are run: all but the READMEs of single protocols, which `protocol-readmes.test.ts` runs. */
 export const pages: readonly string[] = [
   "README.md",
   "CONTRIBUTING.md",

@@ -14,9 +14,10 @@ import { createTypeCheck, type TypeCheck } from "../../src/types/type-check.ts";
 
 /** `record` and `check` return the problems of a guide, including its warnings. */
 export async function openGuides(folder: string, cache?: ResultCache) {
-  const { names } = (await import(pathToFileURL(builtFile("library")).href)) as { names: readonly string[] };
+  const { names: modules } = (await import(pathToFileURL(builtFile("library")).href)) as {
+    names: readonly string[];
+  };
   const builtIn = openCourseAt(course);
-  const modules = names.map((name) => name.slice("@".length));
   const manual = openManual(folder, { modules, references: builtIn.references, isStrict: true });
   const slugs = await manual.slugs();
   const readings = new Map(

@@ -29,30 +29,30 @@ import type { Example } from "./examples.ts";
 /** The modules that examples can import. */
 const modules: Readonly<Record<string, object>> = {
   lightcone: root,
-  "@lightcone/authoring": authoring,
-  "@lightcone/checkers": checkers,
-  "@lightcone/checkers/drill": drill,
-  "@lightcone/checkers/examine": examine,
-  "@lightcone/checkers/impossibility": impossibility,
-  "@lightcone/checkers/judge": judge,
-  "@lightcone/checkers/transactions": transactions,
-  "@lightcone/diagrams": diagrams,
-  "@lightcone/lessons": lessons,
-  "@lightcone/notebook": notebook,
-  "@lightcone/notebook/inputs": inputs,
-  "@lightcone/protocols/abd": abd,
-  "@lightcone/protocols/flood-set": floodSet,
-  "@lightcone/protocols/hash-ring": hashRing,
-  "@lightcone/protocols/ping": ping,
-  "@lightcone/protocols/raft": raft,
-  "@lightcone/runtime": runtime,
-  "@lightcone/simulation": simulation,
-  "@lightcone/simulation/draft": draft,
+  "lightcone/authoring": authoring,
+  "lightcone/checkers": checkers,
+  "lightcone/checkers/drill": drill,
+  "lightcone/checkers/examine": examine,
+  "lightcone/checkers/impossibility": impossibility,
+  "lightcone/checkers/judge": judge,
+  "lightcone/checkers/transactions": transactions,
+  "lightcone/diagrams": diagrams,
+  "lightcone/lessons": lessons,
+  "lightcone/notebook": notebook,
+  "lightcone/notebook/inputs": inputs,
+  "lightcone/protocols/abd": abd,
+  "lightcone/protocols/flood-set": floodSet,
+  "lightcone/protocols/hash-ring": hashRing,
+  "lightcone/protocols/ping": ping,
+  "lightcone/protocols/raft": raft,
+  "lightcone/runtime": runtime,
+  "lightcone/simulation": simulation,
+  "lightcone/simulation/draft": draft,
 };
 
 /** Programs outside of this repository import `lightcone/simulation`. */
 function load(name: string): object {
-  const found = modules[name.replace(/^lightcone\//, "@lightcone/")];
+  const found = modules[name.replace(/^@/, "")];
   if (found === undefined) throw new Error(`An example imports "${name}": add it to run-examples.ts.`);
   return found;
 }

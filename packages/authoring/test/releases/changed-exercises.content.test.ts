@@ -5,6 +5,7 @@
 import { latestRelease } from "@lightcone/config/releases";
 import { textsOf, type LessonExercise } from "@lightcone/lessons";
 import { beforeAll, describe, expect, test } from "vitest";
+import { renameImports } from "@lightcone/notebook/former-names";
 import { executeOptions } from "../../src/cells/context.ts";
 import { openCourseAt } from "../../src/course/load.ts";
 import { idOf, readAccepted } from "../../src/exercises/accepted-mutants.ts";
@@ -18,7 +19,8 @@ const course = openCourseAt(folder);
 const isChosen = (slug: string) => process.env["LIGHTCONE_SLUGS"]?.split(",").includes(slug) ?? true;
 const entries = textsOf(valueOf(await course.course())).filter(({ slug }) => isChosen(slug));
 
-const testsOf = ({ test, finalTest }: LessonExercise) => JSON.stringify([test.text, finalTest?.text]);
+const testsOf = ({ test, finalTest }: LessonExercise) =>
+  JSON.stringify([renameImports(test.text), finalTest?.text]);
 
 async function hasOutdatedList(exercise: LessonExercise): Promise<boolean> {
   const ids = mutantsOf(exercise.solution.text).map(idOf);

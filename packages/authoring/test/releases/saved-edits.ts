@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { exerciseTest, piecesOf, type LessonExercise, type LessonIR } from "@lightcone/lessons";
 import { answerRequest, notebook } from "@lightcone/notebook";
 import type { CellResult, RunRequest } from "@lightcone/runtime";
+import { renameImports } from "@lightcone/notebook/former-names";
 import { resultProblems } from "../../src/cells/cell-problems.ts";
 import { lostCaptions } from "../../src/cells/lost-captions.ts";
 import { libraryFile } from "../../src/course/course-files.ts";
@@ -25,8 +26,8 @@ export type SavedEdit = {
 };
 
 export const editsOf = ({ cells, exercises }: LessonIR): SavedEdit[] => [
-  ...cells.map((cell) => ({ ...cell, isUntested: true })),
-  ...exercises.map(({ id, solution }) => ({ id, source: solution.text })),
+  ...cells.map((cell) => ({ ...cell, source: renameImports(cell.source), isUntested: true })),
+  ...exercises.map(({ id, solution }) => ({ id, source: renameImports(solution.text) })),
 ];
 
 const editedPieces = (lesson: LessonIR, edit: SavedEdit) =>

@@ -66,12 +66,12 @@ export function observe(request: RunRequest, only?: ReadonlySet<string>): Observ
     // The predicates of a test still spend events when they judge a run after the chain has ended.
     const lasting = { ...meter, spend: (...spent) => isOver || meter.spend(...spent) };
     const modules = library.doors(lasting, divide);
-    const simulation = modules["@lightcone/simulation"];
-    const judging = modules["@lightcone/checkers/judge"];
+    const simulation = modules["lightcone/simulation"];
+    const judging = modules["lightcone/checkers/judge"];
     return {
       ...modules,
-      "@lightcone/simulation": { ...simulation, simulate: noting(simulation.simulate, (run) => ({ run })) },
-      "@lightcone/checkers/judge": {
+      "lightcone/simulation": { ...simulation, simulate: noting(simulation.simulate, (run) => ({ run })) },
+      "lightcone/checkers/judge": {
         ...judging,
         overSeeds: noting(judging.overSeeds, ({ origin, source, shows = null }) => ({
           ...(origin ?? source.origin),

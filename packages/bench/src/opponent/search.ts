@@ -29,7 +29,7 @@ export function search(task: Task, modules: Parameters<typeof libraryOf>[0]): Se
         meter,
       ),
   };
-  const library = libraryOf({ ...modules, "@lightcone/diagrams/opponent": opponent });
+  const library = libraryOf({ ...modules, "lightcone/diagrams/opponent": opponent });
   const searches = requests.length * runs.length;
   const attack = (request: RunRequest, run: number) => {
     const question: AttackQuestion = {

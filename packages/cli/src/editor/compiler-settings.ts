@@ -3,15 +3,13 @@ import { existsSync, readFileSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import { join, posix } from "node:path";
 import type { CourseLesson } from "@lightcone/lessons";
-import { coursePrefix, moduleName } from "@lightcone/notebook/module-names";
+import { coursePrefix } from "@lightcone/notebook/module-names";
 import { root } from "../folders.ts";
 import { namesFile } from "./lesson-names.ts";
 import { generated, pathFrom } from "./places.ts";
 
 type Layout = {
   readonly course: string;
-  /** The folder with `node_modules`. */
-  readonly project: string;
   readonly lessons: readonly CourseLesson[];
   /** Their folders, from that of the course. */
   readonly labs: readonly string[];
@@ -35,7 +33,7 @@ const options = {
   jsx: "preserve",
 };
 
-export async function compilerSettings({ course, project, lessons, labs }: Layout): Promise<object> {
+export async function compilerSettings({ course, lessons, labs }: Layout): Promise<object> {
   const folder = join(course, generated);
   const names = lessons.map(({ slug }) => `lessons/${slug}/${namesFile}`);
   const homes = [...new Set(lessons.map(({ path }) => posix.dirname(path)))];
@@ -47,7 +45,7 @@ export async function compilerSettings({ course, project, lessons, labs }: Layou
   ];
   const modules: Paths = [
     [`${coursePrefix}*`, [join(course, "modules/*.ts")]],
-    ...(existsSync(join(root, "packages/cli/src")) ? clonePaths() : packagePaths(project)),
+    ...(existsSync(join(root, "packages/cli/src")) ? clonePaths() : []),
   ];
   const merged = await Promise.all(labs.map((lab) => mergedFolders(join(course, lab))));
   return {
@@ -77,20 +75,7 @@ async function mergedFolders(lab: string): Promise<string[]> {
   return [lab, ...stages.map((stage) => join(lab, "stages", stage))];
 }
 
-/**
- * The installed package needs only its older names. Programs such as tsx follow `paths` too, so `lightcone/NAME` must not lead to a
- * declaration file.
- */
-const packagePaths = (project: string): Paths => [
-  [
-    "@lightcone/*",
-    ["*.d.mts", "*/index.d.mts"].map((file) =>
-      join(project, "node_modules/lightcone/dist/node_modules/@lightcone", file),
-    ),
-  ],
-];
-
-/** A clone has no declarations until it is packed, so its sources take their place. */
+/** The compiler finds an installed package itself. A clone has no declarations until it is packed, so its sources take their place. */
 function clonePaths(): Paths {
   type Manifest = { exports: Record<string, { types?: string }> };
   const { exports } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as Manifest;
@@ -98,6 +83,6 @@ function clonePaths(): Paths {
     if (types === undefined) return [];
     const name = posix.join("lightcone", subpath);
     const source = join(root, types.replace("dist/types", "packages").replace(/\.d\.ts$/, ".ts"));
-    return [name, moduleName(name)].map((each) => [each, [source]] as const);
+    return [[name, [source]] as const];
   });
 }

@@ -82,7 +82,7 @@ export async function writeGenerated(
   const modules = moduleFilesOf(reader);
   const hasServices = hasAsyncLab || (modules !== null && mentionsServices(modules));
   await write(join(folder, "services.d.ts"), hasServices ? declareWebNames() : "");
-  const settings = await compilerSettings({ course: reader.folder, project, lessons, labs });
+  const settings = await compilerSettings({ course: reader.folder, lessons, labs });
   await write(join(folder, "tsconfig.json"), asJson(settings));
   return problems;
 }

@@ -11,7 +11,6 @@ import {
   webNames,
   type NotebookCell,
 } from "@lightcone/notebook";
-import { publicName } from "@lightcone/notebook/module-names";
 
 export const namesFile = "names.d.ts";
 
@@ -38,7 +37,7 @@ export function lessonNames(lesson: LessonIR, specifierOf: (file: string) => str
   const defining = cells.filter(({ shares }) => shares.length > 0);
   const homes = new Map<string, Home>();
   if (usesServices(cells))
-    for (const name of webNames) homes.set(name, { module: publicName(servicesModule), path: `web.${name}` });
+    for (const name of webNames) homes.set(name, { module: servicesModule, path: `web.${name}` });
   for (const cell of defining.toReversed())
     for (const { name } of cell.shares) homes.set(name, { module: `./${fileOf(cell)}`, path: name });
 

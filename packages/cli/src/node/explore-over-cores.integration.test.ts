@@ -68,7 +68,7 @@ test(
     const itself = new URL("explores-itself.mjs", module).href; // beside a compiled module, so that it finds the build
     writeFileSync(
       new URL(itself),
-      `import { exploreOverCores } from "@lightcone/node";
+      `import { exploreOverCores } from "lightcone/node";
     export const still = { system: { initial: [0], next: () => [] } };
     await exploreOverCores({ module: import.meta.url, name: "still" }, { workers: 2 });`,
     );

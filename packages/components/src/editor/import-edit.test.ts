@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { importedNames, importEdit } from "./import-edit.ts";
 
-const ping = { name: "ping", isType: false, module: "@lightcone/protocols/ping" };
+const ping = { name: "ping", isType: false, module: "lightcone/protocols/ping" };
 const state = { ...ping, name: "State", isType: true };
 
 function added(source: string, importing = ping): string {

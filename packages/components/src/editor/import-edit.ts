@@ -1,4 +1,3 @@
-import { moduleName } from "@lightcone/notebook/module-names";
 import { withoutComments, withoutLongText } from "@lightcone/notebook/patterns";
 
 /** A change of a text: `text` replaces `length` characters from `start` on. */
@@ -38,9 +37,7 @@ export function importedNames(source: string): ReadonlySet<string> {
  * imports.
  */
 export function importEdit(source: string, { name, isType, module }: Importing): Edit {
-  const mine = statementsOf(source).filter(
-    (statement) => moduleName(statement.module) === moduleName(module),
-  );
+  const mine = statementsOf(source).filter((statement) => statement.module === module);
   const open = mine.find((statement) => statement.isType === isType) ?? mine.find((each) => !each.isType);
   if (open !== undefined) {
     const written = isType && !open.isType ? `type ${name}` : name;

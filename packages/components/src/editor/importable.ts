@@ -1,4 +1,3 @@
-import { publicName } from "@lightcone/notebook/module-names";
 import { homeOf, mentionsRoot, rootModule } from "@lightcone/notebook/root-module";
 import type { Exported } from "../session/entry-points/entry-points.ts";
 import type { CellSource } from "../session/result.ts";
@@ -9,10 +8,6 @@ export type Importable = Exported & { readonly module: string; readonly rank: nu
 
 type Exports = Readonly<Record<string, readonly Exported[]>>;
 
-/** The name of a module, written like those that the cells already import. */
-export const writtenName = (module: string, cells: readonly CellSource[]): string =>
-  cells.some(({ source }) => /["']@lightcone\//.test(source)) ? module : publicName(module);
-
 /**
  * The names that a source has not imported yet. Modules that the cells use rank first, then whole packages. If the cells use the
  * root, its names come from there.
@@ -20,13 +15,12 @@ export const writtenName = (module: string, cells: readonly CellSource[]): strin
 export function importables(exported: Exports, cells: readonly CellSource[], source: string): Importable[] {
   const has = importedNames(source);
   const usesRoot = cells.some((cell) => mentionsRoot(cell.source));
-  return Object.entries(exported).flatMap(([name, names]) => {
-    const module = writtenName(name, cells);
-    const rank = isUsed(name, cells) ? 0 : name.split("/").length;
+  return Object.entries(exported).flatMap(([module, names]) => {
+    const rank = isUsed(module, cells) ? 0 : module.split("/").length;
     return names
       .filter((each) => !has.has(each.name))
       .map((each) =>
-        usesRoot && homeOf(each.name) === name
+        usesRoot && homeOf(each.name) === module
           ? { ...each, module: rootModule, rank: 0 }
           : { ...each, module, rank },
       );
@@ -34,7 +28,7 @@ export function importables(exported: Exports, cells: readonly CellSource[], sou
 }
 
 const isUsed = (module: string, cells: readonly CellSource[]) =>
-  cells.some(({ source }) => ['"', "'"].some((quote) => source.includes(publicName(module) + quote)));
+  cells.some(({ source }) => ['"', "'"].some((quote) => source.includes(module + quote)));
 
 /** Leaves out each protocol that no cell imports, unless the word that is being typed begins with its name. */
 export function withoutOtherProtocols(
@@ -43,7 +37,7 @@ export function withoutOtherProtocols(
   word: string,
 ): Exports {
   const isRelated = (module: string) => {
-    const protocol = /^@lightcone\/protocols\/(.+)/.exec(module)?.[1]?.replaceAll("-", "");
+    const protocol = /^lightcone\/protocols\/(.+)/.exec(module)?.[1]?.replaceAll("-", "");
     return protocol === undefined || isUsed(module, cells) || word.toLowerCase().startsWith(protocol);
   };
   return Object.fromEntries(Object.entries(exported).filter(([module]) => isRelated(module)));

@@ -1,5 +1,6 @@
 /** The work that a link takes to a lesson, from an embed or from a reader who asks for help, and its form in an address. */
 import type { InputValue } from "@lightcone/notebook/inputs";
+import { renameImports } from "@lightcone/notebook/former-names";
 import { isInputChanged } from "./current-inputs.ts";
 import { valueOf } from "./inputs.ts";
 import type { LessonState } from "./lesson-state.ts";
@@ -47,7 +48,8 @@ export function readFragment(fragment: string): CarriedWork | string {
     const base64 = fragment.slice(prefix.length).replaceAll("-", "+").replaceAll("_", "/");
     const bytes = Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
     const work: unknown = JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(bytes));
-    return isWork(work) ? work : refusals.damaged;
+    if (!isWork(work)) return refusals.damaged;
+    return { ...work, source: work.source && renameImports(work.source) };
   } catch {
     return refusals.damaged;
   }

@@ -367,9 +367,9 @@ export const cannotRepeat = "The cells that produced this picture cannot run any
 function importsFor({ question }: Ask): CellSource[] {
   const { kind, of } = (question ?? {}) as { kind?: string; of?: { size?: string } };
   if (kind === "attack" || kind === "replay")
-    return [{ id: "attack", source: 'import "@lightcone/diagrams/opponent";' }];
+    return [{ id: "attack", source: 'import "lightcone/diagrams/opponent";' }];
   return of?.size === "shrunk"
-    ? [{ id: "shrink", source: 'import { shrink } from "@lightcone/checkers";' }]
+    ? [{ id: "shrink", source: 'import { shrink } from "lightcone/checkers";' }]
     : [];
 }
 

@@ -7,7 +7,7 @@ import { cellOf } from "../../test/examples/lesson.ts";
 import { openLesson, setStage, type Stage, theme } from "../../test/stage.ts";
 
 const game = `
-import { simulateServices } from "@lightcone/services";
+import { simulateServices } from "lightcone/services";
 const bank = { "GET /balance": () => 20 };
 simulateServices({ bank }, { requests: [{ client: "Ann", operation: "GET /balance", atMs: 0 }] }).drawn({
   as: "sequence",
@@ -16,7 +16,7 @@ simulateServices({ bank }, { requests: [{ client: "Ann", operation: "GET /balanc
 let scenes: Stage;
 let lessons: Stage;
 beforeAll(async () => {
-  await library.load(["@lightcone/services"]);
+  await library.load(["lightcone/services"]);
   scenes = await setStage(theme, "game-page.tsx");
   lessons = await setStage(`${theme} :root { --code-paper: light-dark(#f6f4ee, #1c1d22); }`, "page.tsx", [
     "Monaco",

@@ -3,7 +3,7 @@ import { cellOf } from "./lesson.ts";
 
 /** The game allows two losses, so three copies repair it. */
 export const courier = (copies: number | string) => `
-import { effects } from "@lightcone/simulation";
+import { effects } from "lightcone/simulation";
 const { send, setTimer } = effects();
 const courier = {
   name: "courier",
@@ -13,7 +13,7 @@ const courier = {
 };`;
 
 const network = `
-import { asynchronous, constant, links, simulate, systemModel } from "@lightcone/simulation";
+import { asynchronous, constant, links, simulate, systemModel } from "lightcone/simulation";
 const sent = (ms, faults = { loss: 0 }) =>
   simulate(courier, {
     nodes: 2,
@@ -72,7 +72,7 @@ const planned = loss.replace(
 
 /** On another day, the first copy is lost without a move. */
 const checked = `
-import { drop, replay } from "@lightcone/simulation";
+import { drop, replay } from "lightcone/simulation";
 sent(10).drawn({
   moves: { "Lose a message": { lose: "News" } },
   goal: { text: "Can you keep the news from B?", moves: 1, repair: { text: "Repair it.", cell: "courier" } },

@@ -3,7 +3,7 @@ import { Cell, Exercise, Notebook, Shortcuts } from "../../src/index.ts";
 import { cellOf } from "./lesson.ts";
 
 export const sources = {
-  short: `import { half } from "@lightcone/simulation";\n\nconst price = half(8);\n\nconst note = "${"very ".repeat(40)}long";\nprice;`,
+  short: `import { half } from "lightcone/simulation";\n\nconst price = half(8);\n\nconst note = "${"very ".repeat(40)}long";\nprice;`,
   long: Array.from({ length: 80 }, (_, place) => `const line${place + 1} = 1;`).join("\n"),
   double: "const double = (n) => n;",
 };

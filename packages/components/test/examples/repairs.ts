@@ -5,7 +5,7 @@ import { cellOf } from "./lesson.ts";
 export const answerWith = (copies: number | string, name = "copies") => `const ${name} = () => ${copies};`;
 
 const network = `
-import { effects, simulate, steady } from "@lightcone/simulation";
+import { effects, simulate, steady } from "lightcone/simulation";
 const { send, setTimer } = effects();
 const courier = (count) => ({
   name: "courier",
@@ -54,7 +54,7 @@ const exerciseAt = (line: number, id: string, scene: "story" | "game", copies: n
   usedBy: [],
   start: answerWith(copies, id),
   solution: answerWith(2, id),
-  test: `import { judgeScene } from "@lightcone/diagrams/opponent";\njudgeScene(${scenes[scene]});`,
+  test: `import { judgeScene } from "lightcone/diagrams/opponent";\njudgeScene(${scenes[scene]});`,
   hintsHtml: ["Count the copies."],
   wrong: [],
 });
@@ -89,8 +89,8 @@ export const repairs = {
 /** Its protocol has the options of its picture, as a service does, so a run that throws is drawn too. */
 export const drawnFromStart = {
   ...repairs.exercises[0]!,
-  test: `import { judgeScene } from "@lightcone/diagrams/opponent";
-import { simulate, steady } from "@lightcone/simulation";
+  test: `import { judgeScene } from "lightcone/diagrams/opponent";
+import { simulate, steady } from "lightcone/simulation";
 judgeScene(simulate({ ...courier(copies), picture: { ${checks} } }, { nodes: 2, model: steady({ latencyMs: 10, loss: 0 }) }));`,
 };
 

@@ -31,7 +31,7 @@ test("the test of a scene keeps its lines, and its form is frozen because receip
     "};",
     "import {",
     ' run } from "a";',
-    'import { judgeScene as _judgeScene } from "@lightcone/diagrams/opponent";',
+    'import { judgeScene as _judgeScene } from "lightcone/diagrams/opponent";',
     "_judgeScene(_scene());",
     "",
   ]);

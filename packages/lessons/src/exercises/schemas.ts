@@ -4,6 +4,7 @@ import type { LessonProblem, Position } from "../model/ir.ts";
 import { isKebabCase } from "../syntax/names.ts";
 import { misspelled, suggest } from "../diagnostics/nearest.ts";
 import { soundFields } from "../diagnostics/sound-fields.ts";
+import { permitSchema } from "./permit-schema.ts";
 
 const text = (hint: string) =>
   z.string({ error: hint }).refine((value) => value.trim() !== "", { error: hint });
@@ -31,7 +32,7 @@ export const exerciseSchema = z.strictObject({
   formerIds: z
     .array(text(formerIdsHint).refine(isKebabCase, { error: formerIdsHint }), { error: formerIdsHint })
     .default([]),
-  imports: z.array(text(importsHint), { error: importsHint }).optional(),
+  imports: z.array(permitSchema(importsHint), { error: importsHint }).optional(),
   forbids: z.array(text(forbidsHint), { error: forbidsHint }).optional(),
   graded: z.boolean({ error: "Write `graded` without a value, or remove it." }).default(false),
 });

@@ -42,7 +42,7 @@ export function openManual(path: string, options: Options) {
     parseOnce = (_slug, _text, parse) => parse(),
   } = options;
   const folder = openFolder(path, "docs");
-  const canImport = (name: string) => name === "lightcone" || modules.includes(name.replace(/^@/, ""));
+  const canImport = (name: string) => name === "lightcone" || modules.includes(name);
   const pathOf = ({ slug, anchor }: Place) =>
     isShown(slug) ? `/docs/${slug}/${anchor && `#${anchor}`}` : `/docs/#${wholeManualId}`;
   const read = async (slug: string) => new TextDecoder().decode((await folder.read(`${slug}.md`))!);

@@ -2,6 +2,7 @@ import { z } from "zod";
 import { readDocument } from "../diagnostics/document.ts";
 import type { ExerciseSource } from "../model/exercises.ts";
 import type { Loaded } from "../diagnostics/problem.ts";
+import { permitSchema } from "../exercises/permit-schema.ts";
 
 const text = (error: string) => z.string({ error }).min(1, { error });
 const list = (error: string) => z.array(text(error), { error });
@@ -9,15 +10,17 @@ const positive = (error: string) => z.number({ error }).positive({ error });
 
 const form = "Begin the file with `---`, the lines `title:` and `summary:`, and another `---`.";
 
+const importsHint = "Write `imports: [lightcone/simulation, ...]`: the modules that an answer may import.";
+
 const schema = z.strictObject(
   {
     title: text("Write `title: ...` with the lab's name."),
     summary: text("Write `summary: ...` with one sentence for the table of contents."),
     hours: positive("Write `hours: 4`, the time that a student needs.").nullable().default(null),
     lessons: list("Write `lessons: [slug, ...]`: the lessons to read first.").default([]),
-    imports: list(
-      "Write `imports: [lightcone/simulation, ...]`: the modules that an answer may import.",
-    ).default(["lightcone/simulation", "lightcone/simulation/draft"]),
+    imports: z
+      .array(permitSchema(importsHint), { error: importsHint })
+      .default(["lightcone/simulation", "lightcone/simulation/draft"]),
     graded: z.boolean({ error: "Write `graded: true`, or remove the line." }).default(false),
     scenes: z.boolean({ error: "Write `scenes: true`, or remove the line." }).default(false),
     budget: positive("Write `budget: 20000000`, the number of events that one stage may use.").default(

@@ -73,9 +73,7 @@ const unreadInputs = ({ inputs, components }: LessonIR, sources: readonly string
 function unusedSeeds({ cells }: LessonIR, sources: readonly string[]): IneffectiveSetting[] {
   const seeded = cells.filter(({ seed }) => seed !== defaults.seed);
   if (seeded.length === 0 || mentions(sources, /\brandom\b/)) return [];
-  const importsOwnCode = sources.some((source) =>
-    /\bfrom\s*["'](?!@?lightcone)/.test(withoutComments(source)),
-  );
+  const importsOwnCode = sources.some((source) => /\bfrom\s*["'](?!lightcone)/.test(withoutComments(source)));
   if (importsOwnCode) return []; // it may draw numbers too
   return seeded.map(({ seed, position }) => ({
     at: { line: position.line - 1, column: 1 },

@@ -7,3 +7,4 @@ export { readBlocks, readNotebook } from "./read.ts";
 export { repairText } from "./repair-text.ts";
 export { textTree } from "./text-tree.ts";
 export { writeBlock, writeNotebook } from "./write.ts";
+export { renameNotebookImports } from "./former-imports.ts";

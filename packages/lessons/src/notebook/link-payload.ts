@@ -8,6 +8,7 @@ import { notebookMistake } from "./is-notebook.ts";
 import { limits } from "./limits.ts";
 import { textsExcess } from "./markup-limits.ts";
 import type { Block, NotebookDocument, PictureFaults, SharedNotebook } from "./types.ts";
+import { renameNotebookImports } from "./former-imports.ts";
 
 /** The short key of each property of a cell, and the value that a link leaves out. */
 const cellKeys = [
@@ -85,7 +86,7 @@ export function sharedOf(json: unknown): SharedNotebook | string {
   const mistake = notebookMistake(candidate) ?? contentMistake(blocks as readonly Block[], allFaults);
   if (mistake !== null) return mistake;
   return {
-    notebook: candidate as unknown as NotebookDocument,
+    notebook: renameNotebookImports(candidate as unknown as NotebookDocument),
     release,
     fingerprints: Object.fromEntries(fingerprints),
     faults: allFaults,

@@ -2,6 +2,7 @@ import {
   limits,
   notebookMistake,
   readNotebook,
+  renameNotebookImports,
   writeNotebook,
   type NotebookDocument,
 } from "@lightcone/lessons/notebook";
@@ -39,7 +40,7 @@ export function importNotebook(name: string, bytes: Uint8Array): Imported {
     const { head, blocks } = isZip(bytes)
       ? readProject(bytes, report)
       : readText(name, textOfFile(bytes, report), report);
-    const notebook = { ...head, title: head.title ?? titleOf(name), blocks };
+    const notebook = renameNotebookImports({ ...head, title: head.title ?? titleOf(name), blocks });
     if (blocks.length === 0 && head.title === undefined)
       throw new Refusal("has no text and no code. Choose another file.");
     const mistake = notebookMistake(notebook) ?? savingMistake(notebook);

@@ -25,7 +25,7 @@ export function obstaclesIn(blocks: readonly Block[]): readonly string[] {
     const { imports = [], references = [] } = namesOf(block.source, effort) ?? {};
     const modules = imports
       .map(({ module }) => module)
-      .filter((name) => name !== rootModule && !/^(?:@?lightcone|course)\//.test(name));
+      .filter((name) => name !== rootModule && !/^(?:lightcone|course)\//.test(name));
     const globals = references
       .filter(({ name, meaning }) => meaning === "value" && foreignGlobals.has(name) && !defined.has(name))
       .map(({ name }) => name);

@@ -43,5 +43,5 @@ export function separateNames(sources: readonly string[]): readonly Separated[] 
 /** The same text for all ways to import one name. */
 function meaningOf(imported: string, module: string): string {
   const home = module === rootModule ? homeOf(imported) : undefined;
-  return `${imported} from ${(home ?? module).replace(/^@/, "")}`;
+  return `${imported} from ${home ?? module}`;
 }

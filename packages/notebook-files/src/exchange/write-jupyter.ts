@@ -57,7 +57,7 @@ export function writeJupyter(notebook: NotebookDocument, results: ReadonlyMap<st
 function setupFor(steps: readonly Step[]): string {
   const sources = steps.flatMap(({ block }) => (block.kind === "code" ? [block.source] : []));
   return setupCode({
-    library: sources.some((source) => mentionsRoot(source) || /["'](?:@?lightcone|course)\//.test(source)),
+    library: sources.some((source) => mentionsRoot(source) || /["'](?:lightcone|course)\//.test(source)),
     seeds: steps.some(({ seed }) => seed !== undefined),
   });
 }

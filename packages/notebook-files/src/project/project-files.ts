@@ -28,7 +28,7 @@ export type ProjectLesson = {
   readonly cells: readonly ProjectCell[];
 };
 
-const packages = "node_modules/@lightcone/";
+const packages = "node_modules/lightcone/";
 
 /** The sources that a project with these cells needs: those of their imports, and of the imports of `show`. */
 export const sourcesFor = (

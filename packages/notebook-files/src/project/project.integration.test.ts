@@ -17,12 +17,12 @@ function served(name: string): Record<string, string> {
   const sources = readdirSync(folder, { recursive: true, encoding: "utf8" })
     .filter((path) => path.endsWith(".ts") && !path.endsWith(".test.ts") && !path.startsWith("spec"))
     .map((path) => [
-      `node_modules/@lightcone/${name}/src/${relative(".", path)}`,
-      readFileSync(join(folder, path), "utf8"),
+      `node_modules/lightcone/${name}/src/${relative(".", path)}`,
+      readFileSync(join(folder, path), "utf8").replaceAll('from "@lightcone/', 'from "lightcone/'),
     ]);
   return {
     ...Object.fromEntries(sources),
-    [`node_modules/@lightcone/${name}/index.ts`]: 'export * from "./src/index.ts";\n',
+    [`node_modules/lightcone/${name}/index.ts`]: 'export * from "./src/index.ts";\n',
   };
 }
 
@@ -33,8 +33,8 @@ function modules(): Record<string, string> {
     ...served("simulation"),
     "node_modules/course/src/numbers.ts": 'export { half } from "lightcone/toys/halves";\n',
     "provided.d.ts": "declare function show(value: unknown): void;",
-    "node_modules/@lightcone/toys/halves/index.ts": 'export * from "../src/halves.ts";\n',
-    "node_modules/@lightcone/toys/src/halves.ts": "export const half = (n: number): number => n / 2;\n",
+    "node_modules/lightcone/toys/halves/index.ts": 'export * from "../src/halves.ts";\n',
+    "node_modules/lightcone/toys/src/halves.ts": "export const half = (n: number): number => n / 2;\n",
   };
 }
 
@@ -54,7 +54,7 @@ const sources = {
   ].join("\n"),
   object: "({ named, _own: 2 })",
   run: [
-    'import { defineProtocol, effects, simulate, synchronous, systemModel, type Timing } from "@lightcone/simulation";',
+    'import { defineProtocol, effects, simulate, synchronous, systemModel, type Timing } from "lightcone/simulation";',
     'const { send } = effects<{ type: "Hello" }, never>();',
     "const greet = defineProtocol<number, { type: 'Hello' }, never>({",
     '  name: "greet",',
@@ -191,7 +191,7 @@ test("Node and Deno find the root module in a project", () => {
   const files = projectFiles(lesson, modules());
   const path = JSON.parse(files["deno.json"]!).imports.lightcone;
   expect(JSON.parse(files["tsconfig.json"]!).compilerOptions.paths.lightcone).toEqual([path]);
-  expect(files[path.slice("./".length)]).toMatch(/\bsimulate\b.* from "@lightcone\/simulation"/);
+  expect(files[path.slice("./".length)]).toMatch(/\bsimulate\b.* from "lightcone\/simulation"/);
 });
 
 test.each([
@@ -205,13 +205,13 @@ test.each([
     sourcesOf: async (asking) =>
       Object.fromEntries(
         offered
-          .filter((name) => asking.some((cell) => mayImport(cell.source, `@lightcone/${name}`)))
-          .map((name) => [`node_modules/@lightcone/${name}/index.ts`, ""]),
+          .filter((name) => asking.some((cell) => mayImport(cell.source, `lightcone/${name}`)))
+          .map((name) => [`node_modules/lightcone/${name}/index.ts`, ""]),
       ),
   });
   const files = projectFiles({ slug: "x", cells }, loaded);
   expect(offered.filter((name) => `lightcone/${name}/index.ts` in files)).toEqual(expected);
-  expect(files["lightcone/root/index.ts"]!.match(/(?<=from "@lightcone\/)[^"]+/g)).toEqual(
+  expect(files["lightcone/root/index.ts"]!.match(/(?<=from "lightcone\/)[^"]+/g)).toEqual(
     expected.filter((name) => name !== "protocols/raft"),
   );
 });

@@ -47,7 +47,6 @@ export const tsconfigFile = json({
     paths: {
       lightcone: [`./${rootPath}`],
       "lightcone/*": ["./lightcone/*/index.ts"],
-      "@lightcone/*": ["./lightcone/*/index.ts"],
       "course/*": ["./modules/*.ts"],
     },
   },
@@ -59,7 +58,7 @@ export function denoFile(paths: readonly string[], dependencies: Readonly<Record
   const entries = paths.flatMap((path) => {
     const entryPoint = /^(lightcone\/(?!.*\/src\/).+)\/index\.ts$/.exec(path)?.[1];
     const module = /^modules\/([\w-]+)\.ts$/.exec(path)?.[1];
-    const names = entryPoint ? [entryPoint, `@${entryPoint}`] : module ? [`course/${module}`] : [];
+    const names = entryPoint ? [entryPoint] : module ? [`course/${module}`] : [];
     return names.map((name) => [name, `./${path}`]);
   });
   const packages = Object.entries(dependencies).map(([name, version]) => [name, `npm:${name}@${version}`]);
@@ -93,7 +92,7 @@ ${consoleDeclaration}
 `;
 
 /** The page draws values; here, a run is printed event by event, and everything else as Node prints it. */
-export const showFile = `import { Run, storyOf } from "@lightcone/simulation";
+export const showFile = `import { Run, storyOf } from "lightcone/simulation";
 
 const mostLines = 40;
 

@@ -1,5 +1,6 @@
 import { labSlug } from "./lab.ts";
 import { receiptFormat, type Receipt } from "./receipt.ts";
+import { renameImports } from "../former-names.ts";
 
 /** An answer to a lab normally has some 20 kB. This limit keeps its receipt below that of `grade`. */
 export const mostAnswerBytes = 500_000;
@@ -8,10 +9,11 @@ export const mostAnswerBytes = 500_000;
 export function answerInFile(name: string, text: string, lab: string): { readonly answer: string } | string {
   if (text.trim() === "") return `${name} is empty. Save your code in it first.`;
   if (text.includes("\0")) return `${name} is not a text file. Choose your TypeScript file.`;
-  if (!/^\s*\{\s*"/.test(text)) return { answer: text.replace(/\r\n?/g, "\n") };
+  if (!/^\s*\{\s*"/.test(text)) return { answer: renameImports(text.replace(/\r\n?/g, "\n")) };
   try {
     const { format, lesson, answer } = JSON.parse(text) as Partial<Receipt>;
-    if (format === receiptFormat && lesson === labSlug(lab) && typeof answer === "string") return { answer };
+    if (format === receiptFormat && lesson === labSlug(lab) && typeof answer === "string")
+      return { answer: renameImports(answer) };
   } catch {
     // The message below also fits an incomplete file.
   }

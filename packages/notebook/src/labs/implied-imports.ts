@@ -8,4 +8,4 @@ export const servicesImport = 'import "lightcone/services";';
  * `lightcone/services`, answers are async code with `fetch` and timers, whether or not they import it. Otherwise there are none.
  */
 export const impliedImports = ({ imports }: LabTests): string[] =>
-  imports.some((module) => /^@?lightcone\/services\b/.test(module)) ? [servicesImport] : [];
+  imports.some((module) => /^lightcone\/services\b/.test(module)) ? [servicesImport] : [];

@@ -21,7 +21,7 @@ test.each([
   'import {\n  one,\n  type One,\n} from "./supplied/one";\nexport const node: One = one;',
   'import * as all from "./supplied/one.js"; export const node = all.one;',
   withNode('import type { State } from "lightcone/protocols/raft";'),
-  withNode('import { effects } from "@lightcone/simulation";'),
+  withNode('import { effects } from "lightcone/simulation";'),
   withNode("let count = 0; const next = (count) => count++;"),
   withNode("const table = {}; [1, 2].forEach((n) => (table[n] = n));"),
   withNode("const table = {}; (() => { table.a = 1; })();"),
@@ -42,7 +42,7 @@ test.each([
 
 test.each([
   ['import { raft } from "lightcone/protocols/raft";', "may not import"],
-  ['import { type State, raft } from "@lightcone/protocols/raft"; raft();', "may not import"],
+  ['import { type State, raft } from "lightcone/protocols/raft"; raft();', "may not import"],
   ['import { checks } from "./supplied/../checks.ts";', "may not import"],
   ['export { raft } from "lightcone/protocols/raft";', "export ... from"],
   ['const f = () => import("lightcone/protocols/raft");', "not loaded"],

@@ -60,9 +60,9 @@ const mostTokens = 10_000;
 
 /**
  * Splits TypeScript into tokens for coloring; joined, they are the source. It uses patterns, because a grammar is too heavy for a
- * page, so it may take a constant for a type. After ten thousand tokens, the rest is plain.
+ * page, so it may take a constant for a type. After the `most` tokens, the rest is plain.
  */
-export function tokens(source: string): Token[] {
+export function tokens(source: string, most = mostTokens): Token[] {
   const found: Token[] = [];
   /** For each open brace, whether it is that of a `${`. */
   const braces: boolean[] = [];
@@ -77,7 +77,7 @@ export function tokens(source: string): Token[] {
     code.lastIndex = end;
   };
   code.lastIndex = 0;
-  while (found.length < mostTokens) {
+  while (found.length < most) {
     const match = code.exec(source);
     if (match === null) break;
     const [kind] = kinds.find(([name]) => match.groups![name] !== undefined) ?? [];

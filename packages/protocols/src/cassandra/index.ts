@@ -1,4 +1,4 @@
-/** `@lightcone/protocols/cassandra` */
+/** `lightcone/protocols/cassandra` */
 export * from "./aliases.ts";
 export { scripted } from "@lightcone/simulation";
 export { adders, type Adding, addsIn, type Way, ways } from "./adders.ts";

@@ -1,4 +1,4 @@
-/** `@lightcone/protocols/dynamo` */
+/** `lightcone/protocols/dynamo` */
 export * from "./aliases.ts";
 export { dynamo, standardRules, standard } from "./dynamo.ts";
 export { type BrokenDynamo, mutants } from "./mutants.ts";

@@ -1,4 +1,4 @@
-/** `@lightcone/protocols/dynamodb` */
+/** `lightcone/protocols/dynamodb` */
 export * from "./aliases.ts";
 export { admitted, type Capacity, refilled, unitsOf } from "./admission.ts";
 export { dynamodb, standardRules, standard } from "./dynamodb.ts";

@@ -1,4 +1,4 @@
-/** `@lightcone/protocols/multi-paxos` */
+/** `lightcone/protocols/multi-paxos` */
 export * from "./aliases.ts";
 export { type Configuration, type Configure } from "./configuration.ts";
 export { isUnderWay, toFinish } from "./leader.ts";

@@ -1,4 +1,4 @@
-/** `@lightcone/protocols/pbft` */
+/** `lightcone/protocols/pbft` */
 export * from "./aliases.ts";
 export { type Clients, pbftClients } from "./client.ts";
 export { type BrokenPbft, mutants } from "./mutants.ts";

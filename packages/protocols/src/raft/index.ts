@@ -1,4 +1,4 @@
-/** `@lightcone/protocols/raft` */
+/** `lightcone/protocols/raft` */
 export * from "./aliases.ts";
 export * from "./configuration.ts";
 export * from "./log.ts";

@@ -1,4 +1,4 @@
-/** `@lightcone/protocols/tcp` */
+/** `lightcone/protocols/tcp` */
 export { type Congestion, initialWindow } from "./congestion.ts";
 export { type BrokenInTime, type BrokenTcp, mutants, mutantsInTime } from "./mutants.ts";
 export { deliveredAtMs, type Line, lineModel, megabitsOver, type Path } from "./line.ts";

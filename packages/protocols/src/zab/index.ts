@@ -1,4 +1,4 @@
-/** `@lightcone/protocols/zab` */
+/** `lightcone/protocols/zab` */
 export * from "./aliases.ts";
 export {
   between,

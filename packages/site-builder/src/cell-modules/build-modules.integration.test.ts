@@ -15,9 +15,9 @@ const allImports = names.map((name, place) => `import * as entry${place} from "$
 /** Two lessons' cells, by their files. */
 const cells = {
   "file:///right/cell.ts": `${allImports}
-    import { checkLinearizability, explore, register } from "@lightcone/checkers";
-    import { ping } from "@lightcone/protocols/ping";
-    import { simulate, synchronous, systemModel } from "@lightcone/simulation";
+    import { checkLinearizability, explore, register } from "lightcone/checkers";
+    import { ping } from "lightcone/protocols/ping";
+    import { simulate, synchronous, systemModel } from "lightcone/simulation";
     const model = systemModel({ timing: synchronous({ deltaMs: 50 }) });
     const run = simulate(ping({}), { nodes: 3, model, seed: 1, until: { timeMs: 900 } });
     const events: number = run.metrics.events;
@@ -27,9 +27,9 @@ const cells = {
     show([events, distinct, kind], "All");
   `,
   "file:///wrong/cell.ts": `
-    import { simulate, nothing } from "@lightcone/simulation";
-    import { inspect } from "@lightcone/runtime";
-    import { synchronous } from "@lightcone/simulation";
+    import { simulate, nothing } from "lightcone/simulation";
+    import { inspect } from "lightcone/runtime";
+    import { synchronous } from "lightcone/simulation";
     synchronous({ deltaMs: "50" });
     document.title;
   `,
@@ -90,19 +90,19 @@ test("Monaco's TypeScript can read every source", () => {
 });
 
 test("sources keep their comments, no test is shipped, and no file twice in a package's own entry points", () => {
-  const { files } = sources.get("@lightcone/simulation")!;
+  const { files } = sources.get("lightcone/simulation")!;
   expect(Object.values(files).join("\n")).toMatch(/\/\*\*[^]*export (?:const|function) simulate/);
   const paths = [...sources.values()].flatMap(({ files }) => Object.keys(files));
   const ofTests = /\.test(?:-d)?\.|\/(?:test|fixtures|__snapshots__|evidence)\/|[/-]claims[./]/;
   expect(paths.filter((path) => ofTests.test(path))).toEqual([]);
-  const parts = Object.keys(sources.get("@lightcone/simulation/parts")!.files);
+  const parts = Object.keys(sources.get("lightcone/simulation/parts")!.files);
   expect(parts.filter((path) => path in files)).toEqual([]);
-  expect(sources.get("@lightcone/checkers")!.needs).toContain("@lightcone/simulation/parts");
+  expect(sources.get("lightcone/checkers")!.needs).toContain("lightcone/simulation/parts");
   const ofHistories = paths.filter((path) => path.includes("/histories/src/linearizability/"));
-  expect(ofHistories).toContain("node_modules/@lightcone/histories/src/linearizability/search.ts");
+  expect(ofHistories).toContain("node_modules/lightcone/histories/src/linearizability/search.ts");
   expect(ofHistories).toEqual([...new Set(ofHistories)]);
 });
 
 test("an unknown package is an error that names it", async () => {
-  await expect(sourcesOf(["@lightcone/nowhere"])).rejects.toThrow('There is no "@lightcone/nowhere"');
+  await expect(sourcesOf(["lightcone/nowhere"])).rejects.toThrow('There is no "lightcone/nowhere"');
 });

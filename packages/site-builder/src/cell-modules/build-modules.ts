@@ -14,14 +14,15 @@ import { withSharedSources } from "./shared-sources.ts";
 import { referenceOf } from "../reference/extract.ts";
 import { site } from "../folders.ts";
 import { hashOf } from "./module-index.ts";
+import { workspaceName } from "./workspace-names.ts";
 
 const { resolve: locate } = createRequire(import.meta.url);
 
 /** The modules that the sandbox's worker already contains; see `apps/site/sandbox/worker.ts`. */
-const core = ["@lightcone/simulation", "@lightcone/simulation/parts"];
+const core = ["lightcone/simulation", "lightcone/simulation/parts"];
 
 /** The page sends this module to the sandbox for a search. Cells cannot import it, so the editor needs no sources. */
-const opponent = "@lightcone/diagrams/opponent";
+const opponent = "lightcone/diagrams/opponent";
 
 /**
  * Writes `doors.json` and, beside it, `doors/` and the data of the API reference.
@@ -37,9 +38,11 @@ export async function buildModules({ outDir, dev = false }: { outDir: string; de
     return `${path}?${hashOf(text)}`;
   };
   const write = async ([name, { files, needs }]: [string, ModuleSources]) => {
-    const path = `doors/${name.replace("@lightcone/", "").replaceAll("/", "-")}`;
+    const path = `doors/${name.replace("lightcone/", "").replaceAll("/", "-")}`;
     const isCode = name === opponent || (names.includes(name) && !core.includes(name));
-    const code = isCode ? await bundleEntryPoint({ entryPoint: name, core, resolveDir: site, dev }) : null;
+    const code = isCode
+      ? await bundleEntryPoint({ entryPoint: workspaceName(name), core, resolveDir: site, dev })
+      : null;
     return [
       name,
       {

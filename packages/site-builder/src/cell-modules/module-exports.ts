@@ -1,10 +1,8 @@
 /** Lists the exports of entry points with TypeScript, so that the editor can suggest names whose sources it has not loaded. */
-import { createRequire } from "node:module";
 import type { Program, TypeChecker, Symbol as TsSymbol } from "typescript";
 import { ts } from "./compiler.ts";
 import { provided, providedFile } from "./provided.ts";
-
-const { resolve: locate } = createRequire(import.meta.url);
+import { locateModule } from "./workspace-names.ts";
 
 /** `says`: the first sentence of its comment */
 export type Exported = { name: string; isType: boolean; says: string };
@@ -35,7 +33,7 @@ export function programOf(
   const parse = host.getSourceFile;
   host.getSourceFile = (file, ...rest) => earlier?.getSourceFile(file) ?? parse(file, ...rest);
   return ts.createProgram(
-    [...entryPoints.map((entryPoint) => locate(entryPoint)), ...Object.keys(texts)],
+    [...entryPoints.map((entryPoint) => locateModule(entryPoint)), ...Object.keys(texts)],
     options,
     host,
   );
@@ -49,7 +47,7 @@ export function exportsOf(
   entryPoints: readonly string[],
   program: Program = programOf(entryPoints),
 ): Map<string, Exported[]> {
-  const entries = new Map(entryPoints.map((entryPoint) => [entryPoint, locate(entryPoint)]));
+  const entries = new Map(entryPoints.map((entryPoint) => [entryPoint, locateModule(entryPoint)]));
   const checker = program.getTypeChecker();
   const original = (symbol: TsSymbol) => originalOf(checker, symbol);
   const exported = (file: string) => {

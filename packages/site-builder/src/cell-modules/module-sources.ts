@@ -1,15 +1,13 @@
 /**
  * The TypeScript sources of an entry point, for the editor's virtual disk. The editor gets sources and not declarations, because it
  * shows their comments and opens them as definitions. Monaco does not read `exports` in a package.json, so each entry point gets a
- * file of its own.
+ * file of its own. The sources import each other by the names that cells write.
  */
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
-import { createRequire } from "node:module";
 import { dirname, join, posix, relative, resolve, sep } from "node:path";
 import { ts } from "./compiler.ts";
-
-const { resolve: locate } = createRequire(import.meta.url);
+import { locateModule } from "./workspace-names.ts";
 
 /** Third-party packages that appear in no exported type, so the editor does not need them. */
 const wrapped = ["immer"];
@@ -58,7 +56,7 @@ async function filesOf(entryPoint: string) {
 
 function located(entryPoint: string) {
   try {
-    return locate(entryPoint);
+    return locateModule(entryPoint);
   } catch {
     throw new Error(
       `There is no "${entryPoint}", which an entry point or its sources import: the editor would not find its types.`,
@@ -70,23 +68,34 @@ function located(entryPoint: string) {
 async function addSource(file: string, files: Record<string, string>, needs: Set<string>) {
   const { path } = await pathOnDisk(file);
   if (path in files) return;
-  const source = await readFile(file, "utf8");
+  const source = renameSpecifiers(await readFile(file, "utf8"));
   files[path] = source;
   for (const { fileName: specifier } of ts.preProcessFile(source).importedFiles) {
     if (specifier.startsWith(".")) {
       const next = resolve(dirname(file), specifier);
       if (!existsSync(next)) throw new Error(`${path} imports "${specifier}", which does not exist.`);
       await addSource(next, files, needs);
-    } else if (specifier.startsWith("@lightcone/")) needs.add(specifier);
+    } else if (specifier.startsWith("lightcone/")) needs.add(specifier);
     else if (!wrapped.includes(specifier))
       throw new Error(`${path} imports "${specifier}": modules for cells cannot use third-party code.`);
   }
 }
 
+/** The source with imports of `lightcone/NAME` instead of `@lightcone/NAME`. */
+function renameSpecifiers(source: string): string {
+  let renamed = source;
+  for (const { fileName, pos } of ts.preProcessFile(source).importedFiles.toReversed())
+    if (fileName.startsWith("@lightcone/")) renamed = renamed.slice(0, pos + 1) + renamed.slice(pos + 2); // `pos` is at the quote
+  return renamed;
+}
+
 /** The path of a package's file on the editor's virtual disk. */
 async function pathOnDisk(file: string) {
   const { name, folder } = await packageAround(dirname(file));
-  return { file, path: `node_modules/${name}/${relative(folder, file).split(sep).join("/")}` };
+  return {
+    file,
+    path: `node_modules/${name.slice("@".length)}/${relative(folder, file).split(sep).join("/")}`,
+  };
 }
 
 /** The package that contains each folder. Remembered, because every import asks for it. */

@@ -17,7 +17,7 @@ const cells = {
 let worker;
 
 beforeAll(async () => {
-  const sources = [...(await sourcesOf(["@lightcone/simulation"])).values()];
+  const sources = [...(await sourcesOf(["lightcone/simulation"])).values()];
   const files = {
     ...Object.assign({}, ...sources.map(({ files }) => files)),
     "node_modules/lightcone/index.ts": rootSource(),

@@ -15,7 +15,7 @@ export function withSharedSources(modules: ReadonlyMap<string, ModuleSources>): 
 
   const groups = new Map<string, { users: string[]; files: Record<string, string> }>();
   for (const [path, users] of usersOf) {
-    const name = `@lightcone/shared-${hashOf(users.join())}`;
+    const name = `lightcone/shared-${hashOf(users.join())}`;
     const group = groups.get(name) ?? { users, files: {} };
     group.files[path] = modules.get(users[0]!)!.files[path]!;
     groups.set(name, group);

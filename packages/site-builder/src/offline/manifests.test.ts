@@ -15,16 +15,16 @@ const entry = (name: string, more: object = {}) => ({
   ...more,
 });
 const unnamed = [
-  "@lightcone/diagrams/opponent",
-  ...rootHomes.filter((home) => home !== "@lightcone/simulation"), // the sandbox has this one
+  "lightcone/diagrams/opponent",
+  ...rootHomes.filter((home) => home !== "lightcone/simulation"), // the sandbox has this one
 ];
 const indexWith = (more: object) =>
   JSON.stringify({
     exports: "doors/exports.json?e0",
     entryPoints: {
-      "@lightcone/raft": entry("raft", { needs: ["@lightcone/log"] }),
-      "@lightcone/log": entry("log"),
-      "@lightcone/paxos": entry("paxos"),
+      "lightcone/raft": entry("raft", { needs: ["lightcone/log"] }),
+      "lightcone/log": entry("log"),
+      "lightcone/paxos": entry("paxos"),
       ...more,
     },
   });
@@ -131,7 +131,7 @@ test("the index of the modules names the renamed files, and the worker is at the
   const generated = filesOf(manifest).filter((path) => path.startsWith("generated/"));
   expect(generated.filter((path) => existsSync(join(out, path)))).toHaveLength(9);
   const { entryPoints } = JSON.parse(await read(`generated/doors.${hashOf(index)}.json`));
-  expect(entryPoints["@lightcone/raft"].code).toBe("doors/raft.c0de.js");
+  expect(entryPoints["lightcone/raft"].code).toBe("doors/raft.c0de.js");
   expect(html).toContain('data-worker="/course/service-worker.js"');
   expect(existsSync(join(out, "service-worker.js"))).toBe(true);
   expect(await read(manifest.offlinePage)).toContain('href="/course/_next/static/chunks/style.css"');

@@ -29,7 +29,7 @@ const folder = "_next/static/offline";
 const searched = ["/search.json", "/docs/names.json", "/docs/search.json"];
 
 /** A page may load these modules although no cell names them: for hints and attacks, for shrinking, and for imports from `lightcone`. */
-const unnamedModules = ["@lightcone/diagrams/opponent", "@lightcone/checkers", "@lightcone/checkers/judge"];
+const unnamedModules = ["lightcone/diagrams/opponent", "lightcone/checkers", "lightcone/checkers/judge"];
 
 /**
  * Prepares an export that has its scripts and generated files. The result writes the manifest of a page, and returns the page
@@ -96,10 +96,8 @@ export async function prepareOffline(
 function cellFiles(html: string, { sandbox, index, exports, entryPoints: modules }: Generated) {
   if (!html.includes(sandbox)) return { needed: [], extras: [], onUse: [] };
   const all = Object.keys(modules);
-  // The page loads a module if a cell contains its name, with or without the "@".
-  const mentioned = all.filter(
-    (name) => unnamedModules.includes(name) || html.includes(name.replace(/^@/, "")),
-  );
+  // The page loads a module if a cell contains its name.
+  const mentioned = all.filter((name) => unnamedModules.includes(name) || html.includes(name));
   const following = (link: "imports" | "needs") => {
     const found = new Set(mentioned);
     for (const name of found) modules[name]?.[link]?.forEach((next) => found.add(next));

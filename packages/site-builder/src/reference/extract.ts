@@ -1,5 +1,4 @@
 /** Makes the data of the API reference from the doc comments of the entry points that cells may import. */
-import { createRequire } from "node:module";
 import { basename, dirname, join } from "node:path";
 import type { Symbol as TsSymbol, Node, Program, SourceFile, TypeChecker } from "typescript";
 import { ts } from "../cell-modules/compiler.ts";
@@ -9,10 +8,9 @@ import { headerOf } from "./comments.ts";
 import { describe } from "./describe.ts";
 import { withImports } from "./example-imports.ts";
 import type { EntryPoint } from "./model.ts";
+import { locateModule } from "../cell-modules/workspace-names.ts";
 
 type Found = { module: string | null; slug: string; symbols: Map<string, TsSymbol> };
-
-const { resolve: locate } = createRequire(import.meta.url);
 
 /** Examples may use the names of these entry points, and of their own, without importing them. */
 const common = ["simulation", "checkers", "protocols/ping"];
@@ -29,9 +27,9 @@ export function referenceOf(names: readonly string[], program: Program = program
   const found: Found[] = [
     { module: null, slug: "globals", symbols: byName(globals) },
     ...names.map((name) => {
-      const module = checker.getSymbolAtLocation(sourceOf(locate(name))) as TsSymbol;
-      const slug = name.slice("@lightcone/".length);
-      return { module: name.slice(1), slug, symbols: byName(checker.getExportsOfModule(module)) };
+      const module = checker.getSymbolAtLocation(sourceOf(locateModule(name))) as TsSymbol;
+      const slug = name.slice("lightcone/".length);
+      return { module: name, slug, symbols: byName(checker.getExportsOfModule(module)) };
     }),
   ];
 
@@ -63,7 +61,7 @@ export function referenceOf(names: readonly string[], program: Program = program
       return { module: null, slug: own.slug, comment: headerOf(sourceOf(providedFile)), items };
 
     // The header of a protocol's main file says what the protocol is, and what it leaves out.
-    const index = locate(`@${own.module}`);
+    const index = locateModule(own.module);
     const main = join(dirname(index), `${basename(dirname(index))}.ts`);
     const headers = [index, main].flatMap((file) =>
       program.getSourceFile(file) ? headerOf(sourceOf(file)) : [],

@@ -1,5 +1,5 @@
 import type { EntryPoint } from "./model.ts";
-const importStatement = /import\s*\{([^}]*)\}\s*from\s*["']@?(lightcone\/[^"']+)["']/g;
+const importStatement = /import\s*\{([^}]*)\}\s*from\s*["'](lightcone\/[^"']+)["']/g;
 
 /**
  * Finds the examples that the reference lacks. Every entry point needs one, and so does every function that a lesson imports.

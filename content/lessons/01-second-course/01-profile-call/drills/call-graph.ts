@@ -6,7 +6,7 @@ import {
   lineBetween,
   listed,
   sketch,
-} from "@lightcone/checkers/drill";
+} from "lightcone/checkers/drill";
 
 type Call = {
   name: string;

@@ -1,5 +1,5 @@
-import { defineDrill, type DrillRandom, exchangeSketch, field } from "@lightcone/checkers/drill";
-import { defineProtocol, delay, effects, simulate, steady } from "@lightcone/simulation";
+import { defineDrill, type DrillRandom, exchangeSketch, field } from "lightcone/checkers/drill";
+import { defineProtocol, delay, effects, simulate, steady } from "lightcone/simulation";
 
 type Message = { type: "Ping" } | { type: "Pong" } | { type: "Heartbeat" };
 type Timer = "timeout" | "answer" | "beat";

@@ -6,7 +6,7 @@ import {
   labeledBox,
   type Shape,
   sketch,
-} from "@lightcone/checkers/drill";
+} from "lightcone/checkers/drill";
 
 /** A row of nodes, and perhaps two quorums that are as far apart as they can be. */
 function row(nodes: number, quorums: number[] = []) {

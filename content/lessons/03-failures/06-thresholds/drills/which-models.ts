@@ -1,4 +1,4 @@
-import { defineDrill, type DrillRandom, exchangeSketch, field, listed } from "@lightcone/checkers/drill";
+import { defineDrill, type DrillRandom, exchangeSketch, field, listed } from "lightcone/checkers/drill";
 
 /** What each failure model lets B do. */
 const failureModels: Record<string, string> = {

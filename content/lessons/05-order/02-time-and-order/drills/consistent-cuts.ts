@@ -5,7 +5,7 @@ import {
   eventSketch,
   field,
   listed,
-} from "@lightcone/checkers/drill";
+} from "lightcone/checkers/drill";
 
 const nodes = ["A", "B", "C"];
 

@@ -1,4 +1,4 @@
-import { defineDrill, type DrillCase, type DrillRandom, eventSketch, field } from "@lightcone/checkers/drill";
+import { defineDrill, type DrillCase, type DrillRandom, eventSketch, field } from "lightcone/checkers/drill";
 
 const nodes = ["A", "B", "C"];
 

@@ -1,6 +1,6 @@
-import { defineDrill, type DrillRandom, field, listed, networkSketch } from "@lightcone/checkers/drill";
-import { abd, standardRules } from "@lightcone/protocols/abd";
-import { crash, crashStop, drop, scripted, simulate, steady } from "@lightcone/simulation";
+import { defineDrill, type DrillRandom, field, listed, networkSketch } from "lightcone/checkers/drill";
+import { abd, standardRules } from "lightcone/protocols/abd";
+import { crash, crashStop, drop, scripted, simulate, steady } from "lightcone/simulation";
 
 type Network = { nodes: string[]; links: [string, string][]; crashed: string[] };
 type Request = { f: "read" | "write"; needed: number; isAbd: boolean };

@@ -1,4 +1,4 @@
-import { defineDrill, type DrillRandom, field, historySketch } from "@lightcone/checkers/drill";
+import { defineDrill, type DrillRandom, field, historySketch } from "lightcone/checkers/drill";
 
 type Operation = { client: string; f: "read" | "write"; value: number; from: number; to: number };
 

@@ -6,7 +6,7 @@ import {
   lineBetween,
   type Shape,
   sketch,
-} from "@lightcone/checkers/drill";
+} from "lightcone/checkers/drill";
 
 const clients = ["Ann", "Ben"];
 const initial: Record<string, number> = { x: 10, y: 20 };

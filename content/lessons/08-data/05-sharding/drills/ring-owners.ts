@@ -1,4 +1,4 @@
-import { defineDrill, type DrillRandom, field, ringSketch } from "@lightcone/checkers/drill";
+import { defineDrill, type DrillRandom, field, ringSketch } from "lightcone/checkers/drill";
 
 type Position = { node: string; at: number };
 

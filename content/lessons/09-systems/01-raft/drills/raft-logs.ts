@@ -1,4 +1,4 @@
-import { defineDrill, type DrillRandom, field, listed, logSketch } from "@lightcone/checkers/drill";
+import { defineDrill, type DrillRandom, field, listed, logSketch } from "lightcone/checkers/drill";
 
 /** The terms of each server's entries. */
 type Logs = Record<string, number[]>;

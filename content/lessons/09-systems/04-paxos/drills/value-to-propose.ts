@@ -7,7 +7,7 @@ import {
   listed,
   type Shape,
   sketch,
-} from "@lightcone/checkers/drill";
+} from "lightcone/checkers/drill";
 
 /** A node, and the last proposal that it has accepted. */
 type Acceptor = { name: string; accepted?: { ballot: number; value: string } };

@@ -3,13 +3,14 @@ import { groupBy } from "@lightcone/base";
 import { drillCell, drillRequest } from "@lightcone/diagrams/drill";
 import type { LessonDrill } from "@lightcone/lessons";
 import { assignedSeed, countedTries, type DrillTerms, type DrillTry } from "@lightcone/notebook/exercises";
+import { matchesHash } from "@lightcone/notebook/former-names";
 import type { TestRequest, TestResult } from "../../contained/run-bundled.ts";
 
 export type AssignedDrill = {
   readonly assignment: string;
   /** The slug of its lesson, and then the earlier ones. */
   readonly slugs: readonly string[];
-  readonly drill: Pick<LessonDrill, "id" | "title" | "source" | "hash" | "translation">;
+  readonly drill: Pick<LessonDrill, "id" | "title" | "source" | "translation">;
   readonly terms: DrillTerms;
   /** Nobody reads a list of doubts before the points go out, so the page's verdict must not count. */
   readonly isUnattended?: boolean;
@@ -81,8 +82,8 @@ const triesIn = (batch: readonly Work[]) => batch.flatMap(({ tries }) => tries);
 function requestFor(batch: readonly Work[]): TestRequest {
   const { drill } = batch[0]!.subject;
   const tries = triesIn(batch);
-  const source = `import { judge as judge$ } from "@lightcone/checkers/judge";
-import { defineDrill as defineDrill$ } from "@lightcone/checkers/drill";
+  const source = `import { judge as judge$ } from "lightcone/checkers/judge";
+import { defineDrill as defineDrill$ } from "lightcone/checkers/drill";
 const recheck$ = drill$.recheck ?? defineDrill$(() => {}).recheck;
 const tries$ = JSON.parse(${JSON.stringify(JSON.stringify(tries))});
 const translation$ = ${JSON.stringify(drill.translation)};
@@ -116,7 +117,7 @@ function verdictOn(
     isUnattended ? { ...wrong, doubt: "unconfirmed" } : { ...wrong, isRight: given.isRight, doubt };
   if (found === undefined) return doubted("broken");
   const { change, isAccepted } = found;
-  const isRewritten = given.hash !== drill.hash;
+  const isRewritten = !matchesHash(drill.source.trim(), given.hash);
   const cause = isRewritten ? "rewritten" : "different";
   if (change === "unknown") return doubted(isAccepted && !given.isRight ? "unproven" : cause);
   if (isAccepted) return { ...wrong, isRight: true, isRepaired: !given.isRight };

@@ -11,6 +11,7 @@ import {
   type Receipt4,
   type AssignmentReceipt,
 } from "@lightcone/notebook/exercises";
+import { renameAnswerImports } from "@lightcone/notebook/former-names";
 
 /** A receipt contains one answer, so it normally has a few thousand bytes. */
 const mostBytes = 1_000_000;
@@ -131,7 +132,12 @@ export function receiptIn(bytes: Uint8Array, { isNamed = false } = {}): Receipt 
   if (typeof version === "number" && version > newest)
     return `this receipt has version ${version}, but this release of the course reads only versions up to ${newest}. Get the newest release and try again.`;
   const parsed = schema.safeParse(data);
-  if (parsed.success) return parsed.data;
+  if (parsed.success) return renameReceiptImports(parsed.data);
   const [issue] = parsed.error.issues;
   return `\`${issue!.path.join(".")}\` of this receipt is wrong (${issue!.message}). ${downloadAgain}`;
+}
+
+function renameReceiptImports(receipt: Receipt | AssignmentReceipt): Receipt | AssignmentReceipt {
+  if ("answers" in receipt) return { ...receipt, answers: receipt.answers.map(renameAnswerImports) };
+  return renameAnswerImports(receipt);
 }

@@ -1,5 +1,5 @@
-import { hashOf, testId, type Receipt } from "@lightcone/notebook/exercises";
-import { withOldNames } from "@lightcone/notebook/module-names";
+import { testId, type Receipt } from "@lightcone/notebook/exercises";
+import { matchesHash } from "@lightcone/notebook/former-names";
 import type { RunRequest } from "@lightcone/runtime";
 import { thisRelease } from "../../compare/release.ts";
 import type { FoundExercise } from "../../exercises/find-exercise.ts";
@@ -21,14 +21,17 @@ export function changesSince(
   { chain, seed, budget }: RunRequest,
 ): Changes {
   const then = new Map(receipt.cells.map(({ id, hash }) => [id, hash]));
-  const now = new Map(chain.map(({ id, source }) => [id, hashOf(source)]));
-  const renamed = new Map(chain.map(({ id, source }) => [id, hashOf(withOldNames(source))]));
+  const now = new Map(chain.map(({ id, source }) => [id, source]));
+  function hasChanged(formerId: string, id: string) {
+    const source = now.get(id);
+    return source === undefined ? then.has(formerId) : !matchesHash(source, then.get(formerId));
+  }
   const own = [receipt.exercise, testId(receipt.exercise), exercise.id, testId(exercise.id)];
   const cells = [...new Set([...then.keys(), ...now.keys()])].filter(
-    (id) => !own.includes(id) && then.get(id) !== now.get(id) && then.get(id) !== renamed.get(id),
+    (id) => !own.includes(id) && hasChanged(id, id),
   );
-  const isAnswerEdited = then.get(receipt.exercise) !== now.get(exercise.id);
-  const isTestChanged = then.get(testId(receipt.exercise)) !== now.get(testId(exercise.id));
+  const isAnswerEdited = hasChanged(receipt.exercise, exercise.id);
+  const isTestChanged = hasChanged(testId(receipt.exercise), testId(exercise.id));
   const sentences = [
     receipt.exercise !== exercise.id &&
       `The id of the exercise was "${receipt.exercise}" when the receipt was made.`,

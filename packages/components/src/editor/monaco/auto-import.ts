@@ -1,7 +1,7 @@
 /** Completes names that packages export. Choosing one also adds its import. */
 import { rootModule } from "@lightcone/notebook/root-module";
 import { importEdit } from "../import-edit.ts";
-import { importables, withoutOtherProtocols, writtenName, type Importable } from "../importable.ts";
+import { importables, withoutOtherProtocols, type Importable } from "../importable.ts";
 import { monaco } from "./load-monaco.ts";
 import { cellAt } from "./virtual-project.ts";
 
@@ -31,10 +31,7 @@ async function provideCompletionItems(
   const specifier = /\b(?:from|import)\s*["']([^"']*)$/.exec(before)?.[1];
   if (specifier !== undefined) {
     const range = new monaco.Range(lineNumber, column - specifier.length, lineNumber, column);
-    const names = Object.keys(exported).map((name) =>
-      specifier.startsWith("@") ? name : writtenName(name, lesson),
-    );
-    return { suggestions: [rootModule, ...names].map((name) => moduleItem(name, range)) };
+    return { suggestions: [rootModule, ...Object.keys(exported)].map((name) => moduleItem(name, range)) };
   }
   const word = /(?:^|[^\w$.'"`/])([A-Za-z_$][\w$]*)$/.exec(before)?.[1];
   if (word === undefined || /^\s*(?:\/\/|\*|import\b)/.test(before)) return { suggestions: [] };
@@ -63,7 +60,7 @@ function nameItem(
   const { start, length, text } = importEdit(source, { name, isType, module });
   const place = monaco.Range.fromPositions(model.getPositionAt(start), model.getPositionAt(start + length));
   return {
-    label: { label: name, description: module.replace(/^@?lightcone\//, "") },
+    label: { label: name, description: module.replace(/^lightcone\//, "") },
     kind: isType
       ? monaco.languages.CompletionItemKind.Interface
       : monaco.languages.CompletionItemKind.Function,

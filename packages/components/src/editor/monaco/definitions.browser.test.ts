@@ -67,7 +67,7 @@ test("the sources of a package load only when a cell mentions it", { tags: "deep
   await cell("free").write("const text: number = '';");
   await cell("free").root.locator(".squiggly-error").first().waitFor(); // the language service has read everything
   expect(sources()).toEqual([]);
-  await cell("free").write('import { half } from "@lightcone/simulation";');
+  await cell("free").write('import { half } from "lightcone/simulation";');
   await expect.poll(sources).toEqual(["/doors/simulation.json"]);
 });
 
@@ -257,7 +257,7 @@ describe("completion", () => {
     await page.keyboard.type("hal");
     await pressUntil("Control+Space", async () => (await list().getByText("half").count()) > 0);
     await page.keyboard.press("Tab");
-    await expect.poll(() => cell("free").text()).toBe('import { half } from "@lightcone/simulation";\nhalf');
+    await expect.poll(() => cell("free").text()).toBe('import { half } from "lightcone/simulation";\nhalf');
     await page.keyboard.type('("8");');
     await cell("free").root.locator(".squiggly-error").first().waitFor();
   });
@@ -280,7 +280,7 @@ describe("completion", () => {
     await page.keyboard.press("Tab");
     await expect
       .poll(() => cell("share").text())
-      .toMatch(/^import \{ quarter, rule \} from "@lightcone\/protocols\/toy";[^]*\nrule$/);
+      .toMatch(/^import \{ quarter, rule \} from "lightcone\/protocols\/toy";[^]*\nrule$/);
   });
 
   test("offers package names in an import", { tags: "deep" }, async () => {
@@ -289,7 +289,7 @@ describe("completion", () => {
     await page.keyboard.type('import { quarter } from "');
     await pressUntil(
       "Control+Space",
-      async () => (await list().getByText("@lightcone/protocols/toy").count()) > 0,
+      async () => (await list().getByText("lightcone/protocols/toy").count()) > 0,
     );
   });
 });

@@ -12,7 +12,7 @@ const { TypeScriptWorker } = await importBundled<typeof Monaco>(
 );
 
 const entryPoint = {
-  "file:///node_modules/@lightcone/toy/index.ts": "export const half = (n: number): number => n / 2;",
+  "file:///node_modules/lightcone/toy/index.ts": "export const half = (n: number): number => n / 2;",
 };
 
 /** The language service of Monaco's worker, with the files that it would see. */
@@ -62,7 +62,7 @@ test("Monaco's TypeScript knows all our options", async () => {
 
 test("a cell sees the values, types and generics of other cells and of packages", async () => {
   const { problems, typeOf } = open({
-    a: 'import { half } from "@lightcone/toy";\nconst rate = half(3);\ntype Pair<T> = readonly [T, T];\nclass Box { size = 1; }',
+    a: 'import { half } from "lightcone/toy";\nconst rate = half(3);\ntype Pair<T> = readonly [T, T];\nclass Box { size = 1; }',
     b: "const pair: Pair<number> = [rate, new Box().size];\nlet box: Box;",
   });
   expect(await problems("a")).toEqual([]);

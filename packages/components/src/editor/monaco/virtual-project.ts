@@ -2,7 +2,6 @@ import { untypedProtocols } from "@lightcone/lessons/lenient-types";
 import { projectNeeds } from "@lightcone/notebook/module-names";
 import { rootModule, rootSource } from "@lightcone/notebook/root-module";
 import type { EntryPoints } from "../../session/entry-points/entry-points.ts";
-import { isEntryPointFile } from "../../ui/sources/imported-sources.ts";
 import type { Project } from "../../ui/editor.ts";
 import { changeBetween, type UndoHistory } from "../undo-history.ts";
 import { monaco, typescript } from "./load-monaco.ts";
@@ -192,9 +191,5 @@ async function addEntryPoints(project: Project): Promise<void> {
     // Monaco reads every file as TypeScript.
     if (path.endsWith(".json")) addFile(`file:///${path}.ts`, `export default ${text}`);
     else addFile(`file:///${path}`, text);
-    const entryPoint = /^node_modules\/@(.+)\/index\.ts$/.exec(path)?.[1];
-    // Cells may also write its other name.
-    if (entryPoint !== undefined && isEntryPointFile(path))
-      addFile(`file:///node_modules/${entryPoint}/index.ts`, `export * from "@${entryPoint}";\n`);
   }
 }

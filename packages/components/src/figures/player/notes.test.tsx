@@ -6,7 +6,7 @@ import { withPicture } from "../../session/play/reduce.ts";
 import { Notes } from "./notes.tsx";
 
 test("a scene shows the warnings about its services", async () => {
-  await library.load(["@lightcone/simulation", "@lightcone/services"]);
+  await library.load(["lightcone/simulation", "lightcone/services"]);
   const source = `import { simulateServices } from "lightcone/services";
 simulateServices({ shop: { "GET /files/*": () => 1 } }, { requests: [{ client: "Ann", operation: "GET /files/a" }] })`;
   const request = { chain: [{ id: "scene", source }], seed: 1, budget: 1_000 };

@@ -29,7 +29,7 @@ test("a translated button keeps its language beside captions that are not transl
 });
 
 const asking = `
-import { effects, simulate, steady } from "@lightcone/simulation";
+import { effects, simulate, steady } from "lightcone/simulation";
 const { send } = effects();
 const asking = {
   name: "asking",
@@ -42,7 +42,7 @@ simulate(asking, { nodes: 2, model: steady({ latencyMs: 10, loss: 0 }) })`;
 const goal = { text: "Lose the answer.", faults: { lose: ["Answer"] } };
 
 async function sequenceWith(options: object) {
-  await library.load(["@lightcone/simulation"]);
+  await library.load(["lightcone/simulation"]);
   const source = `${asking}.drawn(${JSON.stringify({ as: "sequence", ...options })});`;
   const request = { chain: [{ id: "game", source }], seed: 1, budget: 1_000 };
   const { data } = executeChain(request, { library, realm: globalThis }).outputs[0].shown;

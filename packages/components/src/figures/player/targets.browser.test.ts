@@ -8,7 +8,7 @@ import { setStage, type Stage, theme } from "../../../test/stage.ts";
 
 /** A asks B three times. */
 const cellWith = (options) => `
-import { effects, simulate, steady } from "@lightcone/simulation";
+import { effects, simulate, steady } from "lightcone/simulation";
 const { send } = effects();
 const asking = {
   name: "asking",
@@ -35,7 +35,7 @@ const game = cellWith(`goal: {
 
 let stage: Stage;
 beforeAll(async () => {
-  await library.load(["@lightcone/simulation"]);
+  await library.load(["lightcone/simulation"]);
   stage = await setStage(theme, "game-page.tsx");
 });
 afterAll(() => stage.close());

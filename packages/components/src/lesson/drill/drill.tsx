@@ -2,6 +2,7 @@
 import { drillMessages, isText, orNull, record } from "@lightcone/base";
 import { type DrillAnswer, isDrillAnswer } from "@lightcone/diagrams/drill";
 import { useEffect, useRef, useState } from "react";
+import { matchesHash } from "@lightcone/notebook/former-names";
 import { drillAnchor } from "../../ui/page/anchors.ts";
 import { useLesson } from "../../ui/page/context.ts";
 import { useMessages, useTextLanguage } from "../../ui/page/language.tsx";
@@ -43,7 +44,7 @@ function DrillContent({ drill, urls }: Props) {
   const { id, hash, title } = drill;
   const { session, state } = useLesson(null);
   const stored = state.answers[id];
-  const saved = isSaved(stored) && stored.hash === hash ? stored : null;
+  const saved = isSaved(stored) && matchesHash(drill.source.trim(), stored.hash) ? { ...stored, hash } : null;
   // Once the reader works here, another tab no longer changes the variant.
   const [chosen, choose] = useState<number | null>(null);
   const [isBadLink, setBadLink] = useState(false);

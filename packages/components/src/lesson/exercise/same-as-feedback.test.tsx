@@ -19,18 +19,18 @@ import { VerdictView } from "./verdict-view.tsx";
 beforeAll(async () => {
   vi.stubGlobal("requestAnimationFrame", setImmediate);
   await library.load([
-    "@lightcone/checkers",
-    "@lightcone/simulation",
-    "@lightcone/checkers/judge",
-    "@lightcone/diagrams/opponent",
+    "lightcone/checkers",
+    "lightcone/simulation",
+    "lightcone/checkers/judge",
+    "lightcone/diagrams/opponent",
   ]);
 });
 
 const network = `
-import { effects, simulate, steady } from "@lightcone/simulation";
-import { counter } from "@lightcone/checkers";
-import { judge, fails, testService } from "@lightcone/checkers/judge";
-import { judgeScene } from "@lightcone/diagrams/opponent";
+import { effects, simulate, steady } from "lightcone/simulation";
+import { counter } from "lightcone/checkers";
+import { judge, fails, testService } from "lightcone/checkers/judge";
+import { judgeScene } from "lightcone/diagrams/opponent";
 const { reply, send, setTimer } = effects();
 const sent = (more = {}) =>
   simulate(

@@ -204,7 +204,7 @@ test("a lesson deletes all saved work, but only after its export", async () => {
 
 test("the downloaded project has the current code of the cells", async () => {
   const lesson = await openAnew();
-  await lesson.cell("vote").write(`import { quarter } from "@lightcone/protocols/toy";\n\n${newVote}`);
+  await lesson.cell("vote").write(`import { quarter } from "lightcone/protocols/toy";\n\n${newVote}`);
   const downloading = lesson.page.waitForEvent("download");
   await lesson.page.getByRole("button", { name: "More actions for this page" }).click();
   await lesson.page.getByRole("menuitem", { name: "Download the lesson as a project" }).click();

@@ -6,7 +6,7 @@ import { setStage, type Stage } from "../../../test/stage.ts";
 const judgeCode = `function (module) {
   module.exports = { judge: (data) => ({ picture: { type: "judgment", data } }) };
 }`;
-const entryPoints = { "@lightcone/checkers/judge": { isInner: false, code: "judge.js", needs: [] } };
+const entryPoints = { "lightcone/checkers/judge": { isInner: false, code: "judge.js", needs: [] } };
 
 let stage: Stage;
 let page: Page;

@@ -10,7 +10,7 @@ const see = expectPage.configure({ timeout: 100_000 });
 
 /** A asks B several times. */
 const cellWith = (questions: number, options: string) => `
-import { crashStop, effects, simulate, steady } from "@lightcone/simulation";
+import { crashStop, effects, simulate, steady } from "lightcone/simulation";
 const { send } = effects();
 const asking = {
   name: "asking",
@@ -40,7 +40,7 @@ const game = cellWith(
 
 let stage: Stage;
 beforeAll(async () => {
-  await library.load(["@lightcone/simulation"]);
+  await library.load(["lightcone/simulation"]);
   stage = await setStage(
     `${theme} * { box-sizing: border-box; } h1, p { margin: 0; }`,
     "game-slides-page.tsx",

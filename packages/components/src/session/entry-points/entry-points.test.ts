@@ -19,18 +19,18 @@ afterEach(() => vi.unstubAllGlobals());
 
 const open = () => openEntryPoints("/doors.json?1234");
 const cell = (source: string) => [{ id: "cell", source }];
-const toy = cell('import { quarter } from "@lightcone/protocols/toy";');
+const toy = cell('import { quarter } from "lightcone/protocols/toy";');
 
 test("the code of an entry point is loaded once, when a cell mentions it", async () => {
   const entryPoints = open();
   expect(await entryPoints.codeOf(cell("1 + 1"))).toEqual([]);
   expect(
-    await entryPoints.codeOf(cell('import { half } from "@lightcone/simulation";')),
+    await entryPoints.codeOf(cell('import { half } from "lightcone/simulation";')),
     "the sandbox has it",
   ).toEqual([]);
   expect(asked).toEqual(["/doors.json"]);
   const [entryPoint, ...others] = await entryPoints.codeOf(toy);
-  expect([entryPoint!.name, others]).toEqual(["@lightcone/protocols/toy", []]);
+  expect([entryPoint!.name, others]).toEqual(["lightcone/protocols/toy", []]);
   expect(entryPoint!.code).toContain("quarter");
   await entryPoints.codeOf(toy);
   expect(asked).toEqual(["/doors.json", "/doors/toy.js"]);
@@ -40,8 +40,8 @@ test("sources include their dependencies", async () => {
   const entryPoints = open();
   expect(Object.keys(await entryPoints.sourcesOf(cell("1")))).toEqual([]);
   const paths = Object.keys(await entryPoints.sourcesOf(toy));
-  expect(paths).toContain("node_modules/@lightcone/protocols/src/toy/rules.ts");
-  expect(paths).toContain("node_modules/@lightcone/simulation/src/index.ts");
+  expect(paths).toContain("node_modules/lightcone/protocols/src/toy/rules.ts");
+  expect(paths).toContain("node_modules/lightcone/simulation/src/index.ts");
   expect(Object.keys(await entryPoints.allSources()).sort()).toEqual(paths.sort());
 });
 
@@ -54,7 +54,7 @@ test("a failed request rejects, and the next call tries again", async () => {
   isOffline = true;
   await expect(entryPoints.exports()).rejects.toThrow("404");
   isOffline = false;
-  expect((await entryPoints.exports())["@lightcone/protocols/toy"]!.map(({ name }) => name)).toEqual([
+  expect((await entryPoints.exports())["lightcone/protocols/toy"]!.map(({ name }) => name)).toEqual([
     "habit",
     "quarter",
     "rule",

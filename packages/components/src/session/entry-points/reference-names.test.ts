@@ -22,7 +22,7 @@ const reference: Reference = {
 };
 
 test("a declaration leads to its name, and an option to the function that the code calls", () => {
-  const path = "file:///node_modules/%40lightcone/simulation/src/timing.ts";
+  const path = "file:///node_modules/lightcone/simulation/src/timing.ts";
   const addressOf = (name: string, ...around: string[]) =>
     linkToDeclaration(reference, path, name, around)?.address;
   expect(addressOf("synchronous")).toBe("/docs/simulation/#synchronous");
@@ -50,7 +50,7 @@ test.each([
 
 test("an error links to a protocol that a cell imports", () => {
   const links = linksInError(reference, "raft(1) is wrong.", [
-    'import { raft } from "@lightcone/protocols/raft";',
+    'import { raft } from "lightcone/protocols/raft";',
   ]);
   expect(links).toEqual([expect.objectContaining({ address: "/docs/protocols/raft/#raft" })]);
 });

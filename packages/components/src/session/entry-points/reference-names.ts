@@ -33,7 +33,7 @@ export function linkToDeclaration(
 ): ReferenceLink | null {
   const file = path.endsWith("/provided.d.ts")
     ? ""
-    : path.replace(/^.*node_modules\/(?:@|%40)lightcone\//, "packages/");
+    : path.replace(/^.*node_modules\/lightcone\//, "packages/");
   const links = reference.entryPoints
     .filter(({ files }) => files.includes(file))
     .flatMap((own) => linksIn(reference, own))

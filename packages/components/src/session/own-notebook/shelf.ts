@@ -1,5 +1,5 @@
 /** The reader's notebooks in this browser. */
-import { isNotebook } from "@lightcone/lessons/notebook";
+import { isNotebook, renameNotebookImports } from "@lightcone/lessons/notebook";
 import { createKeeper, type Keeper } from "../saved-work/keeper.ts";
 import type { Place } from "../saved-work/places.ts";
 import { shelfSlug } from "../saved-work/shelf-slug.ts";
@@ -65,7 +65,11 @@ export function readStored(text: string): Content | null {
   try {
     const { version, notebook, faults, isFromLink } = JSON.parse(text) as Record<string, unknown>;
     if (version !== storedVersion || !isOwnNotebook(notebook) || !Array.isArray(faults)) return null;
-    return { notebook, faults: faults.filter(isFaults), isFromLink: isFromLink === true };
+    return {
+      notebook: renameNotebookImports(notebook),
+      faults: faults.filter(isFaults),
+      isFromLink: isFromLink === true,
+    };
   } catch {
     return null;
   }

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { withPicture } from "./reduce.ts";
 import { sceneOf } from "./scene.ts";
 
-await library.load(["@lightcone/simulation"]);
+await library.load(["lightcone/simulation"]);
 
 const source = `
 import { defineProtocol, guided, scripted, simulate, steady } from "lightcone/simulation";

@@ -6,9 +6,7 @@ import { stagingOf } from "@lightcone/diagrams/scene";
 import { executeChain } from "@lightcone/runtime";
 import { beforeAll, expect, test } from "vitest";
 
-beforeAll(() =>
-  library.load(["@lightcone/simulation", "@lightcone/services", "@lightcone/diagrams/opponent"]),
-);
+beforeAll(() => library.load(["lightcone/simulation", "lightcone/services", "lightcone/diagrams/opponent"]));
 
 const sceneWith = (code) => `import { simulateServices } from "lightcone/services";
 const put = (path, body) => fetch("http://heater" + path, { method: "PUT", body: JSON.stringify(body) });

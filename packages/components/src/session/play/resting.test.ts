@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { reduce, withPicture } from "./reduce.ts";
 import { sceneOf } from "./scene.ts";
 
-await library.load(["@lightcone/simulation"]);
+await library.load(["lightcone/simulation"]);
 
 const setUp = `
 import { defineProtocol, scripted, simulate, steady } from "lightcone/simulation";

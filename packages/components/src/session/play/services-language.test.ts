@@ -11,9 +11,9 @@ import { executeChain } from "@lightcone/runtime";
 import { readFileSync } from "node:fs";
 import { beforeAll, expect, test } from "vitest";
 
-const opponent = "@lightcone/diagrams/opponent";
+const opponent = "lightcone/diagrams/opponent";
 
-beforeAll(() => library.load(["@lightcone/simulation", "@lightcone/services", opponent]));
+beforeAll(() => library.load(["lightcone/simulation", "lightcone/services", opponent]));
 
 const shop = `import { simulateServices } from "lightcone/services";
 import { judgeScene } from "${opponent}";

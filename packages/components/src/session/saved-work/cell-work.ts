@@ -1,5 +1,4 @@
 /** The reader's work on one cell, as one tab has it. `cell-steps.ts` changes it. */
-import { isSameCode } from "@lightcone/notebook/module-names";
 import type { Version } from "./work.ts";
 
 export type CellWork = {
@@ -32,11 +31,11 @@ export const untouched = (original: string): CellWork => ({
 export const isEdited = (work: CellWork) => work.source !== work.original;
 
 /**
- * The lesson's code has changed since the reader edited it. Other names for the same modules are no change, and neither is the
- * last line break, which the code of a cell gains when it becomes the starter of an exercise.
+ * The lesson's code has changed since the reader edited it. The last line break does not count, because the code of a cell
+ * gains one when it becomes the starter of an exercise.
  */
 export const isOutdated = (work: CellWork) =>
-  isEdited(work) && !isSameCode(work.basedOn.trimEnd(), work.original.trimEnd());
+  isEdited(work) && work.basedOn.trimEnd() !== work.original.trimEnd();
 
 /** Versions from other tabs that compete with this one: the reader has to decide. */
 export const rivals = (work: CellWork): readonly Version[] => work.others.filter(({ isAside }) => !isAside);

@@ -2,6 +2,7 @@ import { keepLoading } from "../loading/loader.ts";
 import type { Journal } from "./journal.ts";
 import type { Tabs } from "./tabs.ts";
 import { apply, rowOf, withoutShortLived, type Change, type Work } from "./work.ts";
+import { renameSavedImports } from "./former-imports.ts";
 
 /** Saves work in the store. While the store refuses, the work stays in this tab. */
 export type Keeper = {
@@ -73,7 +74,7 @@ export function createKeeper({ store, tabs, journal, onOutcome }: KeeperParts): 
     // The store answers requests in order, so a change that is unconfirmed now is either missing in this result or
     // not stored at all.
     const mine = unconfirmed.filter((change) => lesson === undefined || rowOf(change).lesson === lesson);
-    return apply(work, mine);
+    return renameSavedImports(apply(work, mine));
   }
 
   return {

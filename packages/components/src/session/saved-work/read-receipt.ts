@@ -1,6 +1,7 @@
 /** Reads those parts of a receipt that contain work. Its verdicts are ignored, because anyone can edit them. */
 import { isRecord, isText, listOf, orAbsent, record, restoreMessages, translator } from "@lightcone/base";
 import { receiptFormat, type Receipt4 } from "@lightcone/notebook/exercises";
+import { renameAnswerImports } from "@lightcone/notebook/former-names";
 import { isTry } from "./tries.ts";
 
 /** The same form for every version. */
@@ -34,9 +35,12 @@ export function readReceipt(text: string, t = translator(restoreMessages)): Rece
   if (fields === undefined) return t("receiptVersion", { found: version, version: fieldsByVersion.length });
   for (const [name, isValid] of Object.entries({ ...label, ...fields }))
     if (!isValid(json[name])) return t("damaged", { field: name });
+  const given = ("answers" in fields ? json["answers"] : [json]) as ReceiptContent["answers"];
   return {
     ...json,
-    answers: "answers" in fields ? json["answers"] : [json],
+    answers: given.map(({ lesson, exercise, answer, uses }) =>
+      renameAnswerImports({ lesson, exercise, answer, uses }),
+    ),
     drills: "drills" in fields ? json["drills"] : [],
   } as ReceiptContent;
 }

@@ -1,4 +1,5 @@
 /** Which of the reader's code may run unasked. This is kept apart from the saved work, so no file or link can carry it. */
+import { renameImports } from "@lightcone/notebook/former-names";
 import type { CellSource } from "../result.ts";
 import type { CellWork } from "./cell-work.ts";
 import { databaseName } from "./may-have-work.ts";
@@ -26,7 +27,10 @@ export const trustedCodePrefix = prefixOf("ran");
 export function createTrust(lesson: string, formerSlugs: readonly string[], texts?: Texts) {
   const inVisit = new Set<string>();
   const nameOf = ({ id, source }: CellSource) => `${id}\n${source}`;
-  const isKept = ({ id, source }: CellSource) => texts?.get(keyOf("ran", lesson, id)) === source;
+  function isKept({ id, source }: CellSource) {
+    const kept = texts?.get(keyOf("ran", lesson, id));
+    return typeof kept === "string" && (kept === source || renameImports(kept) === source);
+  }
   const keep = ({ id, source }: CellSource) => void texts?.set(keyOf("ran", lesson, id), source);
   const markOf = (slug: string, cell: string) => texts?.get(keyOf("foreign", slug, cell));
   /** Tabs share the marks. If another one sets foreign code aside, this one may still show it. */

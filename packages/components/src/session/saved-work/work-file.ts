@@ -3,6 +3,7 @@ import { isRecord, restoreMessages, translator } from "@lightcone/base";
 import { courseId } from "./may-have-work.ts";
 import type { Answer, Done, Version, Json } from "./work.ts";
 import { format, version } from "./write-work-file.ts";
+import { renameSavedImports } from "./former-imports.ts";
 
 /** The content of a file. It has no version ids: they only matter within one browser's store. */
 export type WorkFile = {
@@ -54,7 +55,8 @@ export function readWorkFile(text: string, course = courseId, t = translator(res
     answers: rows<Answer>("answers", { lesson: isName, id: isName, answer: isJson, savedAt: isTime }),
     progress: rows<Done>("progress", { lesson: isName, id: isName, doneAt: isTime, receipt: isJson }),
   };
-  return problems.length === 0 ? { ok: true, file } : { ok: false, problems, isTechnical: true };
+  if (problems.length > 0) return { ok: false, problems, isTechnical: true };
+  return { ok: true, file: renameSavedImports(file) };
 }
 
 const failed = (problem: string): FileReading => ({ ok: false, problems: [problem] });

@@ -24,12 +24,12 @@ export const importedSources = (
 export function firstFile(sources: Sources, cells: readonly CellSource[]): Beginning | null {
   const paths = Object.keys(sources).filter((path) => !isEntryPointFile(path));
   const named = cells.flatMap(({ source }) => [
-    ...source.matchAll(/["'](@?lightcone|course)\/([^"'\s]+)["']/g),
+    ...source.matchAll(/["'](lightcone|course)\/([^"'\s]+)["']/g),
     ...homesNeededBy(source).map((home) => /(lightcone)\/(.+)/.exec(home)!),
   ]);
   for (const [, owner, name = ""] of named) {
     const [main = "", ...inner] = name.split("/");
-    const folder = [`node_modules/@lightcone/${main}/src`, ...inner].join("/");
+    const folder = [`node_modules/lightcone/${main}/src`, ...inner].join("/");
     const files =
       owner === "course"
         ? [`${courseSources}${name}.ts`]

@@ -137,7 +137,7 @@ function Listing({ text, line, label }: ListingProps) {
 function packagesOf(paths: readonly string[]): [string, string[]][] {
   const packages = new Map<string, string[]>();
   for (const path of paths) {
-    const name = /@lightcone\/[^/]+|course(?=\/src\/)/.exec(path)?.[0] ?? "TypeScript";
+    const name = /(?<=node_modules\/)lightcone\/[^/]+|course(?=\/src\/)/.exec(path)?.[0] ?? "TypeScript";
     packages.set(name, [...(packages.get(name) ?? []), path]);
   }
   return [...packages];

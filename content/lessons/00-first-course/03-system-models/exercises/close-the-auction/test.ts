@@ -1,5 +1,5 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { asynchronous, executionOf, type Run, synchronous, type Timing } from "@lightcone/simulation";
+import { fails, judge } from "lightcone/checkers/judge";
+import { asynchronous, executionOf, type Run, synchronous, type Timing } from "lightcone/simulation";
 
 type _Delays = Participant["delaysMs"];
 type _Sale = { to: string; atMs: number };

@@ -1,5 +1,5 @@
-import { fails, judge, overSeeds } from "@lightcone/checkers/judge";
-import { ping, type State } from "@lightcone/protocols/ping";
+import { fails, judge, overSeeds } from "lightcone/checkers/judge";
+import { ping, type State } from "lightcone/protocols/ping";
 import {
   crash,
   crashStop,
@@ -9,7 +9,7 @@ import {
   simulate,
   synchronous,
   systemModel,
-} from "@lightcone/simulation";
+} from "lightcone/simulation";
 
 for (const name of ["periodMs", "timeoutMs"] as const) {
   const ms: unknown = settings[name];

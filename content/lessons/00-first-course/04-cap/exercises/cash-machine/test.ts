@@ -1,5 +1,5 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { executionOf, type Run } from "@lightcone/simulation";
+import { fails, judge } from "lightcone/checkers/judge";
+import { executionOf, type Run } from "lightcone/simulation";
 
 /** Negative amounts are withdrawals. */
 const _visits = (amounts: number[]) =>

@@ -1,6 +1,6 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { type Breaker, closed, ended } from "@lightcone/protocols/profile-call";
-import { draw, stream } from "@lightcone/simulation";
+import { fails, judge } from "lightcone/checkers/judge";
+import { type Breaker, closed, ended } from "lightcone/protocols/profile-call";
+import { draw, stream } from "lightcone/simulation";
 
 /** The number of calls until it opens if this share of them fails, or null if it stays closed. */
 const _opensAfter = (share: number, calls: number, day: number): number | null => {

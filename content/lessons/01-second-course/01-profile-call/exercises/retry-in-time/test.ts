@@ -1,6 +1,6 @@
-import { fails, judge, privateSeed } from "@lightcone/checkers/judge";
-import { defineServices } from "@lightcone/services";
-import { simulate } from "@lightcone/simulation";
+import { fails, judge, privateSeed } from "lightcone/checkers/judge";
+import { defineServices } from "lightcone/services";
+import { simulate } from "lightcone/simulation";
 
 type _Reply = 200 | 404 | 503 | "silence";
 

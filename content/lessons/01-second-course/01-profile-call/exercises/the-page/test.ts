@@ -1,6 +1,6 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { type Front, type Options, profileCall, shop, underLoad } from "@lightcone/protocols/profile-call";
-import { simulate } from "@lightcone/simulation";
+import { fails, judge } from "lightcone/checkers/judge";
+import { type Front, type Options, profileCall, shop, underLoad } from "lightcone/protocols/profile-call";
+import { simulate } from "lightcone/simulation";
 
 const _services: Options["services"] = ["user", "preferences", "history"].map((name) => ({
   name,

@@ -1,5 +1,5 @@
-import { judge, overSeeds } from "@lightcone/checkers/judge";
-import { links, simulate, synchronous, systemModel } from "@lightcone/simulation";
+import { judge, overSeeds } from "lightcone/checkers/judge";
+import { links, simulate, synchronous, systemModel } from "lightcone/simulation";
 
 const _table: readonly Entry[] = [
   { client: "shop", key: "order 1", cents: 900, result: "receipt 41" },

@@ -1,5 +1,5 @@
-import { explore } from "@lightcone/checkers";
-import { fails, judge } from "@lightcone/checkers/judge";
+import { explore } from "lightcone/checkers";
+import { fails, judge } from "lightcone/checkers/judge";
 
 type _World = {
   outbox: Parameters<typeof nextId>[0];

@@ -1,4 +1,4 @@
-import { judge } from "@lightcone/checkers/judge";
+import { judge } from "lightcone/checkers/judge";
 
 const _results = ["ok", "invalid", "refused", "timeout", "reset"] as const;
 type _Attempts = readonly (typeof _results)[number][];

@@ -1,5 +1,5 @@
-import { fails, judge, overFaults, privateSeed, type Strike } from "@lightcone/checkers/judge";
-import { defineServices, type Service, type ServiceState } from "@lightcone/services";
+import { fails, judge, overFaults, privateSeed, type Strike } from "lightcone/checkers/judge";
+import { defineServices, type Service, type ServiceState } from "lightcone/services";
 import {
   clog,
   crash,
@@ -10,7 +10,7 @@ import {
   restart,
   type SceneEvent,
   simulate,
-} from "@lightcone/simulation";
+} from "lightcone/simulation";
 
 type _Day = {
   orders?: readonly number[];

@@ -1,4 +1,4 @@
-import { fails, judge } from "@lightcone/checkers/judge";
+import { fails, judge } from "lightcone/checkers/judge";
 
 const _check = (pool: Pool) => {
   const timeoutMs = longestTimeoutMs(pool);

@@ -1,4 +1,4 @@
-import { fails, judge } from "@lightcone/checkers/judge";
+import { fails, judge } from "lightcone/checkers/judge";
 
 /** The seconds of a run, each with the share that the rule admitted. */
 const _day = (tries: number, hasOutage: boolean) => {

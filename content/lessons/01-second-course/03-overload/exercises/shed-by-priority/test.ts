@@ -1,4 +1,4 @@
-import { judge } from "@lightcone/checkers/judge";
+import { judge } from "lightcone/checkers/judge";
 
 type _Size = { capacity: number; timeoutMs: number };
 

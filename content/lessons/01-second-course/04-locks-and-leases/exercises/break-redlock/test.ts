@@ -1,5 +1,5 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { executionOf } from "@lightcone/simulation";
+import { fails, judge } from "lightcone/checkers/judge";
+import { executionOf } from "lightcone/simulation";
 
 judge({
   "the faults are lost messages, crashes and restarts": () =>

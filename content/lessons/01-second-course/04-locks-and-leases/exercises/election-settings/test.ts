@@ -1,5 +1,5 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { crash, partition } from "@lightcone/simulation";
+import { fails, judge } from "lightcone/checkers/judge";
+import { crash, partition } from "lightcone/simulation";
 
 const { leaseDuration: _lease, renewDeadline: _deadline, retryPeriod: _retry } = settings;
 const _isUsable = _retry >= 2 && _lease > _deadline && _deadline > 1.2 * _retry;

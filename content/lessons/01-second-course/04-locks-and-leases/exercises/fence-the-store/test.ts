@@ -1,6 +1,6 @@
-import { explore } from "@lightcone/checkers";
-import { fails, judge, overInputs, type Picker } from "@lightcone/checkers/judge";
-import { asynchronous, systemModel } from "@lightcone/simulation";
+import { explore } from "lightcone/checkers";
+import { fails, judge, overInputs, type Picker } from "lightcone/checkers/judge";
+import { asynchronous, systemModel } from "lightcone/simulation";
 
 /** The store after these requests, and whether it accepted the last one. */
 function _after(...requests: Access[]) {

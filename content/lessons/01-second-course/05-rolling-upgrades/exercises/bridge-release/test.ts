@@ -1,6 +1,6 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { defineServices, type Service, type ServiceState } from "@lightcone/services";
-import { delay, type PictureOptions, scripted, simulate, type StateView } from "@lightcone/simulation";
+import { fails, judge } from "lightcone/checkers/judge";
+import { defineServices, type Service, type ServiceState } from "lightcone/services";
+import { delay, type PictureOptions, scripted, simulate, type StateView } from "lightcone/simulation";
 
 const _versions = {
   v1: {

@@ -1,5 +1,5 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { type NodeView, simulate, synchronous, systemModel } from "@lightcone/simulation";
+import { fails, judge } from "lightcone/checkers/judge";
+import { type NodeView, simulate, synchronous, systemModel } from "lightcone/simulation";
 
 const _slow = systemModel({ timing: synchronous({ deltaMs: 200 }) });
 const _nodes = ["Office", "Ann", "Bob", "Carl", "Dora", "Emil"];

@@ -1,6 +1,6 @@
-import { explore } from "@lightcone/checkers";
-import { judge, overSeeds } from "@lightcone/checkers/judge";
-import { asynchronous, type NodeView, synchronous, systemModel } from "@lightcone/simulation";
+import { explore } from "lightcone/checkers";
+import { judge, overSeeds } from "lightcone/checkers/judge";
+import { asynchronous, type NodeView, synchronous, systemModel } from "lightcone/simulation";
 
 const _slow = systemModel({ timing: synchronous({ deltaMs: 200 }) });
 const _crowd = { nodes: ["Office", "Ann", "Bob", "Carl", "Dora", "Emil"], model: _slow };

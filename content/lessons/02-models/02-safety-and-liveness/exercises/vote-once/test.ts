@@ -1,6 +1,6 @@
-import { explore } from "@lightcone/checkers";
-import { judge, overInputs, overSeeds, type Picker } from "@lightcone/checkers/judge";
-import { asynchronous, crash, crashStop, systemModel } from "@lightcone/simulation";
+import { explore } from "lightcone/checkers";
+import { judge, overInputs, overSeeds, type Picker } from "lightcone/checkers/judge";
+import { asynchronous, crash, crashStop, systemModel } from "lightcone/simulation";
 
 const _protocol = election(grants, wins);
 const _calm = systemModel({ timing: asynchronous({ medianMs: 20 }) });

@@ -1,4 +1,4 @@
-import { fails, judge } from "@lightcone/checkers/judge";
+import { fails, judge } from "lightcone/checkers/judge";
 import {
   agreement,
   crashing,
@@ -6,7 +6,7 @@ import {
   floodSetRounds,
   playRounds,
   runPattern,
-} from "@lightcone/protocols/flood-set";
+} from "lightcone/protocols/flood-set";
 
 const _cluster = [..."ABCDEFGHIJKLM"];
 

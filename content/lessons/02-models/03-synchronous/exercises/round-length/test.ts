@@ -1,5 +1,5 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { simulate } from "@lightcone/simulation";
+import { fails, judge } from "lightcone/checkers/judge";
+import { simulate } from "lightcone/simulation";
 
 const _networks = [
   { deltaMs: 50, skewMs: 0 },

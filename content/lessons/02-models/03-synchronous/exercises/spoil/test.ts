@@ -1,5 +1,5 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { agreement, floodSetRounds, runPattern } from "@lightcone/protocols/flood-set";
+import { fails, judge } from "lightcone/checkers/judge";
+import { agreement, floodSetRounds, runPattern } from "lightcone/protocols/flood-set";
 
 const _run = runPattern(
   floodSetRounds({ inputs: [0, 1, 1, 1, 1], f: 3, rounds: 3 }),

@@ -1,6 +1,6 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { eachPair, vector, type Vector } from "@lightcone/protocols/logical-clocks";
-import { simulate } from "@lightcone/simulation";
+import { fails, judge } from "lightcone/checkers/judge";
+import { eachPair, vector, type Vector } from "lightcone/protocols/logical-clocks";
+import { simulate } from "lightcone/simulation";
 
 type _Pair = { readonly a: Vector; readonly b: Vector; readonly isBefore: boolean };
 

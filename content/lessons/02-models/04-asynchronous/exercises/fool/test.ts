@@ -1,4 +1,4 @@
-import { fails, judge } from "@lightcone/checkers/judge";
+import { fails, judge } from "lightcone/checkers/judge";
 
 const _timeouts = [100, 1000, 60_000, 1_800_000, 365 * 86_400_000, 1999, 36_500 * 86_400_000];
 const _inWords = [

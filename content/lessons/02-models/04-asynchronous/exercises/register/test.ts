@@ -1,7 +1,7 @@
-import { fails, judge, overSeeds } from "@lightcone/checkers/judge";
-import { checkLinearizability, classify, register } from "@lightcone/checkers";
-import { abd, abdsRules, readersAndWriters, slowNews } from "@lightcone/protocols/abd";
-import { asynchronous, crash, crashStop, type HistoryEvent, systemModel } from "@lightcone/simulation";
+import { fails, judge, overSeeds } from "lightcone/checkers/judge";
+import { checkLinearizability, classify, register } from "lightcone/checkers";
+import { abd, abdsRules, readersAndWriters, slowNews } from "lightcone/protocols/abd";
+import { asynchronous, crash, crashStop, type HistoryEvent, systemModel } from "lightcone/simulation";
 
 /** The writer c1 numbers its values, from "c1 1" on. */
 const _pictureOf = (value: unknown) =>

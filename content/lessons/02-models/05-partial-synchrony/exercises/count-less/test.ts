@@ -1,4 +1,4 @@
-import { fails, judge } from "@lightcone/checkers/judge";
+import { fails, judge } from "lightcone/checkers/judge";
 
 const _cases = [100, 500, 10_000, 86_400_000].flatMap((leaseMs) =>
   [0, 0.001, 0.01, 0.05, 0.1, 0.2].map((rho) => ({ leaseMs, rho })),

@@ -1,5 +1,5 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { heartbeat, mistakesIn, suspicionsOf } from "@lightcone/protocols/failure-detectors";
+import { fails, judge } from "lightcone/checkers/judge";
+import { heartbeat, mistakesIn, suspicionsOf } from "lightcone/protocols/failure-detectors";
 import {
   crash,
   crashStop,
@@ -9,7 +9,7 @@ import {
   simulate,
   systemModel,
   unknownBounds,
-} from "@lightcone/simulation";
+} from "lightcone/simulation";
 
 const _deltas = [5, 50, 200, 500];
 const _seeds = Array.from({ length: 10 }, (_, i) => i + 1);

@@ -1,5 +1,5 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { objectionsTo, type Suspicions } from "@lightcone/protocols/failure-detectors";
+import { fails, judge } from "lightcone/checkers/judge";
+import { objectionsTo, type Suspicions } from "lightcone/protocols/failure-detectors";
 
 const _history: Suspicions = {
   nodes: ["A", "B", "C"],

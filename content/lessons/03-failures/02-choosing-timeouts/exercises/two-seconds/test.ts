@@ -1,5 +1,5 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { qualityOf } from "@lightcone/protocols/failure-detectors";
+import { fails, judge } from "lightcone/checkers/judge";
+import { qualityOf } from "lightcone/protocols/failure-detectors";
 
 const _network = { loss: 0.01, meanDelay: 0.02 };
 const _quality = qualityOf({ eta, delta, ..._network });

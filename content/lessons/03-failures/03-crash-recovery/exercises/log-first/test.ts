@@ -1,6 +1,6 @@
-import { explore } from "@lightcone/checkers";
-import { fails, judge } from "@lightcone/checkers/judge";
-import { applyLog, type Bank, bank, noMoneyLost, paidForGood } from "@lightcone/protocols/stable-storage";
+import { explore } from "lightcone/checkers";
+import { fails, judge } from "lightcone/checkers/judge";
+import { applyLog, type Bank, bank, noMoneyLost, paidForGood } from "lightcone/protocols/stable-storage";
 
 const _bank: ReturnType<typeof bank> = {
   ...bank({ pay, recover }),

@@ -1,6 +1,6 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { election } from "@lightcone/protocols/stable-storage";
-import { simulate } from "@lightcone/simulation";
+import { fails, judge } from "lightcone/checkers/judge";
+import { election } from "lightcone/protocols/stable-storage";
+import { simulate } from "lightcone/simulation";
 
 const _run = simulate(election({ writesFirst: false }), {
   nodes: 3,

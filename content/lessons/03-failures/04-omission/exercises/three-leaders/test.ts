@@ -1,5 +1,5 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { clog, executionOf, simulate } from "@lightcone/simulation";
+import { fails, judge } from "lightcone/checkers/judge";
+import { clog, executionOf, simulate } from "lightcone/simulation";
 
 const _run = simulate(heartbeats, {
   nodes: 3,

@@ -1,5 +1,5 @@
-import { fails, judge, overSeeds } from "@lightcone/checkers/judge";
-import { clog, isolate, lossy, simulate, synchronous, systemModel, type NodeId } from "@lightcone/simulation";
+import { fails, judge, overSeeds } from "lightcone/checkers/judge";
+import { clog, isolate, lossy, simulate, synchronous, systemModel, type NodeId } from "lightcone/simulation";
 
 const _abc = ["A", "B", "C"];
 const _wires = _abc.flatMap((from) => _abc.filter((to) => to !== from).map((to) => [from, to] as const));

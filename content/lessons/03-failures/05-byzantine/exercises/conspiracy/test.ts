@@ -1,6 +1,6 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { conspirator, dolevStrong } from "@lightcone/protocols/dolev-strong";
-import { simulate } from "@lightcone/simulation";
+import { fails, judge } from "lightcone/checkers/judge";
+import { conspirator, dolevStrong } from "lightcone/protocols/dolev-strong";
+import { simulate } from "lightcone/simulation";
 
 const _play = (phases: number) => {
   const options = { f: 2, value: 1, phases };

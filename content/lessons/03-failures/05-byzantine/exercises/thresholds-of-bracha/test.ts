@@ -1,12 +1,12 @@
-import { judge, overSeeds } from "@lightcone/checkers/judge";
+import { judge, overSeeds } from "lightcone/checkers/judge";
 import {
   anyScript,
   bracha,
   brachaBroadcast,
   speaker,
   twoFaced,
-} from "@lightcone/protocols/reliable-broadcast";
-import { simulate, type NodeView } from "@lightcone/simulation";
+} from "lightcone/protocols/reliable-broadcast";
+import { simulate, type NodeView } from "lightcone/simulation";
 
 type _Nodes = readonly NodeView<bracha.State>[];
 const _rules = { ...bracha.brachasRules, echoes: enough, readiesToJoin: some, readiesToDeliver: many };

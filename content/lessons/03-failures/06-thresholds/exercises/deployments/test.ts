@@ -1,4 +1,4 @@
-import { fails, judge } from "@lightcone/checkers/judge";
+import { fails, judge } from "lightcone/checkers/judge";
 
 type _System = keyof typeof machines;
 const _is = (system: _System, right: number) => () => {

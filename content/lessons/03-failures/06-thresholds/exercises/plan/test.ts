@@ -1,5 +1,5 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { hybridQuorum } from "@lightcone/protocols/quorums";
+import { fails, judge } from "lightcone/checkers/judge";
+import { hybridQuorum } from "lightcone/protocols/quorums";
 
 const _counts = [1, 0, 2, 3, 11];
 const _cases = _counts.flatMap((liars) => _counts.map((crashes) => [crashes, liars] as const));

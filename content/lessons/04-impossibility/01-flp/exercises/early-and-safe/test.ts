@@ -1,6 +1,6 @@
-import { agreement, type Bit, flp, termination } from "@lightcone/checkers/impossibility";
-import { fails, judge } from "@lightcone/checkers/judge";
-import { asynchronous, crash, crashStop, type Fault, simulate, systemModel } from "@lightcone/simulation";
+import { agreement, type Bit, flp, termination } from "lightcone/checkers/impossibility";
+import { fails, judge } from "lightcone/checkers/judge";
+import { asynchronous, crash, crashStop, type Fault, simulate, systemModel } from "lightcone/simulation";
 
 const _model = systemModel({ timing: asynchronous(), failures: crashStop({ f: 1 }) });
 

@@ -1,4 +1,4 @@
-import { fails, judge } from "@lightcone/checkers/judge";
+import { fails, judge } from "lightcone/checkers/judge";
 
 const _played = play(nextStep, 500);
 

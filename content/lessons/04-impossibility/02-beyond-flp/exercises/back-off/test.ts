@@ -1,5 +1,5 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { asynchronous, constant, type Delay, links, simulate, systemModel } from "@lightcone/simulation";
+import { fails, judge } from "lightcone/checkers/judge";
+import { asynchronous, constant, type Delay, links, simulate, systemModel } from "lightcone/simulation";
 
 const _model = systemModel({ timing: asynchronous(), links: links({ latency: constant({ ms: 10 }) }) });
 

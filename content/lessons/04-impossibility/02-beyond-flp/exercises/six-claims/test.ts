@@ -1,4 +1,4 @@
-import { judge } from "@lightcone/checkers/judge";
+import { judge } from "lightcone/checkers/judge";
 
 const _claim = (words: string, right: string) => () => {
   const [claim, answer] = Object.entries(dropped).find(([text]) => text.includes(words)) ?? [

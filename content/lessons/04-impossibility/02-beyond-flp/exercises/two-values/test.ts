@@ -1,6 +1,6 @@
-import { explore } from "@lightcone/checkers";
-import { judge } from "@lightcone/checkers/judge";
-import { asynchronous, crashStop, systemModel } from "@lightcone/simulation";
+import { explore } from "lightcone/checkers";
+import { judge } from "lightcone/checkers/judge";
+import { asynchronous, crashStop, systemModel } from "lightcone/simulation";
 
 const _model = systemModel({ timing: asynchronous(), failures: crashStop({ f: 1 }) });
 const _tryAll = (inputs: readonly number[]) =>

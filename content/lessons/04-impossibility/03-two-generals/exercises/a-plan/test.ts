@@ -1,5 +1,5 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { oddsOf } from "@lightcone/protocols/two-generals";
+import { fails, judge } from "lightcone/checkers/judge";
+import { oddsOf } from "lightcone/protocols/two-generals";
 
 const _sent = plan.letters * plan.messengers;
 const _odds = _sent <= 8 ? oddsOf(plan, 0.2) : null;

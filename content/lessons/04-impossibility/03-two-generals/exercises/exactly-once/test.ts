@@ -1,5 +1,5 @@
-import { fails, judge, overInputs } from "@lightcone/checkers/judge";
-import { basket, paidOnce, payments } from "@lightcone/protocols/two-generals";
+import { fails, judge, overInputs } from "lightcone/checkers/judge";
+import { basket, paidOnce, payments } from "lightcone/protocols/two-generals";
 import {
   crash,
   crashRecovery,
@@ -9,7 +9,7 @@ import {
   simulate,
   synchronous,
   systemModel,
-} from "@lightcone/simulation";
+} from "lightcone/simulation";
 
 const _model = systemModel({
   timing: synchronous({ deltaMs: 20 }),

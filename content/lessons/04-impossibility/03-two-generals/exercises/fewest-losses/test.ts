@@ -1,6 +1,6 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { twoGenerals } from "@lightcone/protocols/two-generals";
-import { simulate } from "@lightcone/simulation";
+import { fails, judge } from "lightcone/checkers/judge";
+import { twoGenerals } from "lightcone/protocols/two-generals";
+import { simulate } from "lightcone/simulation";
 
 const _plan = twoGenerals({ letters: 4, messengers: 2, dawnMs: 100 });
 const _run = simulate(_plan, { nodes: 2, model: quiet, seed: 1, faults: caught }).drawn({

@@ -1,7 +1,7 @@
-import { explore } from "@lightcone/checkers";
-import { fails, judge, overInputs, overSeeds } from "@lightcone/checkers/judge";
-import { workQueue } from "@lightcone/protocols/transfer";
-import { links, synchronous, systemModel } from "@lightcone/simulation";
+import { explore } from "lightcone/checkers";
+import { fails, judge, overInputs, overSeeds } from "lightcone/checkers/judge";
+import { workQueue } from "lightcone/protocols/transfer";
+import { links, synchronous, systemModel } from "lightcone/simulation";
 
 const _queue: ReturnType<typeof workQueue> = {
   ...workQueue(work),

@@ -1,7 +1,7 @@
-import { explore } from "@lightcone/checkers";
-import { fails, judge } from "@lightcone/checkers/judge";
-import { fileTransfer, timesCarried } from "@lightcone/protocols/transfer";
-import { type PictureOptions, simulate } from "@lightcone/simulation";
+import { explore } from "lightcone/checkers";
+import { fails, judge } from "lightcone/checkers/judge";
+import { fileTransfer, timesCarried } from "lightcone/protocols/transfer";
+import { type PictureOptions, simulate } from "lightcone/simulation";
 
 const _longPath = ["A", "r1", "r2", "r3", "r4", "B"];
 const _badLinks = { disk: 0.01, memory: 0.01, link: 0.2, router: 0.01 };

@@ -1,4 +1,4 @@
-import { fails, judge } from "@lightcone/checkers/judge";
+import { fails, judge } from "lightcone/checkers/judge";
 
 /** Exchanges with a known offset, known travel times, and a known time that the server works. */
 const _exchanges = [0, 10].flatMap((work) =>

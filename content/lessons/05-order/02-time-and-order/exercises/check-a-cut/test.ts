@@ -1,6 +1,6 @@
-import { fails, judge, overInputs, type Picker } from "@lightcone/checkers/judge";
-import { merged, vector, type Vector } from "@lightcone/protocols/logical-clocks";
-import { executionOf, simulate } from "@lightcone/simulation";
+import { fails, judge, overInputs, type Picker } from "lightcone/checkers/judge";
+import { merged, vector, type Vector } from "lightcone/protocols/logical-clocks";
+import { executionOf, simulate } from "lightcone/simulation";
 
 /** Every cut of a few runs. The arrows decide whether it is consistent. */
 const _cuts = [

@@ -1,5 +1,5 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { isWithin, merged, type Vector } from "@lightcone/protocols/logical-clocks";
+import { fails, judge } from "lightcone/checkers/judge";
+import { isWithin, merged, type Vector } from "lightcone/protocols/logical-clocks";
 
 const _replicas = ["A", "B", "C", "D"];
 const _conflicts: Vector[][] = [

@@ -1,4 +1,4 @@
-import { judge, overInputs, type Picker } from "@lightcone/checkers/judge";
+import { judge, overInputs, type Picker } from "lightcone/checkers/judge";
 
 const _vectors = (nodes: readonly string[]): Counts[] =>
   nodes.reduce<Counts[]>(

@@ -1,4 +1,4 @@
-import { judge, overInputs } from "@lightcone/checkers/judge";
+import { judge, overInputs } from "lightcone/checkers/judge";
 
 const _range = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, i) => from + i);
 

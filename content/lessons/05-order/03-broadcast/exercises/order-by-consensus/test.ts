@@ -1,5 +1,5 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { defineProtocol, simulate } from "@lightcone/simulation";
+import { fails, judge } from "lightcone/checkers/judge";
+import { defineProtocol, simulate } from "lightcone/simulation";
 
 const _script = { Ann: ["red", "blue"], Bob: ["green"], Cem: ["dark red"] };
 const _all = Object.values(_script).flat();

@@ -1,5 +1,5 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { fallacies, incidents } from "@lightcone/protocols/shop";
+import { fails, judge } from "lightcone/checkers/judge";
+import { fallacies, incidents } from "lightcone/protocols/shop";
 
 const _names = ["A", "B", "C", "D", "E", "F", "G", "H"] as const;
 

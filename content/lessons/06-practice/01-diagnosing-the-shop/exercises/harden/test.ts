@@ -1,6 +1,6 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { careful, once, open, report } from "@lightcone/protocols/shop";
-import { crash, duplicate, type Fault } from "@lightcone/simulation";
+import { fails, judge } from "lightcone/checkers/judge";
+import { careful, once, open, report } from "lightcone/protocols/shop";
+import { crash, duplicate, type Fault } from "lightcone/simulation";
 
 // Deleting one of these settings leaves it as in the starter. The other two are optional, as in right-defaults.ts.
 const _settings = {

@@ -1,6 +1,6 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { defineServices, type Service } from "@lightcone/services";
-import { simulate } from "@lightcone/simulation";
+import { fails, judge } from "lightcone/checkers/judge";
+import { defineServices, type Service } from "lightcone/services";
+import { simulate } from "lightcone/simulation";
 
 type _Condition = "healthy" | "slow" | "broken";
 const _names = ["A", "B", "C"];

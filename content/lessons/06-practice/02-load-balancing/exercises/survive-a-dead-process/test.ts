@@ -1,6 +1,6 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { defineServices, type Service } from "@lightcone/services";
-import { crash, crashRecovery, restart, simulate } from "@lightcone/simulation";
+import { fails, judge } from "lightcone/checkers/judge";
+import { defineServices, type Service } from "lightcone/services";
+import { crash, crashRecovery, restart, simulate } from "lightcone/simulation";
 
 const _names = ["A", "B", "C"];
 

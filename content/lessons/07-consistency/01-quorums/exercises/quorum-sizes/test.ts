@@ -1,4 +1,4 @@
-import { fails, judge } from "@lightcone/checkers/judge";
+import { fails, judge } from "lightcone/checkers/judge";
 import {
   drawLegs,
   freshAfter,
@@ -6,7 +6,7 @@ import {
   type ProfileName,
   profiles,
   quantileMs,
-} from "@lightcone/protocols/wars";
+} from "lightcone/protocols/wars";
 
 const _legs = (profile: ProfileName) => drawLegs(profiles[profile], 3, { trials: 30_000, seed: 1 });
 const [_disks, _yammer] = [_legs("lnkd-disk"), _legs("ymmr")];

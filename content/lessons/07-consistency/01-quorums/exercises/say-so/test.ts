@@ -1,6 +1,6 @@
-import { checkLinearizability, register } from "@lightcone/checkers";
-import { fails, judge, overSeeds } from "@lightcone/checkers/judge";
-import { confirmed, type Pending } from "@lightcone/protocols/abd";
+import { checkLinearizability, register } from "lightcone/checkers";
+import { fails, judge, overSeeds } from "lightcone/checkers/judge";
+import { confirmed, type Pending } from "lightcone/protocols/abd";
 import {
   asynchronous,
   closedLoop,
@@ -10,7 +10,7 @@ import {
   type Run,
   systemModel,
   uniform,
-} from "@lightcone/simulation";
+} from "lightcone/simulation";
 
 const _clients = ["Ann", "Bob", "Cem"];
 /** No two writes have the same house number. */

@@ -1,6 +1,6 @@
-import { checkLinearizability, historyOf } from "@lightcone/checkers";
-import { fails, judge } from "@lightcone/checkers/judge";
-import { draw, type HistoryEvent, stream } from "@lightcone/simulation";
+import { checkLinearizability, historyOf } from "lightcone/checkers";
+import { fails, judge } from "lightcone/checkers/judge";
+import { draw, type HistoryEvent, stream } from "lightcone/simulation";
 
 /** A shop with one seat and three customers who act at random. `lies` is the share of its answers that are wrong. */
 const _shop = (seed: number, lies: number): readonly HistoryEvent[] => {

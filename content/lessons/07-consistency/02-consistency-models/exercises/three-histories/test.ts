@@ -1,5 +1,5 @@
-import { classify, type ConsistencyModel, historyOf, type Interval } from "@lightcone/checkers";
-import { fails, judge } from "@lightcone/checkers/judge";
+import { classify, type ConsistencyModel, historyOf, type Interval } from "lightcone/checkers";
+import { fails, judge } from "lightcone/checkers/judge";
 
 /** Whether two operations overlap. */
 const _overlaps = (intervals: readonly Interval[]) =>

@@ -1,6 +1,6 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { checkTransactions, verdictSummary } from "@lightcone/checkers/transactions";
-import { runSchedule } from "@lightcone/protocols/isolation";
+import { fails, judge } from "lightcone/checkers/judge";
+import { checkTransactions, verdictSummary } from "lightcone/checkers/transactions";
+import { runSchedule } from "lightcone/protocols/isolation";
 
 /** True if the history of a schedule has the anomaly; otherwise what it has instead. */
 const _has = (schedule: string, anomaly: string) => {

@@ -1,5 +1,5 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { runSchedule } from "@lightcone/protocols/isolation";
+import { fails, judge } from "lightcone/checkers/judge";
+import { runSchedule } from "lightcone/protocols/isolation";
 
 const _deputies = { Ann: "ben", Ben: "cem", Cem: "ann" };
 const _outcome = () => runSchedule(onCall, { level: "snapshot isolation" });

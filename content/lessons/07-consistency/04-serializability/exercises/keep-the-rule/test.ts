@@ -1,5 +1,5 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { type LevelName, runSchedule, type ScheduleRun } from "@lightcone/protocols/isolation";
+import { fails, judge } from "lightcone/checkers/judge";
+import { type LevelName, runSchedule, type ScheduleRun } from "lightcone/protocols/isolation";
 
 const _ann = () => withdrawal("checking", "savings").map((step) => `Ann: ${step}`);
 const _ben = () => withdrawal("savings", "checking").map((step) => `Ben: ${step}`);

@@ -1,5 +1,5 @@
-import { fails, judge, overInputs } from "@lightcone/checkers/judge";
-import { crash, executionOf, type Fault, isolate, simulate } from "@lightcone/simulation";
+import { fails, judge, overInputs } from "lightcone/checkers/judge";
+import { crash, executionOf, type Fault, isolate, simulate } from "lightcone/simulation";
 
 const _deeds: Record<string, string> = { prepared: "keeps waiting", committed: "commits", aborted: "aborts" };
 const _deedIn = (phase?: string) => _deeds[String(phase)] ?? "gets no valid outcome from your rule";

@@ -1,4 +1,4 @@
-import { fails, judge } from "@lightcone/checkers/judge";
+import { fails, judge } from "lightcone/checkers/judge";
 
 const _sagas = ["Ann", "Ben", "Cem"];
 const _messages = _sagas.flatMap((saga) => [`Book ${saga}`, `Cancel ${saga}`]);

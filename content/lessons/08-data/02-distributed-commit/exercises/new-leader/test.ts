@@ -1,5 +1,5 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import type { Vote } from "@lightcone/protocols/atomic-commit";
+import { fails, judge } from "lightcone/checkers/judge";
+import type { Vote } from "lightcone/protocols/atomic-commit";
 
 type _World = {
   voted: Vote | null;

@@ -1,5 +1,5 @@
-import { judge, overInputs } from "@lightcone/checkers/judge";
-import { observedRemoveSet as _reference } from "@lightcone/protocols/crdt";
+import { judge, overInputs } from "lightcone/checkers/judge";
+import { observedRemoveSet as _reference } from "lightcone/protocols/crdt";
 
 const _empty: TaggedSet = { tags: [], seen: {} };
 const _name = ({ element, node, n }: Tag) => `${element}@${node}${n}`;

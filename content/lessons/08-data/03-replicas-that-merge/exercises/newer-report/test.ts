@@ -1,4 +1,4 @@
-import { judge } from "@lightcone/checkers/judge";
+import { judge } from "lightcone/checkers/judge";
 
 const _statuses = ["alive", "suspect", "dead"] as const;
 const _reports = [0, 1, 2, 9, 10].flatMap((incarnation) =>

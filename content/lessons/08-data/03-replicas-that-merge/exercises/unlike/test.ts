@@ -1,4 +1,4 @@
-import { judge, overInputs } from "@lightcone/checkers/judge";
+import { judge, overInputs } from "lightcone/checkers/judge";
 
 const { empty: _empty, like: _like, unlike: _unlike, merge: _merge, value: _value } = counter;
 type _Copy = typeof _empty;

@@ -1,4 +1,4 @@
-import { fails, judge, overInputs } from "@lightcone/checkers/judge";
+import { fails, judge, overInputs } from "lightcone/checkers/judge";
 
 const _verdictOn = (map: string[], owners: string[], nodes: string[]) => {
   const counts = (of: readonly string[]) => nodes.map((node) => of.filter((owner) => owner === node).length);

@@ -1,6 +1,6 @@
-import { explore } from "@lightcone/checkers";
-import { fails, judge, overInputs } from "@lightcone/checkers/judge";
-import { asynchronous, delay, simulate, systemModel } from "@lightcone/simulation";
+import { explore } from "lightcone/checkers";
+import { fails, judge, overInputs } from "lightcone/checkers/judge";
+import { asynchronous, delay, simulate, systemModel } from "lightcone/simulation";
 
 const _rules = { onBooking, handover };
 const _protocol = shardMove(_rules, { Ann: 15, Ben: 70 });

@@ -1,4 +1,4 @@
-import { fails, judge } from "@lightcone/checkers/judge";
+import { fails, judge } from "lightcone/checkers/judge";
 
 const _hot = ["cat", "goal", "launch"];
 const _fans = (post: string, count: number) =>

@@ -1,6 +1,6 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { defineServices, type Service } from "@lightcone/services";
-import { crash, type Fault, pause, simulate } from "@lightcone/simulation";
+import { fails, judge } from "lightcone/checkers/judge";
+import { defineServices, type Service } from "lightcone/services";
+import { crash, type Fault, pause, simulate } from "lightcone/simulation";
 
 const _payments = ["10", "10", "25"];
 

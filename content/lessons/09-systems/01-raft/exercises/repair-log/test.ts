@@ -1,5 +1,5 @@
-import { casRegister, checkLinearizability, explore } from "@lightcone/checkers";
-import { fails, judge, overInputs } from "@lightcone/checkers/judge";
+import { casRegister, checkLinearizability, explore } from "lightcone/checkers";
+import { fails, judge, overInputs } from "lightcone/checkers/judge";
 import {
   mutants,
   type Place,
@@ -8,7 +8,7 @@ import {
   type Rules,
   stage,
   type State,
-} from "@lightcone/protocols/raft";
+} from "lightcone/protocols/raft";
 import {
   closedLoop,
   lossy,
@@ -17,7 +17,7 @@ import {
   type SceneEvent,
   simulate,
   systemModel,
-} from "@lightcone/simulation";
+} from "lightcone/simulation";
 
 /** The lesson's captions give Raft's reasons, which need not be those of the reader's rules. These give only facts. */
 function _narrate({ node, from, before, state, states }: SceneEvent<State>) {

@@ -1,6 +1,6 @@
-import { explore } from "@lightcone/checkers";
-import { fails, judge, overSeeds } from "@lightcone/checkers/judge";
-import { mutants, raft, type Rules, type State, stage } from "@lightcone/protocols/raft";
+import { explore } from "lightcone/checkers";
+import { fails, judge, overSeeds } from "lightcone/checkers/judge";
+import { mutants, raft, type Rules, type State, stage } from "lightcone/protocols/raft";
 import {
   closedLoop,
   constant,
@@ -16,7 +16,7 @@ import {
   type SceneEvent,
   simulate,
   systemModel,
-} from "@lightcone/simulation";
+} from "lightcone/simulation";
 
 const _falseAlarm = (name: string) => `Your invariant “${name}” is false in this run of the correct Raft`;
 

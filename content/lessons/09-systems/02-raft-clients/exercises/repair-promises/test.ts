@@ -1,5 +1,5 @@
-import { casRegister, checkLinearizability, explore } from "@lightcone/checkers";
-import { fails, judge, overInputs } from "@lightcone/checkers/judge";
+import { casRegister, checkLinearizability, explore } from "lightcone/checkers";
+import { fails, judge, overInputs } from "lightcone/checkers/judge";
 import {
   type Command,
   configurationOf,
@@ -9,8 +9,8 @@ import {
   type Rules,
   stage,
   type State,
-} from "@lightcone/protocols/raft";
-import type { HistoryEvent, PictureOptions, SceneEvent } from "@lightcone/simulation";
+} from "lightcone/protocols/raft";
+import type { HistoryEvent, PictureOptions, SceneEvent } from "lightcone/simulation";
 
 const _history = {
   [linearizable]: (seen: readonly HistoryEvent[]) => checkLinearizability(casRegister, seen).kind === "ok",

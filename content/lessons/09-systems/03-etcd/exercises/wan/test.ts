@@ -1,5 +1,5 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { chance, elect } from "@lightcone/protocols/raft-election";
+import { fails, judge } from "lightcone/checkers/judge";
+import { chance, elect } from "lightcone/protocols/raft-election";
 
 const [_shortest, _longest] = timeoutsMs;
 

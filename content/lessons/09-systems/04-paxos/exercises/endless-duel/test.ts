@@ -1,6 +1,6 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { singleDecree } from "@lightcone/protocols/paxos";
-import { simulate } from "@lightcone/simulation";
+import { fails, judge } from "lightcone/checkers/judge";
+import { singleDecree } from "lightcone/protocols/paxos";
+import { simulate } from "lightcone/simulation";
 
 /** The protocol's default is also the starter's value. */
 const _missing = duel.headStartMs === undefined ? ` Your duel has no headStartMs, so the test used 15.` : "";

@@ -1,4 +1,4 @@
-import { fails, judge, overInputs } from "@lightcone/checkers/judge";
+import { fails, judge, overInputs } from "lightcone/checkers/judge";
 
 const _old = { from: "A", accepted: { ballot: 1, value: "x" } };
 const _young = { from: "C", accepted: { ballot: 2, value: "y" } };

@@ -1,7 +1,7 @@
-import { explore } from "@lightcone/checkers";
-import { fails, judge } from "@lightcone/checkers/judge";
-import { explorable, flexible, type State, symmetryOf } from "@lightcone/protocols/paxos";
-import { asynchronous, type NodeView, systemModel } from "@lightcone/simulation";
+import { explore } from "lightcone/checkers";
+import { fails, judge } from "lightcone/checkers/judge";
+import { explorable, flexible, type State, symmetryOf } from "lightcone/protocols/paxos";
+import { asynchronous, type NodeView, systemModel } from "lightcone/simulation";
 
 const _isQuorum = flexible(sizes);
 

@@ -1,4 +1,4 @@
-import { fails, judge } from "@lightcone/checkers/judge";
+import { fails, judge } from "lightcone/checkers/judge";
 
 /** The messages to the reader's server are delayed at different moments, for different times. */
 const _histories = [0, 40, 80, 120].flatMap((lateMs) =>

@@ -1,4 +1,4 @@
-import { fails, judge, overInputs } from "@lightcone/checkers/judge";
+import { fails, judge, overInputs } from "lightcone/checkers/judge";
 
 const _clients = 6;
 const _shared = share(waitFor, _clients);

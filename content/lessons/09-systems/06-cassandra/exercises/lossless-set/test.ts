@@ -1,5 +1,5 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { addsIn } from "@lightcone/protocols/cassandra";
+import { fails, judge } from "lightcone/checkers/judge";
+import { addsIn } from "lightcone/protocols/cassandra";
 
 const _executions = Array.from({ length: 10 }, (_, i) => addTogether(way, i + 1));
 

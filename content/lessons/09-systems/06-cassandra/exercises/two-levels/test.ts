@@ -1,6 +1,6 @@
-import { judge } from "@lightcone/checkers/judge";
-import { cassandra, scripted } from "@lightcone/protocols/cassandra";
-import { crash, crashStop, drop, simulate } from "@lightcone/simulation";
+import { judge } from "lightcone/checkers/judge";
+import { cassandra, scripted } from "lightcone/protocols/cassandra";
+import { crash, crashStop, drop, simulate } from "lightcone/simulation";
 
 const _write = { f: "write", key: "list", value: "milk", consistency: levels.write };
 const _read = { f: "read", key: "list", consistency: levels.read };

@@ -1,5 +1,5 @@
-import { fails, judge, overInputs } from "@lightcone/checkers/judge";
-import { draw, stream } from "@lightcone/simulation";
+import { fails, judge, overInputs } from "lightcone/checkers/judge";
+import { draw, stream } from "lightcone/simulation";
 
 const _keys = ["apple", "banana", "cherry", "date", "fig", "lemon", "plum", "quince"];
 const _sum = (loads: readonly number[]) => loads.reduce((sum, one) => sum + one, 0);

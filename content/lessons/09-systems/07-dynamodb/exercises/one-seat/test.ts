@@ -1,6 +1,6 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { dynamodb } from "@lightcone/protocols/dynamodb";
-import { closedLoop, simulate } from "@lightcone/simulation";
+import { fails, judge } from "lightcone/checkers/judge";
+import { dynamodb } from "lightcone/protocols/dynamodb";
+import { closedLoop, simulate } from "lightcone/simulation";
 
 const _run = simulate(dynamodb(), {
   nodes: 3,

@@ -1,6 +1,6 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { externalConsistency, spanner, spannersRules } from "@lightcone/protocols/spanner";
-import { sweep } from "@lightcone/simulation";
+import { fails, judge } from "lightcone/checkers/judge";
+import { externalConsistency, spanner, spannersRules } from "lightcone/protocols/spanner";
+import { sweep } from "lightcone/simulation";
 
 const _hasty = spanner({}, { ...spannersRules, isOver: () => true });
 

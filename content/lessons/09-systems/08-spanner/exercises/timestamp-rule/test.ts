@@ -1,6 +1,6 @@
-import { judge, overInputs } from "@lightcone/checkers/judge";
-import { spanner, spannersRules, transactions } from "@lightcone/protocols/spanner";
-import { simulate } from "@lightcone/simulation";
+import { judge, overInputs } from "lightcone/checkers/judge";
+import { spanner, spannersRules, transactions } from "lightcone/protocols/spanner";
+import { simulate } from "lightcone/simulation";
 
 judge({
   "the timestamp is not earlier than the latest time at which the request arrived": () =>

@@ -1,7 +1,7 @@
-import { explore } from "@lightcone/checkers";
-import { fails, judge, overInputs } from "@lightcone/checkers/judge";
-import { castroAndLiskovsRules, equivocation, pbft, trial, type Vote } from "@lightcone/protocols/pbft";
-import { simulate } from "@lightcone/simulation";
+import { explore } from "lightcone/checkers";
+import { fails, judge, overInputs } from "lightcone/checkers/judge";
+import { castroAndLiskovsRules, equivocation, pbft, trial, type Vote } from "lightcone/protocols/pbft";
+import { simulate } from "lightcone/simulation";
 
 const _rules = { ...castroAndLiskovsRules, ...careful };
 

@@ -1,7 +1,7 @@
-import { explore } from "@lightcone/checkers";
-import { fails, judge, overInputs } from "@lightcone/checkers/judge";
-import { castroAndLiskovsRules, type Certificate, takeover, viewOf } from "@lightcone/protocols/pbft";
-import { simulate } from "@lightcone/simulation";
+import { explore } from "lightcone/checkers";
+import { fails, judge, overInputs } from "lightcone/checkers/judge";
+import { castroAndLiskovsRules, type Certificate, takeover, viewOf } from "lightcone/protocols/pbft";
+import { simulate } from "lightcone/simulation";
 
 /** A certificate as `takesOver` sees it, for a request that was prepared in this view. */
 const _prepared = (view: number, value: string, seq = 1): Certificate => ({

@@ -1,5 +1,5 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { exact, nakamoto } from "@lightcone/protocols/bitcoin";
+import { fails, judge } from "lightcone/checkers/judge";
+import { exact, nakamoto } from "lightcone/protocols/bitcoin";
 
 const _answers = [0.05, 0.1, 0.17, 0.2, 0.26, 0.3, 0.38, 0.45, 0.125, 0.01, 0.0001].map((share) => ({
   share,

@@ -1,7 +1,7 @@
-import { explore } from "@lightcone/checkers";
-import { fails, judge, overInputs } from "@lightcone/checkers/judge";
-import { nakamotosRules, type Placed, stage, type State } from "@lightcone/protocols/bitcoin";
-import type { SceneEvent } from "@lightcone/simulation";
+import { explore } from "lightcone/checkers";
+import { fails, judge, overInputs } from "lightcone/checkers/judge";
+import { nakamotosRules, type Placed, stage, type State } from "lightcone/protocols/bitcoin";
+import type { SceneEvent } from "lightcone/simulation";
 
 const _rules = { ...nakamotosRules, isBetter };
 const _hourMs = 3_600_000;

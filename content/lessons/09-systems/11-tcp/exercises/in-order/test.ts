@@ -1,7 +1,7 @@
-import { explore } from "@lightcone/checkers";
-import { fails, judge, overInputs, overSeeds } from "@lightcone/checkers/judge";
-import { textStream } from "@lightcone/protocols/tcp";
-import { asynchronous, links, systemModel } from "@lightcone/simulation";
+import { explore } from "lightcone/checkers";
+import { fails, judge, overInputs, overSeeds } from "lightcone/checkers/judge";
+import { textStream } from "lightcone/protocols/tcp";
+import { asynchronous, links, systemModel } from "lightcone/simulation";
 
 type _Parts = readonly (readonly [seq: number, letters: string])[];
 const _heard = (...parts: _Parts) =>

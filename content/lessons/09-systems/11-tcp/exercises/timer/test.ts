@@ -1,6 +1,6 @@
-import { fails, judge, overInputs, overSeeds } from "@lightcone/checkers/judge";
-import { type Estimate, standard, tcp } from "@lightcone/protocols/tcp";
-import { executionOf, type Run } from "@lightcone/simulation";
+import { fails, judge, overInputs, overSeeds } from "lightcone/checkers/judge";
+import { type Estimate, standard, tcp } from "lightcone/protocols/tcp";
+import { executionOf, type Run } from "lightcone/simulation";
 
 const _unknown: Estimate = { srttMs: null, rttvarMs: 0, rtoMs: 1000 };
 const _isNear = (one: number | null, other: number | null) => Math.abs((one ?? NaN) - (other ?? NaN)) <= 1;

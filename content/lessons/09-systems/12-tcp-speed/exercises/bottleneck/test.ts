@@ -1,5 +1,5 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { megabitsOver, type Path } from "@lightcone/protocols/tcp";
+import { fails, judge } from "lightcone/checkers/judge";
+import { megabitsOver, type Path } from "lightcone/protocols/tcp";
 
 const _check = (path: Path) => {
   const [told, real] = [rateOf(path), megabitsOver(path)];

@@ -1,5 +1,5 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { attackOn, entryOf, verdictOf, type Setting } from "@lightcone/matrix";
+import { fails, judge } from "lightcone/checkers/judge";
+import { attackOn, entryOf, verdictOf, type Setting } from "lightcone/matrix";
 
 const _settings: Record<keyof typeof chosen, Setting> = {
   "a lock service": { timing: "late messages", failures: "crash" },

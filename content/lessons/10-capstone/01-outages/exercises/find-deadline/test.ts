@@ -1,4 +1,4 @@
-import { fails, judge, overInputs } from "@lightcone/checkers/judge";
+import { fails, judge, overInputs } from "lightcone/checkers/judge";
 
 function _expect(replay: Replay, moments: readonly number[], expected: number | null) {
   const answer = deadline(replay, moments);

@@ -1,6 +1,6 @@
-import { explore } from "@lightcone/checkers";
-import { fails, judge } from "@lightcone/checkers/judge";
-import { asynchronous, defineProtocol, simulate, systemModel } from "@lightcone/simulation";
+import { explore } from "lightcone/checkers";
+import { fails, judge } from "lightcone/checkers/judge";
+import { asynchronous, defineProtocol, simulate, systemModel } from "lightcone/simulation";
 
 const _nodes = ["Slow", "DNS", "Fast"];
 const _anyOrder = { nodes: _nodes, model: systemModel({ timing: asynchronous() }) };

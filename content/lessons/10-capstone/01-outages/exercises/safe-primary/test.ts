@@ -1,4 +1,4 @@
-import { judge, overInputs } from "@lightcone/checkers/judge";
+import { judge, overInputs } from "lightcone/checkers/judge";
 
 /** Each letter is a write. */
 function _expect(east: string, west: string, expected: string) {

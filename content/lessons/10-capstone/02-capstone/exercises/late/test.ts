@@ -1,5 +1,5 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { agreement } from "@lightcone/protocols/flood-set";
+import { fails, judge } from "lightcone/checkers/judge";
+import { agreement } from "lightcone/protocols/flood-set";
 
 const _run = cities(late);
 const _decisions = _run

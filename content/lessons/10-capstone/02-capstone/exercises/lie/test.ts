@@ -1,5 +1,5 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { executionOf } from "@lightcone/simulation";
+import { fails, judge } from "lightcone/checkers/judge";
+import { executionOf } from "lightcone/simulation";
 
 judge({
   "both Eva and Finn get the seat": () => {

@@ -1,4 +1,4 @@
-import { fails, judge } from "@lightcone/checkers/judge";
+import { fails, judge } from "lightcone/checkers/judge";
 import {
   boundOf,
   entryOf,
@@ -7,7 +7,7 @@ import {
   type Setting,
   type Timing,
   verdictOf,
-} from "@lightcone/matrix";
+} from "lightcone/matrix";
 
 /** The assumptions about timing and failures, in words. */
 const _hopes = {

@@ -1,5 +1,5 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import { executionOf } from "@lightcone/simulation";
+import { fails, judge } from "lightcone/checkers/judge";
+import { executionOf } from "lightcone/simulation";
 
 const _run = theater(split);
 const [, _b] = _run.worldAt(_run.metrics.events - 1).nodes;

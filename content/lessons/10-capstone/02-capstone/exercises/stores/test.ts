@@ -1,7 +1,7 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import type { Row } from "@lightcone/protocols/cap-table";
-import { cassandra, type Level, scripted } from "@lightcone/protocols/cassandra";
-import { constant, links, partiallySynchronous, simulate, skew, systemModel } from "@lightcone/simulation";
+import { fails, judge } from "lightcone/checkers/judge";
+import type { Row } from "lightcone/protocols/cap-table";
+import { cassandra, type Level, scripted } from "lightcone/protocols/cassandra";
+import { constant, links, partiallySynchronous, simulate, skew, systemModel } from "lightcone/simulation";
 
 type _Told = { readonly soon: Row; readonly late: Row };
 type _Harm = readonly [reason: string, happens: (told: _Told) => boolean, says: (told: _Told) => string];

@@ -1,5 +1,5 @@
-import { explore } from "@lightcone/checkers";
-import { fails, judge } from "@lightcone/checkers/judge";
+import { explore } from "lightcone/checkers";
+import { fails, judge } from "lightcone/checkers/judge";
 
 function _isSafe(readers: number) {
   const { sometimes: _, ...system } = ticketShop(repaired, readers);

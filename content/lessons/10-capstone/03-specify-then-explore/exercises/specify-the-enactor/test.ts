@@ -1,4 +1,4 @@
-import { fails, judge } from "@lightcone/checkers/judge";
+import { fails, judge } from "lightcone/checkers/judge";
 
 const _others = (newest: number): Enactor[] => [
   { phase: "checked", plan: newest },

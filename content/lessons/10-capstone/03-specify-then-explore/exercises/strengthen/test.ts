@@ -1,5 +1,5 @@
-import { explore } from "@lightcone/checkers";
-import { judge } from "@lightcone/checkers/judge";
+import { explore } from "lightcone/checkers";
+import { judge } from "lightcone/checkers/judge";
 
 const _words = ({ database, cache, ticket, writer, readers }: TicketShop) =>
   `database ${database}, cache ${cache}, ticket ${ticket}, writer "${writer}", readers [${readers.join(", ")}]`;

@@ -1,5 +1,5 @@
-import { fails, judge } from "@lightcone/checkers/judge";
-import type { Fault } from "@lightcone/simulation";
+import { fails, judge } from "lightcone/checkers/judge";
+import type { Fault } from "lightcone/simulation";
 
 const _seeds = Array.from({ length: 50 }, (_, i) => i + 1);
 

@@ -1,5 +1,5 @@
-import { fails, judge, overInputs } from "@lightcone/checkers/judge";
-import type { Outcome } from "@lightcone/simulation";
+import { fails, judge, overInputs } from "lightcone/checkers/judge";
+import type { Outcome } from "lightcone/simulation";
 
 /** An attempt travels through these stages. A client sees only how it ends. */
 const _stages = [

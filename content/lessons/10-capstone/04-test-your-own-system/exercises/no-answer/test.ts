@@ -1,5 +1,5 @@
-import { fails, judge, overSeeds } from "@lightcone/checkers/judge";
-import { clog, drop, type Fault, type Run } from "@lightcone/simulation";
+import { fails, judge, overSeeds } from "lightcone/checkers/judge";
+import { clog, drop, type Fault, type Run } from "lightcone/simulation";
 
 const { view: _view, ..._picture } = priceTags;
 const _service = { ...serviceWith(ifBIsSilent), view: _view, picture: _picture } as typeof service;

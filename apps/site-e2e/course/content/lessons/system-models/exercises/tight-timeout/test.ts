@@ -1,10 +1,6 @@
-/* eslint-disable lightcone/boundaries -- it imports as an exercise of the real course does, and only cells run it */
-// nx-ignore-next-line
-import { judge, overSeeds } from "@lightcone/checkers/judge";
-// nx-ignore-next-line
-import { ping } from "@lightcone/protocols/ping";
-// nx-ignore-next-line
-import { crash, crashStop, delay, simulate, synchronous, systemModel } from "@lightcone/simulation";
+import { judge, overSeeds } from "lightcone/checkers/judge";
+import { ping } from "lightcone/protocols/ping";
+import { crash, crashStop, delay, simulate, synchronous, systemModel } from "lightcone/simulation";
 
 const _model = systemModel({ timing: synchronous({ deltaMs: 40 }), failures: crashStop({ f: 1 }) });
 const _options = { nodes: 3, model: _model, seed: 1, until: { timeMs: 1000 } };

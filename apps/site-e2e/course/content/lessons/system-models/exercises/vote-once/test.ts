@@ -1,10 +1,6 @@
-/* eslint-disable lightcone/boundaries -- it imports as an exercise of the real course does, and only cells run it */
-// nx-ignore-next-line
-import { explore } from "@lightcone/checkers";
-// nx-ignore-next-line
-import { judge } from "@lightcone/checkers/judge";
-// nx-ignore-next-line
-import { asynchronous, systemModel } from "@lightcone/simulation";
+import { explore } from "lightcone/checkers";
+import { judge } from "lightcone/checkers/judge";
+import { asynchronous, systemModel } from "lightcone/simulation";
 
 const _calm = systemModel({ timing: asynchronous({ medianMs: 20 }) });
 

@@ -1,0 +1,31 @@
+import { isRecord, isText, listOf, orAbsent, record } from "@lightcone/base";
+import { renameAnswerImports, renameImports } from "@lightcone/notebook/former-names";
+import type { Receipt } from "@lightcone/notebook/exercises";
+import type { Done, Json, Version } from "./work.ts";
+
+type Rows = { readonly edits: readonly Omit<Version, "id">[]; readonly progress: readonly Done[] };
+
+/** Saved work whose edits and passed answers import modules by today's names. */
+export const renameSavedImports = <Saved extends Rows>(work: Saved): Saved => ({
+  ...work,
+  edits: work.edits.map(renameEditImports),
+  progress: work.progress.map(renameProofImports),
+});
+
+const renameEditImports = (edit: Omit<Version, "id">) => ({
+  ...edit,
+  source: renameImports(edit.source),
+  original: renameImports(edit.original),
+});
+
+/** A game has another kind of proof, and an imported one may contain anything. */
+const hasAnswer = record({
+  answer: isText,
+  uses: orAbsent((value) => isRecord(value) && Object.values(value).every(isText)),
+  cells: orAbsent(listOf(isRecord)),
+});
+
+function renameProofImports(done: Done): Done {
+  if (!hasAnswer(done.receipt)) return done;
+  return { ...done, receipt: renameAnswerImports(done.receipt as unknown as Receipt) as unknown as Json };
+}
