@@ -1,4 +1,4 @@
-// The released commits, whose programs and stored data must keep working, and their files in Git's history.
+// The released commits, whose stored data must keep working, and their files in Git's history.
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -11,7 +11,7 @@ import { join } from "node:path";
  */
 
 /**
- * The oldest comes first. After you add one, run `npm run generate`.
+ * The oldest comes first.
  *
  * @type {readonly Release[]}
  */
@@ -24,6 +24,7 @@ export const releases = [
   { commit: "38eabbb42", version: "1.2.0" },
   { commit: "5155bee8d", version: "1.3.0" },
   { commit: "11694b9c1", version: "1.4.0" },
+  { commit: "5f8f5c0e0", version: "1.5.0" },
 ];
 
 export const latestRelease = /** @type {Required<Release>} */ (releases.at(-1));
@@ -69,24 +70,16 @@ export async function withReleasedFiles(commit, paths, use) {
   }
 }
 
-/**
- * Says what to do if Git cannot read a release, as in a shallow clone or a download. Otherwise returns null.
- *
- * @param {string} commit
- */
-export function missingRelease(commit) {
+/** Throws if Git cannot read a release, as in a shallow clone or a download. @param {string} commit */
+function requireRelease(commit) {
   try {
     git("cat-file", "-e", `${commit}^{commit}`);
-    return null;
-  } catch {
-    return `Git cannot read the release ${commit}. Use a clone with the whole history: in a shallow clone, run \`git fetch --unshallow\`.`;
+  } catch (cause) {
+    throw new Error(
+      `Git cannot read the release ${commit}. Use a clone with the whole history: in a shallow clone, run \`git fetch --unshallow\`.`,
+      { cause },
+    );
   }
-}
-
-/** @param {string} commit */
-function requireRelease(commit) {
-  const message = missingRelease(commit);
-  if (message !== null) throw new Error(message);
 }
 
 /** @param {string[]} args */

@@ -141,25 +141,21 @@ if (lessons.some(({ slug }) => slug === "overload"))
     expect(gap).toBeGreaterThanOrEqual(0);
   });
 
-type Released = Readonly<Record<string, Readonly<Record<string, string>>>>;
-const anchorsFile = new URL("../../site/src/released-anchors.json", import.meta.url);
-const released = (JSON.parse(readFileSync(anchorsFile, "utf8")) as { lessons: Released }).lessons;
-const prefixes = {
-  headings: "",
-  cells: "cell-",
-  exercises: "exercise-",
-  questions: "question-",
-  drills: "drill-",
-};
+const released = readFileSync(new URL("../../site/src/released-ids.txt", import.meta.url), "utf8")
+  .split("\n")
+  .map((line) => line.split(" "));
 
-for (const { slug } of lessons.filter((lesson) => lesson.slug in released))
+const listReleasedAnchors = (lesson: string) =>
+  released
+    .filter(([slug]) => slug === lesson)
+    .flatMap(([, kind, ...ids]) => ids.map((id) => (kind === "heading" ? id : `${kind}-${id}`)));
+
+for (const { slug } of lessons.filter((lesson) => listReleasedAnchors(lesson.slug).length > 0))
   test(`${slug}: each released anchor opens a slide, which has that part if any slide does`, async ({
     course,
     page,
   }) => {
-    const anchors = Object.entries(prefixes).flatMap(([kind, prefix]) =>
-      (released[slug]![kind]?.split(" ") ?? []).map((id) => prefix + id),
-    );
+    const anchors = listReleasedAnchors(slug);
     await course.open(`lessons/${slug}/#slide=title`);
     await page.locator(".lc-slide-bar").waitFor();
     // The other parts have moved to another lesson.

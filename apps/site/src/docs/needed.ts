@@ -7,8 +7,7 @@ import { guideGroups } from "./groups.ts";
 const forAllReaders = [
   ...guideGroups.filter(({ id }) => id === "start" || id === "learn").flatMap(({ slugs }) => slugs),
   ...["simulation-model", "protocols", "scenes", "games", "game-reference", "package", "file-formats"],
-  "exploration", // every course has the released address `/docs/impossibility/`, which leads there
-  ...["globals", "simulation", "simulation/draft", "checkers"],
+  ...["exploration", "globals", "simulation", "simulation/draft", "checkers"],
 ];
 
 /** The slugs of the pages below `/docs/` that the readers of a course need, including those that it links to or imports. */

@@ -9,7 +9,7 @@ test("check warns about dead links into the manual and the glossary", async () =
   const live = [
     "/docs/",
     "/docs/grading#cheating",
-    "/docs/classes/#points",
+    "/docs/views/#figures-without-a-run",
     "/docs/protocols/raft/",
     "/docs/globals/",
     "/glossary",
