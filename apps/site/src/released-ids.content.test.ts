@@ -27,7 +27,7 @@ function isKept({ slug, kind, id }) {
 test("every released id still exists or has a successor, also if its lesson was renamed or split", () => {
   const advice =
     "Links and readers' saved work use these ids. Restore them. To move or remove a part, see docs/writing-lessons.md#rename";
-  expect(released).toContainEqual({ slug: "cap", kind: "question", id: "who-gets-an-answer" });
+  expect(released).toContainEqual({ slug: "cap", kind: "drill", id: "who-gets-an-answer" });
   expect(
     released.filter((part) => !isKept(part)),
     advice,

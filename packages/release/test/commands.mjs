@@ -35,7 +35,7 @@ export async function proveCommands({ path, run }) {
   await run("cd with-lab && npx --no lightcone import ../notes");
   const note = path("with-lab/imported/notes/quorums.md");
   assert.match(readFileSync(note, "utf8"), /<details>/);
-  writeFileSync(note, "[a](/docs/labs/) [b](/docs/simulation/) [c](/docs/none/)\n");
+  writeFileSync(note, "[a](/docs/labs/) [b](/docs/simulation/) [d](/docs/changelog/) [c](/docs/none/)\n");
   assert.match(
     await run("cd with-lab && npx --no lightcone check --lesson quorums"),
     /1 warning\b.*\/docs\/none\//s,

@@ -135,6 +135,9 @@ const parts = {
     await step("editors and stack traces lead to the sources", () => findSources(terminal));
     await step("publint finds no mistake", () => checkManifest(terminal.path("node_modules/lightcone")));
     await step("attw finds the types of every entry point", () => checkTypes(source));
+    await step("the package has the changelog", async () =>
+      assert.match(await terminal.run("cat node_modules/lightcone/CHANGELOG.md"), /^## 1\.5\.0$/m),
+    );
   },
   async course() {
     const terminal = terminalIn((await tutorial()).path());

@@ -40,6 +40,7 @@ export const guideGroups: readonly GuideGroup[] = [
       "exams",
       "publishing",
       "upgrading",
+      "changelog",
     ],
   },
   {

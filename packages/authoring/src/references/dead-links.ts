@@ -46,6 +46,7 @@ async function readDocsPages(): Promise<string[]> {
   return [
     ...(await readdir(guides)).flatMap((file) => /^(.*)\.md$/.exec(file)?.[1] ?? []),
     ...names.map((name) => name.slice("lightcone/".length)),
+    "changelog",
     "globals",
   ];
 }

@@ -12,13 +12,15 @@ import { printQuiz } from "../../src/exam/print-texts.ts";
 import { wordingOf } from "../../src/exam/wording.ts";
 import { valueOf } from "./history.ts";
 
-const guide = readFileSync(join(folder, "../docs/upgrading.md"), "utf8");
+const changelog = readFileSync(join(folder, "../CHANGELOG.md"), "utf8");
 const today = openCourseAt(folder);
 const releasesWithExams = releases.slice(releases.findIndex(({ version }) => version === "1.1.0"));
 
-/** The guide has a section for each release, and the newest comes first. */
-const stepsAfter = (version) =>
-  guide.slice(guide.indexOf("## Steps for"), guide.indexOf(`## Steps for ${version}`));
+/** The changelog has a section for each release, and the newest comes first. */
+function stepsAfter(version) {
+  expect(changelog).toContain(`\n## ${version}\n`);
+  return changelog.split(`\n## ${version}\n`)[0];
+}
 
 async function printableIn(reader) {
   const course = valueOf(await reader.course());
@@ -41,7 +43,7 @@ async function sheetOf(name, reader) {
 }
 
 test.for(releasesWithExams)(
-  "the guide to upgrading names each question that has changed since $version",
+  "the changelog names each question that has changed since $version",
   { timeout: 3_600_000 },
   ({ commit, version }) =>
     withReleasedFiles(commit, ["content", ":!*/recorded/*", ":!content/labs"], async (top) => {

@@ -34,7 +34,7 @@ test("the assignments of our own course keep their tasks and points", () => {
     return findSuccessors(today, slug!).map((lesson) => `${lesson.slug}/${id}`);
   };
   expect(released.assignments!.length).toBeGreaterThan(0);
-  for (const { id, exercises, drills = {}, labs } of released.assignments!) {
+  for (const { id, exercises = {}, drills = {}, labs = {} } of released.assignments!) {
     const present = today.assignments!.find((assignment) => assignment.id === id)!;
     const worth = { ...present.exercises, ...present.drills };
     expect(present.labs).toEqual(labs);

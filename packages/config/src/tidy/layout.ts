@@ -6,7 +6,7 @@ const required = [
   ...["apps", "packages", "content", "docs"],
   ...["README.md", "CONTRIBUTING.md", "LICENSE"],
 ];
-const allowed = [...required, "SECURITY.md", "project.json", "vitest.config.ts"];
+const allowed = [...required, "CHANGELOG.md", "SECURITY.md", "project.json", "vitest.config.ts"];
 
 /** The top level has exactly the agreed files and folders, plus dot-files, except a second lint configuration. */
 export function topLevelProblems(files: readonly File[]): string[] {

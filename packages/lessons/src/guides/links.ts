@@ -12,10 +12,14 @@ import { pictureSize } from "./picture-size.ts";
 /** A page below `/docs/`, and an anchor in it, which may be empty. */
 export type Place = { readonly slug: string; readonly anchor: string };
 
-/** Null unless the address names a guide or the README of a protocol. */
+/** The changelog is a page of the manual, but its file is beside the folder `docs`. */
+export const changelog = { slug: "changelog", path: "../CHANGELOG.md" };
+
+/** Null unless the address names a guide, the changelog or the README of a protocol. */
 function placeOf(url: string): Place | null {
   const [path = "", anchor = ""] = url.split("#");
-  const guide = /^(?:\.\/)?([\w-]+)\.md$/.exec(path)?.[1];
+  if (path === changelog.path) return { slug: changelog.slug, anchor };
+  const guide = /^(?:\.\/|docs\/)?([\w-]+)\.md$/.exec(path)?.[1];
   if (guide !== undefined) return { slug: guide, anchor };
   const protocol = /^\.\.\/packages\/protocols\/src\/([\w-]+)\/README\.md$/.exec(path)?.[1];
   // The reference of a protocol does not have the headings of its README.

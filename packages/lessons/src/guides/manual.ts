@@ -8,7 +8,7 @@ import { textElements } from "../text/element-names.ts";
 import { slugOf } from "../text/headings.ts";
 import type { LessonIR } from "../model/ir.ts";
 import type { LessonReading } from "../lesson/parse-lesson.ts";
-import { linkGuide, picturesIn, type Place } from "./links.ts";
+import { changelog, linkGuide, picturesIn, type Place } from "./links.ts";
 import { parseGuide } from "./parse-guide.ts";
 
 export { brokenLinks } from "./links.ts";
@@ -33,6 +33,8 @@ export const wholeManualId = "whole-manual";
 /** The work on a page below `/docs/` is saved under this name. */
 export const notebookSlug = (slug: string) => `docs-${slug.replaceAll("/", "-")}`;
 
+const locateGuide = (slug: string) => (slug === changelog.slug ? changelog.path : `${slug}.md`);
+
 export function openManual(path: string, options: Options) {
   const {
     modules,
@@ -45,17 +47,20 @@ export function openManual(path: string, options: Options) {
   const canImport = (name: string) => name === "lightcone" || modules.includes(name);
   const pathOf = ({ slug, anchor }: Place) =>
     isShown(slug) ? `/docs/${slug}/${anchor && `#${anchor}`}` : `/docs/#${wholeManualId}`;
-  const read = async (slug: string) => new TextDecoder().decode((await folder.read(`${slug}.md`))!);
+  const read = async (slug: string) => new TextDecoder().decode((await folder.read(locateGuide(slug)))!);
   return {
     folder,
-    slugs: async () => (await folder.list("")).flatMap((name) => /^([^/]+)\.md$/.exec(name)?.[1] ?? []),
+    async slugs() {
+      const guides = (await folder.list("")).flatMap((name) => /^([^/]+)\.md$/.exec(name)?.[1] ?? []);
+      return (await folder.hasFile(changelog.path)) ? [...guides, changelog.slug] : guides;
+    },
     text: read,
     pictures: async (slugs: readonly string[]) => picturesIn(await Promise.all(slugs.map(read)), folder),
     /** Parses a guide. Only this method is slow. */
     async guide(slug: string): Promise<Loaded<Guide>> {
       const text = await read(slug);
       const source = {
-        file: folder.nameOf(`${slug}.md`),
+        file: folder.nameOf(locateGuide(slug)),
         slug: notebookSlug(slug),
         elements: isStrict ? textElements : null,
         citedKeys: await citedKeysIn([text], references),
