@@ -2,9 +2,9 @@
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { serveCourse } from "@lightcone/site-builder";
 import { barriersInBothPalettes } from "./barriers.ts";
 import { Course, expect, test as base } from "./course.ts";
+import { serveToAuthor } from "./serve-to-author.ts";
 
 const lessons = Array.from({ length: 11 }, (_, place) => ({
   slug: `step-${place + 1}`,
@@ -42,13 +42,13 @@ const files = {
 };
 
 const test = base.extend<{ url: string }>({
-  url: async ({}, use) => {
+  url: async ({ context }, use) => {
     const folder = await mkdtemp(join(tmpdir(), "course-"));
     for (const [path, text] of Object.entries(files)) {
       await mkdir(dirname(join(folder, path)), { recursive: true });
       await writeFile(join(folder, path), text);
     }
-    const served = await serveCourse({ folder, shownAs: "", live: true });
+    const served = await serveToAuthor(context, { folder, shownAs: "" });
     await use(served.url);
     await served.close();
     await rm(folder, { recursive: true });

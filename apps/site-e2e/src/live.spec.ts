@@ -3,15 +3,15 @@ import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { serveCourse } from "@lightcone/site-builder";
 import { Course, expect, test } from "./course.ts";
+import { serveToAuthor } from "./serve-to-author.ts";
 
 test("a saved lesson appears in the open page, which keeps its state and survives mistakes", async ({
   page,
 }) => {
   const folder = await mkdtemp(join(tmpdir(), "course-"));
   await cp(fileURLToPath(new URL("../course/content", import.meta.url)), folder, { recursive: true });
-  const served = await serveCourse({ folder, shownAs: "", live: true });
+  const served = await serveToAuthor(page.context(), { folder, shownAs: "" });
   const file = join(folder, "lessons/first-run/lesson.mdx");
   const original = await readFile(file, "utf8");
   const save = async (text: string) => {

@@ -4,10 +4,11 @@ import { appendFile, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "no
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { serve, serveCourse } from "@lightcone/site-builder";
+import { serve } from "@lightcone/site-builder";
 import { openBadNetwork } from "./bad-network.ts";
 import { Course, expect, test as base } from "./course.ts";
 import { clearHttpCache, onlyRead, storedAddresses } from "./offline/reader.ts";
+import { serveToAuthor } from "./serve-to-author.ts";
 
 const command = join(import.meta.dirname, "../../../packages/cli/bin/lightcone.mjs");
 const lightcone = (cwd: string, ...args: string[]) =>
@@ -149,10 +150,11 @@ test("a dark Mermaid diagram survives a cut download, and is light on paper", as
     join(folder, "notes/exam.md"),
     fence("mermaid", "flowchart LR\nClient -- asks --> Leader"),
   );
-  const served = await serveCourse({ folder, live: true });
+  const served = await serveToAuthor(page.context(), { folder });
   try {
     const network = await openBadNetwork(served.url);
     page.once("close", network.close);
+    await page.request.get(network.url + new URL(served.authorUrl).search, { maxRedirects: 0 }); // another host
     const fault = network.cut(/media\/mermaid/);
     await page.goto(`${network.url}lessons/exam/`);
     await expect(page.locator(".mermaid-diagram [role=alert]")).toContainText("could not be loaded");
@@ -169,7 +171,7 @@ test("a dark Mermaid diagram survives a cut download, and is light on paper", as
 });
 
 test("a page follows a change that comes before React has started", async ({ folder, page }) => {
-  const served = await serveCourse({ folder, live: true });
+  const served = await serveToAuthor(page.context(), { folder });
   await page.addInitScript(() => {
     MessagePort.prototype.postMessage = () => {}; // React schedules its work with messages
   });
@@ -186,15 +188,15 @@ test("a page follows a change that comes before React has started", async ({ fol
 });
 
 test("while a lesson is broken, a draft still follows its file", async ({ folder, page }) => {
-  const served = await serveCourse({ folder, live: true });
+  const served = await serveToAuthor(page.context(), { folder });
   try {
     await page.goto(`${served.url}lessons/exam/`);
     await appendFile(join(folder, "lessons/first-lesson/lesson.mdx"), "\nf<n/2\n");
     await appendFile(join(folder, "notes/exam.md"), "\nA new sentence.\n");
     expect(await served.update()).toContain("first-lesson/lesson.mdx");
     await expect(page.getByText("A new sentence.")).toBeVisible();
-    const broken = await fetch(`${served.url}lessons/first-lesson/`);
-    expect([broken.status, await broken.text()]).toEqual([500, expect.stringContaining("lesson.mdx:")]);
+    const broken = await page.request.get(`${served.url}lessons/first-lesson/`);
+    expect([broken.status(), await broken.text()]).toEqual([500, expect.stringContaining("lesson.mdx:")]);
   } finally {
     await page.close();
     await served.close();

@@ -2,9 +2,9 @@
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { serveCourse } from "@lightcone/site-builder";
 import { openBadNetwork } from "./bad-network.ts";
 import { Course, expect, test as base } from "./course.ts";
+import { serveToAuthor } from "./serve-to-author.ts";
 
 const lesson = `---
 title: Votes
@@ -57,11 +57,11 @@ const files = {
 };
 
 const test = base.extend<{ url: string }>({
-  url: async ({}, use) => {
+  url: async ({ context }, use) => {
     const folder = await mkdtemp(join(tmpdir(), "course-"));
     await mkdir(join(folder, "recorded"));
     for (const [name, text] of Object.entries(files)) await writeFile(join(folder, name), text);
-    const served = await serveCourse({ folder, shownAs: "", live: true });
+    const served = await serveToAuthor(context, { folder, shownAs: "" });
     await use(served.url);
     await served.close();
     await rm(folder, { recursive: true });

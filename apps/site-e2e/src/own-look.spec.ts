@@ -3,8 +3,8 @@ import { copyFile, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { serveCourse } from "@lightcone/site-builder";
 import { Course, expect, test as base } from "./course.ts";
+import { serveToAuthor } from "./serve-to-author.ts";
 
 const files = {
   "course.json": JSON.stringify({
@@ -43,11 +43,11 @@ type Own = {
 };
 
 const test = base.extend<{ own: Own }>({
-  own: async ({}, use) => {
+  own: async ({ context }, use) => {
     const folder = await mkdtemp(join(tmpdir(), "course-"));
     for (const [name, text] of Object.entries(files)) await writeFile(join(folder, name), text);
     await copyFile(createRequire(import.meta.url).resolve(font), join(folder, "font.woff2"));
-    const served = await serveCourse({ folder, shownAs: "", live: true });
+    const served = await serveToAuthor(context, { folder, shownAs: "" });
     await use({
       url: served.url,
       change: (name, from, to) =>
@@ -86,8 +86,11 @@ test("a theme and a component work, follow saves, and a failure leaves the lesso
   expect(await own.change("dial.tsx", "(start)", "(window.start)")).toContain("dial.tsx:4:42");
 });
 
-test("no page of another course tells of this one", async ({ own }) => {
-  const parts = (await (await fetch(`${own.url}pages.json`)).json()) as Record<"pages" | "files", string[]>;
+test("no page of another course tells of this one", async ({ own, page }) => {
+  const parts = (await (await page.request.get(`${own.url}pages.json`)).json()) as Record<
+    "pages" | "files",
+    string[]
+  >;
   // The manual of the platform is the same in every course, and it names the platform.
   const isOwn = (path: string) => !path.startsWith("/docs/");
   const pages = [
@@ -103,8 +106,8 @@ test("no page of another course tells of this one", async ({ own }) => {
   ];
   expect(parts.pages.filter((path) => isOwn(path) && !path.startsWith("/embed/dial/"))).toEqual(pages);
   for (const path of [...parts.pages, ...parts.files].filter(isOwn)) {
-    const response = await fetch(new URL(path, own.url));
-    expect(response.status, path).toBe(200);
+    const response = await page.request.get(new URL(path, own.url).href);
+    expect(response.status(), path).toBe(200);
     if (path === "/licenses.txt") continue; // the license of the program names its authors
     expect(await response.text(), path).not.toMatch(
       /Lightcone|distributed|CC BY|code MIT|its cells and|npm run/,

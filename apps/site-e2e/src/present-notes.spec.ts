@@ -5,9 +5,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { serveCourse } from "@lightcone/site-builder";
 import { expect, test as base } from "./course.ts";
 import { eachSlide, projector } from "./slides.ts";
+import { serveToAuthor } from "./serve-to-author.ts";
 
 const command = fileURLToPath(new URL("../../../packages/cli/bin/lightcone.mjs", import.meta.url));
 
@@ -42,7 +42,7 @@ export default defineDrill((random) => {
 const lessons = ["md", "mdx"].map((slug) => ({ slug, path: `${slug}/lesson.${slug}` }));
 
 const test = base.extend<{ url: string }>({
-  url: async ({}, use) => {
+  url: async ({ context }, use) => {
     const folder = await mkdtemp(join(tmpdir(), "notes-"));
     const course = {
       title: "Notes",
@@ -60,7 +60,7 @@ const test = base.extend<{ url: string }>({
     await mkdir(join(folder, "drills"));
     await writeFile(join(folder, "drills", "count.ts"), drill);
     await promisify(execFile)(process.execPath, [command, "record", "--lesson", "costs"], { cwd: folder });
-    const served = await serveCourse({ folder, shownAs: "", live: true });
+    const served = await serveToAuthor(context, { folder, shownAs: "" });
     await use(served.url);
     await served.close();
     await rm(folder, { recursive: true });

@@ -7,6 +7,7 @@ import type { Page } from "@playwright/test";
 import { barriersInBothPalettes } from "./barriers.ts";
 import { expect, test as base } from "./course.ts";
 import { eachSlide, projector } from "./slides.ts";
+import { serveToAuthor } from "./serve-to-author.ts";
 
 const notes = (text: string) => `<div data-slide="notes">\n\n${text}\n\n</div>`;
 const drawing = (title: string) => `<svg xmlns="http://www.w3.org/2000/svg"><title>${title}</title></svg>`;
@@ -134,7 +135,7 @@ test("in a preview, the notes have the paragraphs that slides leave out, and the
   page,
   folder,
 }) => {
-  const served = await serveCourse({ folder, shownAs: "", live: true });
+  const served = await serveToAuthor(page.context(), { folder, shownAs: "" });
   try {
     for (const { slug } of lessons) {
       await page.goto(`${served.url}lessons/${slug}/`);

@@ -12,6 +12,8 @@ const lesson = "lessons/opponent/lesson.mdx";
 
 type Dev = {
   readonly author: Course;
+  /** The printed address. */
+  readonly address: string;
   readonly read: (file: string) => Promise<string>;
   readonly write: (file: string, text: string) => Promise<void>;
   readonly stop: () => Promise<unknown>;
@@ -35,7 +37,9 @@ const test = base.extend<{ dev: Dev }>({
     let printed = "";
     for (const stream of [server.stdout, server.stderr]) stream.on("data", (text) => (printed += text));
     await expect.poll(() => printed).toContain("The course is at");
-    await use({ author: new Course(page, /http:\S+/.exec(printed)![0]), read, write, stop });
+    const address = /http:\S+/.exec(printed)![0];
+    await page.request.get(address, { maxRedirects: 0 }); // it sets the cookie
+    await use({ author: new Course(page, address), address, read, write, stop });
     await stop();
     await rm(folder, { recursive: true, maxRetries: 3 });
   },
@@ -130,6 +134,34 @@ test("an author changes a lesson in its file and in its page @quick", async ({ p
   expect(author.messages).toEqual([]);
 });
 
+test("without the token, a visitor gets what a build publishes, and learns how to get access @quick", async ({
+  page,
+  dev: { author, address, read, write },
+}) => {
+  const original = await read(lesson);
+  await write(lesson, `${original}\n<aside class="notes">PRIVATE</aside>\n`);
+  await expect
+    .poll(async () => (await page.request.get(new URL("lessons/opponent/", address).href)).text())
+    .toContain("PRIVATE");
+
+  await page.context().clearCookies();
+  await author.open("lessons/opponent/");
+  const hint = page.getByRole("complementary", { name: "Access for the author" });
+  await expect(hint).toContainText("including its token");
+  expect(await page.content()).not.toMatch(/PRIVATE|data-blocks|data-offline/);
+  const cell = author.cell("courier");
+  await cell.write("1234 * 1001;");
+  await cell.button("Run").click();
+  await expect(cell.locator).toContainText("1235234");
+  await hint.getByRole("button", { name: "Close" }).click();
+  await expect(hint).toBeHidden();
+
+  await page.goto(address);
+  await expect(page.locator("script[data-blocks]")).toBeAttached();
+  expect(page.url()).toBe(new URL("/", address).href);
+  expect(author.messages).toEqual([]);
+});
+
 /** The lesson with a slider that its first game depends on. */
 const withLatency = (text: string) =>
   text
@@ -211,12 +243,16 @@ test("a win with an input becomes the solution", async ({ page, dev: { author, r
 });
 
 test("an author saves a starter and a solution, and keeps an edit while the server is stopped", async ({
+  page,
   dev,
 }) => {
   const { author, read, stop } = dev;
   const folder = "lessons/system-models/exercises/tight-timeout";
   await author.open();
   const answer = author.cell("tight-timeout");
+  await answer.write(`${await read(`${folder}/solution.ts`)}// My own words`);
+  await page.keyboard.press("ControlOrMeta+S");
+  await expect(answer.locator.getByText("Not saved. This code passes the checks")).toBeVisible();
   const starter = "const settings = { periodMs: 500, timeoutMs: 41 };";
   await answer.write(starter);
   await answer.button("Save the starter").click();

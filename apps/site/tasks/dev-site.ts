@@ -6,7 +6,7 @@
 import type { ChildProcess } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Modules } from "@lightcone/site-builder";
+import { createAccess, loadToken, type Modules } from "@lightcone/site-builder";
 import {
   buildModules,
   buildSandbox,
@@ -14,14 +14,15 @@ import {
   readStandardModules,
   writeModuleFiles,
 } from "@lightcone/site-builder/cell-modules";
-import { startNext } from "@lightcone/site-builder/compile";
 import { site } from "@lightcone/site-builder/folders";
 import { writeNotices } from "@lightcone/site-builder/notices";
 import { onChange, repeatable } from "@lightcone/site-builder/watch";
-import { chosenCourse, root, runQuietly, startLightcone, statusOf } from "./workspace.ts";
+import { serveWithNext } from "./next-server.ts";
+import { chosenCourse, root, runQuietly, startLightcone } from "./workspace.ts";
 
 const { PORT: port = "4321", LIGHTCONE_BASE_PATH: basePath = "", LIGHTCONE_ORIGIN: origin } = process.env;
 const address = `http://localhost:${port}`;
+const access = createAccess(loadToken(root));
 const course = chosenCourse();
 const generated = join(site, "public/generated");
 
@@ -50,7 +51,7 @@ const command = repeatable("lightcone", async () => {
   recorder?.kill();
   recorder = startLightcone(["dev"], {
     cwd: course,
-    env: { ...process.env, LIGHTCONE_PARENT_SERVER: `${address}${basePath}/` },
+    env: { ...process.env, LIGHTCONE_PARENT_SERVER: access.addToken(`${address}${basePath}/`) },
     stdio: ["ignore", "inherit", "inherit", "ipc"],
   }).on("message", (message: { modules?: Modules | null }) => {
     if (message.modules !== undefined) own = message.modules;
@@ -59,12 +60,14 @@ const command = repeatable("lightcone", async () => {
 });
 
 await Promise.all([sandbox(), modules(), writeNotices(site, join(site, ".next/notices.json"))]);
-const next = startNext(["dev", "--hostname", "127.0.0.1", "--port", port], {
+Object.assign(process.env, {
+  NEXT_TELEMETRY_DISABLED: "1",
   LIGHTCONE_COURSE: course,
   LIGHTCONE_BUILT_IN: join(site, "../../content"),
   LIGHTCONE_GENERATED: generated,
   LIGHTCONE_ORIGIN: origin || address,
 });
+await serveWithNext(Number(port), basePath, access);
 void command();
 
 const inSandbox = /^(base|cell-library|sandbox|runtime|notebook|simulation)\/src\//;
@@ -78,4 +81,4 @@ onChange(join(root, "packages"), (path) => {
 });
 
 process.once("exit", () => recorder?.kill());
-process.exit(await statusOf(next));
+for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => process.exit());

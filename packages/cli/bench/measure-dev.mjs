@@ -24,12 +24,16 @@ export async function measureDev([program = "", ...args], cwd) {
   const closed = once(child, "close");
   const signal = AbortSignal.timeout(600_000);
   try {
-    const origin = await originOf(child);
+    const address = await addressOf(child);
+    const { origin } = new URL(address);
+    const signedIn = await fetch(address, { redirect: "manual", signal });
+    const headers = { cookie: signedIn.headers.get("Set-Cookie")?.split(";")[0] ?? "" };
     /** @param {string} text */
-    const shows = async (text) => (await (await fetch(origin + page, { signal })).text()).includes(text);
+    const shows = async (text) =>
+      (await (await fetch(origin + page, { headers, signal })).text()).includes(text);
     if (!(await shows("Ring 1"))) throw new Error("`dev` does not show the first lesson.");
     const firstPage = (performance.now() - begun) / 1000;
-    const [messages] = await once(get(`${origin}/lightcone/messages?page=${page}`), "response");
+    const [messages] = await once(get(`${origin}/lightcone/messages?page=${page}`, { headers }), "response");
     await once(messages, "data"); // from now on, messages without a listener are dropped
 
     /** @param {(word: string) => readonly [lesson: string, expected: string]} edit */
@@ -59,12 +63,12 @@ export async function measureDev([program = "", ...args], cwd) {
 }
 
 /** The address that `dev` prints. @param {import("node:child_process").ChildProcess} child @returns {Promise<string>} */
-const originOf = (child) =>
+const addressOf = (child) =>
   new Promise((resolve, reject) => {
     let printed = "";
     child.once("close", () => reject(new Error(`\`dev\` has ended:\n${printed}`)));
     child.stdout?.on("data", (text) => {
-      const [, origin] = /(http:\/\/localhost:\d+)\//.exec((printed += text)) ?? [];
-      if (origin !== undefined) resolve(origin);
+      const [address] = /http:\/\/localhost:\d+\S*(?=\s)/.exec((printed += text)) ?? [];
+      if (address !== undefined) resolve(address);
     });
   });

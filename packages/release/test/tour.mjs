@@ -53,11 +53,15 @@ async function writeCourse({ path, run, serve }) {
   await run("cd my-course");
   const product = String(1234 * 1001);
   await serve("npx --no lightcone dev", async (url) => {
-    assert(!(await firstLessonAt(url)).includes(product));
+    const signedIn = await fetch(url, { redirect: "manual" });
+    const headers = { cookie: signedIn.headers.get("Set-Cookie")?.split(";")[0] ?? "" };
+    assert.match(await firstLessonAt(url, headers), /data-blocks/);
+    assert(!(await firstLessonAt(url, headers)).includes(product));
     addCell(path("lessons/first-lesson/lesson.mdx"), "1234 * 1001;");
-    await expect(async () => assert((await firstLessonAt(url)).includes(product))).toPass({
+    await expect(async () => assert((await firstLessonAt(url, headers)).includes(product))).toPass({
       timeout: 180_000,
     });
+    assert.doesNotMatch(await firstLessonAt(url), /data-blocks/); // without the token
   });
   await run("npx --no lightcone record");
   await run("npx --no lightcone check");
@@ -74,9 +78,9 @@ function addCell(lesson, code) {
   writeFileSync(lesson, text.replaceAll(/\r?\n/g, "\r\n"));
 }
 
-/** @param {string} url The address of a course. */
-async function firstLessonAt(url) {
-  const response = await fetch(new URL("lessons/first-lesson/", url));
+/** @param {string} url The address of a course. @param {Record<string, string>} headers */
+async function firstLessonAt(url, headers = {}) {
+  const response = await fetch(new URL("lessons/first-lesson/", url), { headers });
   assert.equal(response.status, 200);
   return response.text();
 }

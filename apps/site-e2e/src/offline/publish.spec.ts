@@ -3,7 +3,6 @@ import { cp, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { serveCourse } from "@lightcone/site-builder";
 import { Course, expect } from "../course.ts";
 import { savedEdits } from "../saved-work.ts";
 import { nextMark } from "./host.ts";
@@ -17,6 +16,7 @@ import {
   storedAddresses,
   test,
 } from "./reader.ts";
+import { serveToAuthor } from "../serve-to-author.ts";
 
 const oldText = "Two nodes exchange";
 const newText = "Two peers exchange";
@@ -103,7 +103,7 @@ test("a development server at the address of a stored course shows its own pages
 
   const folder = await mkdtemp(join(tmpdir(), "course-"));
   await cp(fileURLToPath(new URL("../../course/content", import.meta.url)), folder, { recursive: true });
-  const served = await serveCourse({ folder, shownAs: "", live: true, port: host.port });
+  const served = await serveToAuthor(page.context(), { folder, shownAs: "", port: host.port });
   try {
     await page.reload();
     await expect(page.locator("script[data-messages]")).toBeAttached();

@@ -53,10 +53,11 @@ export async function measureSaves(command: string, chosen: readonly Edit[]): Pr
     let printed = "";
     server.stdout.setEncoding("utf8").on("data", (text) => (printed += text));
     try {
-      const address = await addressOf(server);
+      const address = new URL(await addressOf(server));
       const page = await browser.newPage();
       page.setDefaultTimeout(patienceMs);
-      await page.goto(`${address}lessons/cap/`);
+      address.pathname = "/lessons/cap/";
+      await page.goto(address.href);
       await page.locator("next-route-announcer").waitFor({ state: "attached" }); // React has started
       const costs: Cost[] = [];
       for (const edit of chosen) {
@@ -115,7 +116,7 @@ const addressOf = (server: ChildProcessByStdio<null, Readable, null>) =>
     let printed = "";
     server.once("close", () => reject(new Error(`\`dev\` has ended:\n${printed}`)));
     server.stdout.on("data", (text) => {
-      const [address] = /http:\/\/localhost:\d+\//.exec((printed += text)) ?? [];
+      const [address] = /http:\/\/localhost:\d+\/\S*(?=\s)/.exec((printed += text)) ?? [];
       if (address !== undefined) resolve(address);
     });
   });

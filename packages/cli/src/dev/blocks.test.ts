@@ -25,6 +25,8 @@ const table = (...lessons: object[]) =>
 const starter = "a/exercises/add/start.ts";
 const solution = "a/exercises/add/solution.ts";
 
+const solves = async (_: unknown, code: string) => code.includes("/* passes */");
+
 let top: string;
 let ask: ReturnType<typeof openBlocks>;
 const pathOf = (name: string) => join(top, "course", name);
@@ -46,7 +48,7 @@ beforeEach(async () => {
   await write(starter, "const add = 0;\n");
   await write(solution, "const add = 1;\n");
   await write("a/exercises/add/test.ts", "add;\n");
-  ask = openBlocks({ course: pathOf(""), shownAs: "content", builtIn: pathOf("../built-in") });
+  ask = openBlocks({ course: pathOf(""), shownAs: "content", builtIn: pathOf("../built-in"), solves });
 });
 afterEach(() => rm(top, { recursive: true }));
 
@@ -125,6 +127,15 @@ test("the solution of a lab is saved with the comments that divide it into stage
 test("the solution is never saved as the starter", async () => {
   const answer = await save("const add = 0;\n", "const add = 1;", { id: "add", part: "start" });
   expect(answer).toEqual(refusal("This code is the solution"));
+});
+
+test("other code that passes is not saved as the starter either, but as the solution", async () => {
+  const code = "const add = 2; /* passes */\n";
+  expect(await save("const add = 0;\n", code, { id: "add", part: "start" })).toEqual(
+    refusal("passes the checks"),
+  );
+  await save("const add = 1;\n", code, { id: "add", part: "solution" });
+  expect([await read(starter), await read(solution)]).toEqual(["const add = 0;\n", code]);
 });
 
 test("a block that has changed is never overwritten, and changes elsewhere in its file stay", async () => {

@@ -1,6 +1,7 @@
 /** Reads and saves the cells, starters and solutions of a course for its author's page. Only the course says where a block is. */
 import { realpathSync } from "node:fs";
 import { isAbsolute, join, relative, sep } from "node:path";
+import type { StarterTask } from "@lightcone/authoring/check";
 import type { BlockAnswer, BlockRequest } from "@lightcone/lessons/blocks";
 import { openFolder, type CourseFolder } from "@lightcone/lessons/course-folder";
 import { decodeText } from "@lightcone/lessons/load";
@@ -16,27 +17,25 @@ const requestSchema = z.strictObject({
   change: z.strictObject({ from: z.string(), to: z.string() }).exactOptional(),
 });
 
-type Folders = {
+type Options = {
   readonly course: string;
   /** The folder of the course in messages. */
   readonly shownAs: string;
   /** The course that comes with Lightcone. */
   readonly builtIn: string;
+  /** Whether code passes the checks that a starter must fail. */
+  readonly solves: (task: StarterTask, code: string) => Promise<boolean>;
 };
 
 /** Returns a function that answers requests, one after the other. It never rejects. */
-export function openBlocks({
-  course,
-  shownAs,
-  builtIn,
-}: Folders): (request: unknown) => Promise<BlockAnswer> {
-  const folder = openFolder(course, shownAs);
+export function openBlocks(options: Options): (request: unknown) => Promise<BlockAnswer> {
+  const folder = openFolder(options.course, options.shownAs);
   let last: Promise<unknown> = Promise.resolve();
   return async (request) => {
     const read = requestSchema.safeParse(request);
     if (!read.success) return refused("The request names no block of a lesson. Load the page again.");
     const answered = last
-      .then(() => answer(folder, builtIn, read.data))
+      .then(() => answer(folder, options, read.data))
       .catch(({ message }: Error) => refused(`The file cannot be read or written: ${message}.`));
     last = answered;
     return answered;
@@ -47,14 +46,14 @@ const refused = (reason: string): BlockAnswer => ({ kind: "refused", reason });
 
 async function answer(
   disk: CourseFolder,
-  builtIn: string,
+  { builtIn, solves }: Options,
   { change, ...block }: BlockRequest,
 ): Promise<BlockAnswer> {
   const files = new Map<string, Uint8Array | null>();
   const folder = remembering(disk, files);
   const found = await findBlock(folder, builtIn, block);
   if (typeof found === "string") return refused(found);
-  const { path, line, source } = found;
+  const { path, line, source, starter } = found;
   const name = disk.nameOf(path);
   const place = line === null ? name : `${name}:${line}`;
   const realPath = realPathInside(disk.path, path);
@@ -68,8 +67,12 @@ async function answer(
   if (code.value === source) return { kind: "done", source, place }; // a second click, or another tab was first
   const base = asRead(change.from);
   if (!base.ok || base.value !== source) return { kind: "conflict", source, place };
-  if (found.solutions?.some((solution) => solution.trim() === code.value.trim()))
+  if (starter?.solutions.some((solution) => solution.trim() === code.value.trim()))
     return refused("This code is the solution, which readers must not get as their starter.");
+  if (starter !== undefined && (await solves(starter.task, code.value)))
+    return refused(
+      "This code passes the checks, so readers must not get it as their starter. To keep it, copy it, and press “Edit the solution”.",
+    );
 
   const before = await folder.read(path);
   const after =

@@ -41,9 +41,9 @@ export async function devCourses(
     return current;
   };
 
-  const front = await site.serveFront({ port, read, open });
+  const front = await site.serveFront({ port, token: site.loadToken(top), read, open });
   try {
-    print(`\n  The list of all courses is at ${front.url}\n`);
+    print(`\n  The list of all courses is at ${front.authorUrl}\n`);
     // They start in order, so that each course gets the same port every time, and the browser finds its saved work.
     for (const { name } of list.courses) await open(name);
     await interrupted();

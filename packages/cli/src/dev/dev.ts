@@ -2,8 +2,12 @@ import { readFileSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { Worker } from "node:worker_threads";
 import { builtFile, optimizeLater } from "@lightcone/authoring/built";
+import { modulesForSite, recordingsForSite, solvesTask } from "@lightcone/authoring/check";
 import { libraryFile } from "@lightcone/authoring/course";
+import { openCourseAt } from "@lightcone/authoring/load";
 import type { CourseContext } from "../context.ts";
+import { projectOf } from "../editor/generated-folder.ts";
+import type { Site } from "../site/site.ts";
 import { openBlocks } from "./blocks.ts";
 import type { FromRecorder, RecorderData, ToRecorder, Unrecorded } from "./messages.ts";
 import { serverOfParent } from "./parent-server.ts";
@@ -15,20 +19,10 @@ import { openUpdates, writtenAmong } from "./updates.ts";
  */
 export async function dev({ port }: { readonly port: number }, context: CourseContext): Promise<number> {
   const { course, cwd, print, installation, locate, cache, stallSeconds, interrupted } = context;
-  const { serveCourse, onChanges } = await installation.loadSite();
-  const shownAs = relative(cwd, course).replaceAll(sep, "/");
-  const served =
-    serverOfParent() ??
-    (await serveCourse({
-      folder: course,
-      port,
-      shownAs,
-      live: true,
-      engineFlags: optimizeLater === undefined ? [] : [optimizeLater],
-      answerBlock: openBlocks({ course, shownAs, builtIn: installation.course }),
-    }));
+  const site = await installation.loadSite();
+  const served = serverOfParent() ?? (await startServer(site, port, context));
   print(
-    `\n  The course is at ${served.url}\n  Every file that you save appears in the page. Ctrl+C ends this.\n\n`,
+    `\n  The course is at ${served.authorUrl}\n  Every file that you save appears in the page. Ctrl+C ends this.\n\n`,
   );
 
   const data: RecorderData = {
@@ -67,7 +61,7 @@ export async function dev({ port }: { readonly port: number }, context: CourseCo
     mistake = found;
   };
   const updates = openUpdates(render, (path) => textAt(join(course, path)));
-  const stop = onChanges(course, (changed) => {
+  const stop = site.onChanges(course, (changed) => {
     updates.onChanges(changed);
     const written = writtenAmong(changed);
     if (written.length > 0) record(written);
@@ -80,6 +74,31 @@ export async function dev({ port }: { readonly port: number }, context: CourseCo
   updates.close();
   await Promise.all([recorder.terminate(), served.close()]);
   return 0;
+}
+
+function startServer(site: Site, port: number, context: CourseContext) {
+  const { course, cwd, installation, locate, cache, stallSeconds } = context;
+  const shownAs = relative(cwd, course).replaceAll(sep, "/");
+  const quiet = { ...context, print() {} }; // the recorder prints the warnings
+  return site.serveCourse({
+    folder: course,
+    port,
+    shownAs,
+    live: true,
+    token: site.loadToken(projectOf(course)),
+    engineFlags: optimizeLater === undefined ? [] : [optimizeLater],
+    publishing: {
+      modulesOf: modulesForSite(quiet),
+      recordingsOf: (_, lessons, name) => recordingsForSite(quiet, lessons, name),
+    },
+    answerBlock: openBlocks({
+      course,
+      shownAs,
+      builtIn: installation.course,
+      solves: (task, code) =>
+        solvesTask({ course: openCourseAt(course, { cwd, cache }), locate, cache, stallSeconds }, task, code),
+    }),
+  });
 }
 
 function textAt(path: string): string | null {

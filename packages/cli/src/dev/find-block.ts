@@ -1,4 +1,5 @@
 /** Finds the file and the code of a cell, a starter or a solution. */
+import type { StarterTask } from "@lightcone/authoring/check";
 import { isError, isIncluded, labNames, labSlug, textsOf } from "@lightcone/lessons";
 import type { CourseLesson, LessonProblem } from "@lightcone/lessons";
 import type { Block } from "@lightcone/lessons/blocks";
@@ -11,8 +12,8 @@ type Found = {
   /** The first line of a cell's code; null if the block is the whole file. */
   readonly line: number | null;
   readonly source: string;
-  /** For a starter, the code that solves it. */
-  readonly solutions?: readonly string[];
+  /** For a starter, its task and the code that solves it. */
+  readonly starter?: { readonly task: StarterTask; readonly solutions: readonly string[] };
 };
 
 /** A block, or the reason why it cannot be saved. `builtIn` is the folder of the course that comes with Lightcone. */
@@ -52,11 +53,15 @@ async function inLesson(
   }
   const exercise = exercises.find((one) => one.id === id);
   if (exercise === undefined) return isGone;
-  return {
+  const found = {
     path: exercise[part].file.slice(reader.nameOf("").length),
     line: null,
     source: exercise[part].text,
-    ...(part === "start" && { solutions: [exercise.solution.text] }),
+  };
+  if (part === "solution") return found;
+  return {
+    ...found,
+    starter: { task: { lesson: lesson.value, exercise }, solutions: [exercise.solution.text] },
   };
 }
 
@@ -69,7 +74,12 @@ async function inLab(reader: CourseReader, folder: string, { part }: Block): Pro
   const { start, stages } = lab.value;
   if (part === "solution") return { path: `${folder}/solution.ts`, line: null, source: solution };
   const solutions = [solution, ...stages.map(({ reference }) => reference)];
-  return { path: `${folder}/start.ts`, line: null, source: start.text, solutions };
+  return {
+    path: `${folder}/start.ts`,
+    line: null,
+    source: start.text,
+    starter: { task: { lab: lab.value }, solutions },
+  };
 }
 
 export const sentenceOf = ({ message, hint }: LessonProblem): string => `${message}. ${hint}`;

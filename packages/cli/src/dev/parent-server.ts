@@ -3,10 +3,10 @@
  * lets `lightcone dev` watch and record the course. Next shows the mistakes of a page by itself.
  */
 export function serverOfParent() {
-  const url = process.env["LIGHTCONE_PARENT_SERVER"];
-  if (url === undefined || process.send === undefined) return null;
+  const authorUrl = process.env["LIGHTCONE_PARENT_SERVER"];
+  if (authorUrl === undefined || process.send === undefined) return null;
   return {
-    url,
+    authorUrl,
     async update() {
       process.send?.({});
       return null;

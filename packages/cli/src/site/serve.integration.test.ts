@@ -69,6 +69,7 @@ test(
     let change: (paths: readonly string[]) => void = () => {};
     const update = vi.fn(async () => null);
     const site: Partial<Site> = {
+      loadToken: () => "",
       serveCourse: async () => ({ ...served, update, note: (problem) => void notes.push(problem) }),
       onChanges: (_, listen) => {
         change = listen;
@@ -104,6 +105,7 @@ test(
 test("dev ends with the outputs of the last save and of the newest module", { tags: "deep" }, async () => {
   let change: (paths: readonly string[]) => void = () => {};
   const site: Partial<Site> = {
+    loadToken: () => "",
     serveCourse: async () => served,
     onChanges: (_, listen) => {
       change = listen;

@@ -27,10 +27,7 @@ export async function compileSite(): Promise<void> {
 }
 
 /** Runs a command of Next on the site, and shows its output. */
-export function startNext(
-  args: readonly string[],
-  variables: Readonly<Record<string, string>>,
-): ChildProcess {
+function startNext(args: readonly string[], variables: Readonly<Record<string, string>>): ChildProcess {
   const next = createRequire(join(site, "package.json")).resolve("next/dist/bin/next");
   const env = { ...process.env, NEXT_TELEMETRY_DISABLED: "1", ...variables };
   return spawn(process.execPath, [next, ...args], { cwd: site, env, stdio: "inherit" });

@@ -31,3 +31,5 @@ export const withVisitScript = (html: string, manifest: string, basePath: string
     () =>
       `<script data-offline="${manifest}" data-worker="${basePath}/${workerFile}">${script}</script></head>`,
   );
+
+export const removeVisitScript = (html: string) => html.replace(/<script data-offline=.*?<\/script>/s, "");

@@ -40,6 +40,9 @@ type Rendered = {
   body: Buffer;
 };
 
+/** Only the first answer of the server has these fields. */
+type Answer = { port?: number; key?: string };
+
 /** The texts of recordings, by the names that their files have in messages. */
 export type Recordings = Readonly<Record<string, string>>;
 
@@ -103,7 +106,7 @@ export async function startRenderer({
 
   /** The reasons why pages failed, by their addresses. */
   const reasons = new Map<string, string>();
-  const waiting: ((message: { port?: number }) => void)[] = [];
+  const waiting: ((message: Answer) => void)[] = [];
   const ended: Promise<never> = new Promise((_resolve, reject) => {
     child.once("error", reject);
     child.once("close", () =>
@@ -111,17 +114,17 @@ export async function startRenderer({
     );
   });
   ended.catch(() => {}); // `answer` reports it to its caller
-  child.on("message", (message: { path: string; reason: string } | { port?: number }) => {
+  child.on("message", (message: { path: string; reason: string } | Answer) => {
     if ("reason" in message) reasons.set(message.path, message.reason);
     else waiting.shift()?.(message);
   });
   /** The next message that is not the reason of a failure. */
-  const answer = () => Promise.race([ended, new Promise<{ port?: number }>((done) => waiting.push(done))]);
+  const answer = () => Promise.race([ended, new Promise<Answer>((done) => waiting.push(done))]);
 
-  const { port } = await answer();
+  const { port, key = "" } = await answer();
   return {
     async render(path, headers = {}) {
-      const request = requestPage(`http://127.0.0.1:${port}${path}`, headers);
+      const request = requestPage(`http://127.0.0.1:${port}${path}`, { ...headers, "lightcone-key": key });
       const { response, body } = await Promise.race([ended, request]);
       child.send({});
       await answer();

@@ -1,13 +1,15 @@
 import { request, type OutgoingHttpHeaders } from "node:http";
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from "vitest";
+import { createAccess, createToken } from "./access.ts";
 import { maySave, receiveBlockRequest } from "./block-requests.ts";
 import { startServer, type Served } from "./local-server.ts";
 
 const answer = vi.fn(async () => ({ kind: "done", source: "", place: "" }) as const);
+const access = createAccess(createToken());
 let served: Served;
 beforeAll(async () => {
   served = await startServer(0, async () => ({
-    answer: (asked, response) => receiveBlockRequest(asked, response, answer),
+    answer: (asked, response) => receiveBlockRequest(asked, response, access, answer),
   }));
 });
 afterAll(() => served.close());
@@ -16,6 +18,7 @@ beforeEach(() => void answer.mockClear());
 /** Sends the request of a lesson's page to this test's server, with other headers. Returns the status. */
 function send(changed: Record<string, string | null> = {}, { method = "POST", body = '{"id":"é"}' } = {}) {
   const all = {
+    cookie: access.cookie,
     host: "localhost:PORT",
     origin: "http://localhost:PORT",
     referer: "http://localhost:PORT/lessons/a/",
@@ -47,6 +50,8 @@ test.each([
 });
 
 test.each([
+  ["a program without the token", { cookie: null }],
+  ["the author of another course", { cookie: createAccess(createToken()).cookie }],
   ["another site", { origin: "https://other.example" }],
   ["another port", { origin: "http://localhost:1" }],
   ["a similar origin", { origin: "http://localhost:PORT.other.example" }],
@@ -63,10 +68,15 @@ test.each([
 });
 
 test("another machine is refused, whatever its headers say", async () => {
-  const headers = { host: "localhost:1", origin: "http://localhost:1" };
+  const headers = { cookie: access.cookie, host: "localhost:1", origin: "http://localhost:1" };
   const writeHead = vi.fn(() => ({ end() {} }));
   for (const remoteAddress of ["192.0.2.1", "127.0.0.1"])
-    await receiveBlockRequest({ headers, socket: { remoteAddress, localPort: 1 } }, { writeHead }, answer);
+    await receiveBlockRequest(
+      { headers, socket: { remoteAddress, localPort: 1 } },
+      { writeHead },
+      access,
+      answer,
+    );
   expect(writeHead.mock.calls.map(([status]) => status)).toEqual([403, 400]);
 });
 

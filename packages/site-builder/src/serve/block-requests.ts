@@ -1,7 +1,7 @@
 /** Receives the requests with which an author's page reads and saves code. Nobody else may send them. */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { BlockAnswer } from "@lightcone/lessons/blocks";
-import { isFromOwnMachine } from "./own-machine.ts";
+import { howToGetAccess, type Access } from "./access.ts";
 
 /** Gets the JSON of a request, which may be anything. */
 export type AnswerBlock = (request: unknown) => Promise<BlockAnswer>;
@@ -16,6 +16,7 @@ const statuses = { done: 200, conflict: 409, refused: 422 };
 export async function receiveBlockRequest(
   request: IncomingMessage,
   response: ServerResponse,
+  access: Access,
   answer: AnswerBlock,
 ): Promise<void> {
   const send = (status: number, body: BlockAnswer) =>
@@ -25,6 +26,7 @@ export async function receiveBlockRequest(
   const refuse = (status: number, reason: string) => send(status, { kind: "refused", reason });
 
   const { method, headers, socket } = request;
+  if (!access.isAuthor(request)) return refuse(403, `Only the author can save. To do so, ${howToGetAccess}.`);
   if (!isFromOwnPage(request))
     return refuse(403, `Only a page at http://localhost:${socket.localPort}/ can save. Open it there.`);
   if (method !== "POST" || headers["content-type"] !== "application/json" || !headers["content-length"])
@@ -40,7 +42,7 @@ function isFromOwnPage(request: IncomingMessage): boolean {
   const { host, origin, referer, "sec-fetch-site": site = "same-origin" } = request.headers;
   // A browser may be set to send no referrer.
   const isFromLesson = referer === undefined || (URL.canParse(referer) && maySave(new URL(referer).pathname));
-  return isFromOwnMachine(request) && origin === `http://${host}` && site === "same-origin" && isFromLesson;
+  return origin === `http://${host}` && site === "same-origin" && isFromLesson;
 }
 
 /** Null if the body is incomplete, or is not JSON. */

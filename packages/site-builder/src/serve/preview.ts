@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
-import { mkdtemp, rm } from "node:fs/promises";
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { removeAfterExit } from "@lightcone/lessons/remove-after-exit";
 import { compressFile, isWorthCompressing, qualities } from "../export/compress.ts";
 import { openBuild, type BuildOptions } from "../export/open-build.ts";
@@ -18,20 +18,31 @@ export async function previewCourse({
   ...course
 }: BuildOptions & { readonly port?: number }): Promise<Served> {
   const { basePath = "" } = course;
+  const served = await startServer(port, (origin) =>
+    openPreview({ ...course, origin: course.origin ?? origin }),
+  );
+  return { ...served, url: `${served.url.slice(0, -1)}${basePath}/` };
+}
+
+/** The handler of such a server. `editPage` changes each finished page. */
+export async function openPreview(course: BuildOptions, editPage?: (html: string) => string) {
+  const { basePath = "" } = course;
   const dir = await mkdtemp(join(tmpdir(), "lightcone-preview-"));
   removeAfterExit(dir);
   const remove = () => rm(dir, { recursive: true, force: true, maxRetries: 3 }); // a last request may still be writing
-  const compress = oncePerKey((file) => compressFile(join(dir, file), qualities.quick));
+  const finish = oncePerKey(async (file) => {
+    const path = join(dir, file);
+    const isPage = ["index.html", "404.html"].includes(basename(file));
+    if (editPage && isPage) await writeFile(path, editPage(await readFile(path, "utf8")));
+    await compressFile(path, qualities.quick);
+  });
   try {
-    const served = await startServer(port, async (origin) => {
-      const { write, rules, close } = await openBuild({ ...course, origin: course.origin ?? origin }, dir);
-      const prepare = async (file: string) => {
-        await write(file);
-        if (isWorthCompressing(file) && existsSync(join(dir, file))) await compress(file);
-      };
-      return { answer: staticHost({ dir, basePath, rules, prepare }), close: () => close().then(remove) };
-    });
-    return { ...served, url: `${served.url.slice(0, -1)}${basePath}/` };
+    const { write, rules, close } = await openBuild(course, dir);
+    const prepare = async (file: string) => {
+      await write(file);
+      if (isWorthCompressing(file) && existsSync(join(dir, file))) await finish(file);
+    };
+    return { answer: staticHost({ dir, basePath, rules, prepare }), close: () => close().then(remove) };
   } catch (error) {
     await remove();
     throw error;

@@ -8,14 +8,17 @@ import { openCourseModules, type Modules } from "../cell-modules/course-modules.
 import { finishPage } from "../html/finish-page.ts";
 import { compiled } from "../folders.ts";
 import { embedRules, headerRules, headersFor } from "../export/headers.ts";
+import type { BuildOptions } from "../export/open-build.ts";
+import { createAccess, createToken } from "./access.ts";
 import { maySave, receiveBlockRequest, type AnswerBlock } from "./block-requests.ts";
 import { addresses, openLive, problemPage, reasonOf, script, withScript } from "./live.ts";
-import { requireCompiledSite, startRenderer, type Course, type Renderer } from "../render/renderer.ts";
+import { requireCompiledSite, startRenderer, type Course } from "../render/renderer.ts";
 import { startServer, type Served } from "./local-server.ts";
-import { openGuestRenderer } from "./guest-renderer.ts";
-import { isFromOwnMachine } from "./own-machine.ts";
+import { openGuestSite } from "./guest-site.ts";
 
 export type ServedCourse = Served & {
+  /** The address with the token, at which a browser becomes the author's. Only for a live course. */
+  readonly authorUrl: string;
   /**
    * Renders the open pages again, because the course has changed. Returns the reason
    * why a page cannot be rendered; null if all can. Only for a live course.
@@ -47,33 +50,34 @@ const aboutConnection = [
 type Options = Course & {
   /** Port 0 takes any free one; otherwise the first free one from this number is taken. */
   readonly port?: number;
-  /** Open pages follow the changes of the course, and the author's show its mistakes, drafts and private notes. */
+  /** The author's pages follow the changes of the course, and show its mistakes, drafts and private notes. Guests get a build. */
   readonly live?: boolean;
+  /** The author's token; by default, a new one. */
+  readonly token?: string;
+  /** How the guests' build finds the modules and outputs of the course. */
+  readonly publishing?: Pick<BuildOptions, "modulesOf" | "recordingsOf">;
   /** Reads and saves code for the author's pages. Only for a live course. */
   readonly answerBlock?: AnswerBlock;
 };
 
-/** The course as the author sees it, or as guests do. */
-type View = {
-  readonly renderer: Pick<Renderer, "render" | "close">;
-  readonly live: ReturnType<typeof openLive>;
-};
-
-const viewWith = (renderer: View["renderer"]): View => ({ renderer, live: openLive(renderer.render) });
-
 export const serveCourse = ({ port = 0, ...options }: Options = {}): Promise<ServedCourse> =>
   startServer(port, (origin) =>
-    openHandler({ ...options, origin: options.origin ?? (process.env["LIGHTCONE_ORIGIN"] || origin) }),
+    openHandler(`${origin}/`, {
+      ...options,
+      origin: options.origin ?? (process.env["LIGHTCONE_ORIGIN"] || origin),
+    }),
   );
 
-async function openHandler({ live: isLive = false, answerBlock, ...course }: Options) {
+async function openHandler(
+  address: string,
+  { live: isLive = false, token = createToken(), publishing, answerBlock, ...course }: Options,
+) {
   requireCompiledSite();
   const modules = isLive ? openCourseModules(null) : null;
-  const settings = { ...course, generated: modules?.generated };
-  const author = viewWith(await startRenderer({ ...settings, showsDrafts: isLive }));
-  let guests: View | undefined;
-  const viewFor = (request: IncomingMessage) =>
-    !isLive || isFromOwnMachine(request) ? author : (guests ??= viewWith(openGuestRenderer(settings)));
+  const renderer = await startRenderer({ ...course, generated: modules?.generated, showsDrafts: isLive });
+  const live = openLive(renderer.render);
+  const access = createAccess(token);
+  const guests = openGuestSite({ ...course, ...publishing });
   const scripts = sirv(compiled.scripts, { etag: true });
   const standard = sirv(compiled.files, { etag: true });
   const own = modules && sirv(modules.root, { dev: true, etag: true });
@@ -93,11 +97,7 @@ async function openHandler({ live: isLive = false, answerBlock, ...course }: Opt
   };
 
   /** Answers a page that asks for its new version. */
-  const refresh = async (
-    { renderer }: View,
-    { url = "/", headers }: IncomingMessage,
-    response: ServerResponse,
-  ) => {
+  const refresh = async ({ url = "/", headers }: IncomingMessage, response: ServerResponse) => {
     const { pathname, search } = new URL(url, "http://host");
     const own = Object.entries(headers).filter(([name]) => aboutRefresh.test(name));
     const rendered = await renderer.render(
@@ -108,61 +108,70 @@ async function openHandler({ live: isLive = false, answerBlock, ...course }: Opt
     response.writeHead(rendered.status, Object.fromEntries(kept)).end(rendered.body);
   };
 
-  const answer = async (view: View, path: string, response: ServerResponse): Promise<unknown> => {
-    const version = view.live.version(); // the course may change while the page is rendered
-    const { status, type, location, body } = await view.renderer.render(path);
+  const answer = async (path: string, response: ServerResponse): Promise<unknown> => {
+    const version = live.version(); // the course may change while the page is rendered
+    const { status, type, location, body } = await renderer.render(path);
     if (location !== null) return response.writeHead(status, { Location: location }).end();
     const isPage = type.startsWith("text/html") && !isEmbedForward(path);
     if (!isPage) return response.writeHead(status, { "Content-Type": type }).end(body);
-    const saves = view === author && answerBlock !== undefined && maySave(path);
+    const saves = answerBlock !== undefined && maySave(path);
     const html = isLive ? withScript(String(body), version, saves) : String(body);
     send(response, path, status, finishPage(html, ""));
   };
 
-  const refuse = ({ live }: View, error: Error, path: string, response: ServerResponse) => {
+  const refuse = (error: Error, path: string, response: ServerResponse) => {
     if (isLive) return send(response, path, 500, problemPage(reasonOf(error), live.version()));
     response.writeHead(500, { "Content-Type": "text/plain; charset=utf-8" }).end(error.message);
   };
 
-  const route = (request: IncomingMessage, response: ServerResponse) => {
-    const { pathname } = new URL(request.url ?? "/", "http://host");
-    const view = viewFor(request);
-    for (const [name, value] of headersFor(rulesForFiles, pathname)) response.setHeader(name, value);
-    if (isLive && pathname === addresses.messages) return void view.live.connect(request, response);
-    if (isLive && answerBlock && pathname === addresses.blocks)
-      return receiveBlockRequest(request, response, answerBlock);
+  const routeAuthor = (request: IncomingMessage, response: ServerResponse, pathname: string) => {
+    if (isLive && pathname === addresses.messages) return void live.connect(request, response);
     if (isLive && pathname === addresses.script)
       return response.writeHead(200, { "Content-Type": "text/javascript; charset=utf-8" }).end(script);
-    const render = () => {
+    files(request, response, () => {
       const answered =
-        request.headers["rsc"] === undefined
-          ? answer(view, pathname, response)
-          : refresh(view, request, response);
-      answered.catch((error) => refuse(view, error, pathname, response));
+        request.headers["rsc"] === undefined ? answer(pathname, response) : refresh(request, response);
+      answered.catch((error) => refuse(error, pathname, response));
+    });
+  };
+
+  const route = (request: IncomingMessage, response: ServerResponse) => {
+    if (isLive && access.signIn(request, response)) return;
+    const { url = "/" } = request;
+    const { pathname } = new URL(url, "http://host");
+    for (const [name, value] of headersFor(rulesForFiles, pathname)) response.setHeader(name, value);
+    if (isLive && answerBlock && pathname === addresses.blocks)
+      return receiveBlockRequest(request, response, access, answerBlock);
+    const routeCourse = () => {
+      request.url = url;
+      if (isLive && !access.isAuthor(request)) guests.answer(request, response);
+      else routeAuthor(request, response, pathname);
     };
+    // All courses have the same sandbox, and a browser may ask for a sandboxed frame without cookies.
+    if (url.split("?")[0] === "/generated/sandbox/index.html")
+      return standard(request, response, routeCourse);
     const under = "/_next/static";
-    if (!pathname.startsWith(`${under}/`)) return files(request, response, render);
+    if (!pathname.startsWith(`${under}/`)) return routeCourse();
     request.url = pathname.slice(under.length);
-    scripts(request, response, render);
+    scripts(request, response, routeCourse);
   };
   return {
     answer: route,
+    authorUrl: access.addToken(address),
     async update() {
-      const [reason] = await Promise.all([author.live.update(), guests?.live.update()]);
+      guests.expire();
       return (
-        reason ??
-        author.renderer
+        (await live.update()) ??
+        renderer
           .render("/mistakes.json")
           .then(({ body }) => JSON.parse(String(body)) as string | null, reasonOf)
       );
     },
-    note: author.live.note,
+    note: live.note,
     setModules: (changed: Modules | null) => modules?.replace(changed),
     async close() {
-      for (const view of [author, guests]) {
-        view?.live.close();
-        await view?.renderer.close();
-      }
+      live.close();
+      await Promise.all([renderer.close(), guests.close()]);
       modules?.close();
     },
   };
