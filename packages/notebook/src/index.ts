@@ -10,6 +10,7 @@ export type { Reference } from "./references.ts";
 export type { CellProblem } from "./rules.ts";
 export type { Position } from "./syntax.ts";
 export { notebook, type Notebook } from "./notebook.ts";
+export { findRenameConflict } from "./rename-conflict.ts";
 export { usedEdits } from "./used-edits.ts";
 export type { NotebookCell } from "./definitions.ts";
 export type { CellText } from "./private-names.ts";

@@ -1,4 +1,4 @@
-import { inputNameOf, notebook } from "@lightcone/notebook";
+import { findRenameConflict, inputNameOf, notebook, parseCell } from "@lightcone/notebook";
 import { offsetOf, placeAt, type Place } from "@lightcone/notebook/patterns";
 import type { CellSource } from "../../session/result.ts";
 import type { typescript } from "./load-monaco.ts";
@@ -15,7 +15,10 @@ type RenameLocation = {
 type Renaming = {
   readonly folder: string;
   readonly cells: readonly CellSource[];
-  readonly service: Pick<typescript.TypeScriptWorker, "findRenameLocations" | "getRenameInfo">;
+  readonly service: Pick<
+    typescript.TypeScriptWorker,
+    "findRenameLocations" | "getCompletionsAtPosition" | "getRenameInfo"
+  >;
 };
 
 type RenameEdit = Place & { readonly cell: string; readonly length: number; readonly text: string };
@@ -81,7 +84,7 @@ export async function renameEdits(
   if (!isMember && reservedWords.includes(newName))
     return `“${newName}” is a reserved word. Choose another name.`;
 
-  return cells.flatMap((cell) => {
+  const edits = cells.flatMap((cell) => {
     const inCell = found.filter(
       ({ fileName, textSpan }) => fileName === fileOf(cell.id) && textSpan.start < cell.source.length,
     );
@@ -93,4 +96,46 @@ export async function renameEdits(
       text: `${prefixText}${newName}${suffixText}`,
     }));
   });
+  if (newName === name) return edits;
+
+  const renamed = cells.map((cell) => applyEdits(cell, edits));
+  const conflict =
+    findRenameConflict(cells, renamed) ??
+    (await findMemberConflict({ folder, cells, service }, edits, newName));
+  if (conflict !== null)
+    return `“${newName}” would change the meaning of line ${conflict.line} in cell “${conflict.cell}”. Choose another name.`;
+  // Without a syntax tree, nothing shows whether the cell's own uses of the new name are affected.
+  const unread = cells.find(
+    (cell) =>
+      edits.some((edit) => edit.cell === cell.id) &&
+      cell.source.includes(newName) &&
+      !parseCell(cell.source).ok,
+  );
+  return unread === undefined ? edits : `Cell “${unread.id}” has a syntax error. Correct it first.`;
+}
+
+function applyEdits(cell: CellSource, edits: readonly RenameEdit[]): CellSource {
+  const own = edits.filter((edit) => edit.cell === cell.id);
+  let { source } = cell;
+  for (const edit of own.toSorted((a, b) => b.line - a.line || b.column - a.column)) {
+    const start = offsetOf(cell.source, edit);
+    source = source.slice(0, start) + edit.text + source.slice(start + edit.length);
+  }
+  return { ...cell, source };
+}
+
+/** The first renamed member whose object already has the new name, perhaps from a spread or a base class. Only types show that. */
+async function findMemberConflict(
+  { folder, cells, service }: Renaming,
+  edits: readonly RenameEdit[],
+  newName: string,
+) {
+  for (const edit of edits) {
+    const { source } = cells.find(({ id }) => id === edit.cell)!;
+    const offset = offsetOf(source, edit);
+    if (!/(?<!\.\.)\.$/.test(source.slice(Math.max(0, offset - 3), offset))) continue;
+    const members = await service.getCompletionsAtPosition(`${folder}/modules/${edit.cell}.ts`, offset);
+    if (members?.entries.some(({ name }: { name: string }) => name === newName)) return edit;
+  }
+  return null;
 }

@@ -121,3 +121,56 @@ test("renames a name in all cells, from its definition or from a use, and nothin
   expect((await rename("b", "term", "new")).c).toContain("state.new");
   expect(await rename("c", "length", "size")).toMatch(/defined by a library/);
 });
+
+test.each([
+  [
+    "a parameter captures a use",
+    { a: "const rate = 2;", b: "1;\n[1, 2, 3].map((n) => n * rate);" },
+    "n",
+    "2 in cell “b”",
+  ],
+  [
+    "it hides another cell's name",
+    { a: "[1].map((rate) => rate * n);", b: "const n = 2;" },
+    "n",
+    "1 in cell “a”",
+  ],
+  ["it hides a global", { a: "const rate = 2;", b: "Math.abs(1);" }, "Math", "1 in cell “b”"],
+  [
+    "an import captures a use",
+    { a: "const rate = 2;", b: 'import { half } from "@lightcone/toy";\nrate;' },
+    "half",
+    "2 in cell “b”",
+  ],
+  ["it becomes private", { a: "const rate = 2;", b: "rate;" }, "_rate", "1 in cell “b”"],
+  [
+    "a type parameter captures it",
+    { a: "type rate = 1;", b: "const f = <T,>(x: T, y: rate) => x;" },
+    "T",
+    "1 in cell “b”",
+  ],
+  ["its block has the name", { a: "{\nconst rate = 1;\nconst n = 2;\n}" }, "n", "3 in cell “a”"],
+  [
+    "two functions merge",
+    { a: "() => {\nfunction rate() {}\nfunction n() {}\nrate();\n};" },
+    "n",
+    "4 in cell “a”",
+  ],
+  ["its object has the name", { a: "({ rate: 1, n: 2 });" }, "n", "1 in cell “a”"],
+  ["a spread has the name", { a: "const o = { rate: 1, ...{ n: 2 } };\no.rate;" }, "n", "2 in cell “a”"],
+])("a rename is refused if %s", async (_, sources, newName, place) => {
+  expect(await open(sources).rename("a", "rate", newName)).toBe(
+    `“${newName}” would change the meaning of line ${place}. Choose another name.`,
+  );
+});
+
+test("a rename may take a name that is used elsewhere, but not in a cell with a syntax error", async () => {
+  const sources = { a: "const rate = 2;", b: "[1].map((n) => n).concat([...[rate]], { n: 1, rate }.n);" };
+  expect(await open(sources).rename("a", "rate", "n")).toEqual({
+    a: "const n = 2;",
+    b: "[1].map((n) => n).concat([...[n]], { n: 1, rate: n }.n);",
+  });
+  expect(await open({ ...sources, b: "[1].map((n) => n * rate" }).rename("a", "rate", "n")).toMatch(
+    /syntax error/,
+  );
+});
