@@ -124,10 +124,7 @@ export function WorkedAnswer({
   const [isOpen, setOpen] = useState(false);
   return (
     <details className="lc-drill-worked" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
-      {/* The second half of a double click on a button may land here, because the card changes its height. */}
-      <summary onClick={(click) => (click.detail > 1 ? click.preventDefault() : onAsk())}>
-        {t.node("showAnswer")}
-      </summary>
+      <summary onClick={onAsk}>{t.node("showAnswer")}</summary>
       <div className="lc-drill-key">
         {hasOtherAnswers && <p>{t.node("oneAnswer")}</p>}
         {fields.map((field) => {

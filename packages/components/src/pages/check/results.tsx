@@ -103,8 +103,13 @@ function Result({ report, isRunning, onChoose }: ResultProps) {
       </Frame>
       {choices.length > 0 && (
         <div className="lc-checker-choices" role="group" aria-label="Check again with">
-          {choices.map((choice, place) => (
-            <button key={place} type="button" className="lc-button" onClick={() => onChoose(choice)}>
+          {choices.map((choice) => (
+            <button
+              key={JSON.stringify(choice)}
+              type="button"
+              className="lc-button"
+              onClick={() => onChoose(choice)}
+            >
               {labelOf(choice)}
             </button>
           ))}

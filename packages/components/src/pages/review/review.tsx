@@ -9,7 +9,6 @@ import type { Work } from "../../session/saved-work/work.ts";
 import { AnotherLook } from "./another-look.tsx";
 import { ChooseLessons } from "./choose-lessons.tsx";
 import { Practice } from "./practice.tsx";
-import { useSinglePress } from "./use-single-press.ts";
 import { useWork } from "./use-work.ts";
 import { useMessages } from "../../ui/page/language.tsx";
 import { ErrorBoundary } from "../../ui/error-boundary.tsx";
@@ -30,7 +29,6 @@ type Props = {
 export function Review({ urls, parts, place, keyPoints, problems }: Props) {
   const t = useMessages(reviewMessages);
   const { work, isRefused, change, importChanges } = useWork();
-  const singlePress = useSinglePress();
   const [slugs, setSlugs] = useState<readonly string[]>([]);
   const [isChoosing, setChoosing] = useState(false);
   const [hasChosen, setHasChosen] = useState(false);
@@ -85,7 +83,7 @@ export function Review({ urls, parts, place, keyPoints, problems }: Props) {
   }
 
   return (
-    <div className="lc-review" {...t.mark()} {...singlePress}>
+    <div className="lc-review" {...t.mark()}>
       <h1>{t.node("title")}</h1>
       <div className="lc-review-main">
         <ErrorBoundary resetKeys={[query, isChoosing]}>{main()}</ErrorBoundary>
