@@ -139,7 +139,7 @@ test("without the token, a visitor gets what a build publishes, and learns how t
   dev: { author, address, read, write },
 }) => {
   const original = await read(lesson);
-  await write(lesson, `${original}\n<aside class="notes">PRIVATE</aside>\n`);
+  await write(lesson, `${original}\n<div data-slide="notes">\n\nPRIVATE\n\n</div>\n`);
   await expect
     .poll(async () => (await page.request.get(new URL("lessons/opponent/", address).href)).text())
     .toContain("PRIVATE");
@@ -250,7 +250,7 @@ test("an author saves a starter and a solution, and keeps an edit while the serv
   const folder = "lessons/system-models/exercises/tight-timeout";
   await author.open();
   const answer = author.cell("tight-timeout");
-  await answer.write(`${await read(`${folder}/solution.ts`)}// My own words`);
+  await answer.write("const settings = { timeoutMs: 80, periodMs: 200 };");
   await page.keyboard.press("ControlOrMeta+S");
   await expect(answer.locator.getByText("Not saved. This code passes the checks")).toBeVisible();
   const starter = "const settings = { periodMs: 500, timeoutMs: 41 };";

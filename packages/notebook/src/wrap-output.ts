@@ -16,17 +16,19 @@ export type Wrapper = {
 /** An expression, and the statement at the top level that contains it. */
 type Site = { readonly statement: Node; readonly value: Node };
 
+type Place = { readonly place: number; readonly count: number; readonly keepsDefinition?: boolean };
+
 /** Replaces the text from `start` to `end`. */
 type Patch = { readonly start: number; readonly end: number; readonly text: string };
 
 /**
  * Wraps the value behind the output with the index `place`, of the `count` values and pictures that the cell has shown.
- * A constant of this cell is wrapped in its definition, so that all its uses agree with the output. Null if the calls of
- * `show` at the top level and the last expression do not account for the outputs.
+ * A constant of this cell is wrapped in its definition, so that all its uses agree with the output, unless `keepsDefinition` is set.
+ * Null if the calls of `show` at the top level and the last expression do not account for the outputs.
  */
 export function wrapOutput(
   source: string,
-  { place, count }: { readonly place: number; readonly count: number },
+  { place, count, keepsDefinition = false }: Place,
   wrapper: Wrapper,
 ): string | null {
   const parsed = parseCell(source);
@@ -34,7 +36,7 @@ export function wrapOutput(
   const body = children(parseProgram(source), "body").filter(({ type }) => type !== "EmptyStatement");
   const shown = sitesOf(body, count)?.[place];
   if (shown === undefined || shown.value.type === "SpreadElement") return null;
-  const { statement, value } = definitionOf(shown.value, body) ?? shown;
+  const { statement, value } = keepsDefinition ? shown : (definitionOf(shown.value, body) ?? shown);
 
   const free = freeNames(source, parsed.cell);
   const { local, patches } = importing(source, parsed.cell.imports, wrapper, free);

@@ -176,3 +176,24 @@ test("a link carries the changes made in a scene", async ({ page, browser }) => 
   await expect(other.locator(".lc-fork")).toContainText(/Guest.*B crashes/);
   await other.close();
 });
+
+test("a file carries the changes made in a scene, as code and for an import @quick", async ({ page }) => {
+  await start(page, `import { simulate } from "lightcone/simulation";\nsimulate(store(99), options);`);
+  const scene = new Scene(page.locator(".lc-scene"));
+  await scene.touch(/^Node B/, "Crash B");
+  await expect(scene.drawings).toHaveAccessibleName(/B: crashed/);
+  const report = String((await downloaded(page, () => choose(button(page, "File"), "Markdown"))).buffer);
+  expect(report).toMatch(/Added in the scene: .*B crashes/);
+  const lesson = String((await downloaded(page, () => choose(button(page, "File"), "lesson"))).buffer);
+
+  // Without its note, the file has only the code, which must give the run of the report.
+  for (const text of [lesson, lesson.replace(/^# lightcone .*\n/m, "")]) {
+    await page
+      .locator("input[type=file]")
+      .setInputFiles({ name: "a.mdx", mimeType: "text/plain", buffer: Buffer.from(text) });
+    await expect(page.locator(".lc-scene")).toHaveCount(0);
+    await runLast(page);
+    await expect(scene.drawings).toHaveAccessibleName(/B: crashed/);
+  }
+  expect(report).toContain(`Fingerprint: ${await page.locator(".lc-fingerprint code").textContent()}`);
+});

@@ -43,6 +43,38 @@ test("a reader adds, moves, deletes and restores cells, and finds the notebook a
   await expect(page.locator("h1")).toBeFocused();
 });
 
+test("a title stays as it is typed, and a double click acts on one notebook only @quick", async ({
+  course,
+  page,
+}) => {
+  await course.open("notebook/");
+  const title = page.getByRole("textbox", { name: "Name of the notebook" });
+  for (const name of ["Untitled notebook 2", "Untitled notebook 3", "Untitled notebook 4"]) {
+    await title.pressSequentially(name);
+    await expect(title).toHaveValue(name);
+    await expect(page).toHaveURL(/#./); // it is saved
+    await choose(button(page, "File"), "New, or open another");
+    await expect(page.getByRole("link", { name })).toBeVisible();
+  }
+
+  /** The second click comes after the next row has taken the place of the first. */
+  async function clickTwice(name: RegExp) {
+    const buttons = button(page, name);
+    const count = await buttons.count();
+    await buttons.first().click();
+    await expect(buttons).toHaveCount(count - 1);
+    await buttons.first().hover();
+    await page.mouse.down({ clickCount: 2 });
+    await page.mouse.up({ clickCount: 2 });
+  }
+  await clickTwice(/^Delete:/);
+  await clickTwice(/^Delete:/);
+  await page.getByText("Deleted notebooks", { exact: true }).click();
+  await clickTwice(/^Delete forever:/);
+  await button(page, /^Restore:/).click();
+  await expect(button(page, /^Delete:/)).toHaveCount(2);
+});
+
 test("a stranger's text stays text in a link and in a file, and a cut link gets one message @quick", async ({
   course,
   page,

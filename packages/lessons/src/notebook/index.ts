@@ -2,6 +2,7 @@
 export * from "./without-markdown.ts"; // first, because it configures zod
 export { decodeText, encodingOf } from "../files/decode-text.ts";
 export { notebookOfLesson } from "./from-lesson.ts";
+export { readFaults } from "./link-payload.ts";
 export { looseBlocks, type LooseBlocks } from "./loose.ts";
 export { readBlocks, readNotebook } from "./read.ts";
 export { repairText } from "./repair-text.ts";

@@ -53,13 +53,19 @@ const faults = z.object({
   fingerprint: name,
 }) satisfies z.ZodType<PictureFaults>;
 
+const faultList = z.array(faults).max(limits.blocks);
+
+/** The faults in a value from a file; null if it is not a list of them. */
+export const readFaults = (json: unknown): PictureFaults[] | null =>
+  structureMistake(json) === null ? (faultList.safeParse(json).data ?? null) : null;
+
 const payload = z.object({
   r: name,
   t: z.unknown(),
   s: z.unknown().optional(),
   o: z.unknown().optional(),
   b: z.array(z.union([z.string(), z.looseObject({ f: name.optional() })])),
-  f: z.array(faults).max(limits.blocks).default([]),
+  f: faultList.default([]),
 });
 
 /** The content of a link, or what is wrong with it, as the end of a sentence. */

@@ -9,19 +9,24 @@ import { textExcess } from "./markup-limits.ts";
 import { isSafeAddress, notebookElements } from "./parse-text.ts";
 import { readBlocks } from "./read.ts";
 
+export type Syntax = "mdx" | "markdown";
+
+type Repair = Edit & { readonly isForMdx?: boolean };
+
 /**
  * The source of a text block if it is valid. Otherwise the same text with escapes, so that `{x}` and `<b` are shown as
- * they were typed. If escapes do not help, the whole text becomes a listing.
+ * they were typed. If escapes do not help, the whole text becomes a listing. Plain Markdown needs fewer escapes than MDX.
  */
-export function repairText(source: string): string {
+export function repairText(source: string, target: Syntax = "mdx"): string {
   const typed = trimmed(normalized(source));
   if (isValid(typed)) return typed;
   const text =
     textExcess(typed) === null ? mapMarkdown(typed, { prose: withWholeFormulas, skip: longFormulas }) : typed;
   const prose = proseOf(text);
   for (const kept of prose === null ? [] : [notebookElements, []]) {
-    const repaired = edited(text, repairs(text, prose!, kept));
-    if (isValid(repaired)) return repaired;
+    const all = repairs(text, prose!, kept);
+    const needed = all.filter(({ isForMdx }) => target === "mdx" || !isForMdx);
+    if (isValid(edited(text, all))) return edited(text, needed);
   }
   return fenced("text", typed);
 }
@@ -44,8 +49,8 @@ function isValid(text: string): boolean {
 const insert = (at: number, text: string): Edit => ({ start: at, end: at, text });
 
 /** `kept` are the elements whose tags stay. */
-function repairs(text: string, { tree, visible }: Prose, kept: readonly string[]): Edit[] {
-  const edits: Edit[] = [];
+function repairs(text: string, { tree, visible }: Prose, kept: readonly string[]): Repair[] {
+  const edits: Repair[] = [];
   for (const { 0: tag, 2: name, index } of visible.matchAll(tags)) {
     const end = index + tag.length;
     if (kept.includes(name!)) edits.push({ start: index, end, text: text.slice(index, end) });
@@ -54,12 +59,15 @@ function repairs(text: string, { tree, visible }: Prose, kept: readonly string[]
     const address = text.slice(index + 1, index + whole.length - 1);
     edits.push({ start: index, end: index + whole.length, text: `[${address}](${address})` });
   }
-  for (const { index } of visible.matchAll(/\{|<(?! )/g)) edits.push(insert(index, "\\"));
+  for (const { index } of visible.matchAll(/\{|<(?! )/g)) {
+    const beginsTag = /^<[a-z/!?]/i.test(text.slice(index, index + 2));
+    edits.push({ ...insert(index, "\\"), isForMdx: !beginsTag });
+  }
   visit(tree, (node) => void (node.position && edits.push(...repairsOf(node, text))));
   return edits;
 }
 
-function repairsOf(node: TreeNode, text: string): Edit[] {
+function repairsOf(node: TreeNode, text: string): Repair[] {
   const { start, end } = rangeOf(node);
   const source = text.slice(start, end);
   if (node.type === "code") return listingRepairs(node, source);
@@ -68,7 +76,7 @@ function repairsOf(node: TreeNode, text: string): Edit[] {
     return [insert(start + (node.type === "image" ? 1 : 0), "\\")];
   // MDX reads such a line as code. A letter has no escape with a backslash.
   if (node.type === "text" && node.position!.start.column === 1 && /^(?:import|export)(?![\w])/.test(source))
-    return [{ start, end: start + 1, text: `&#${source.charCodeAt(0)};` }];
+    return [{ start, end: start + 1, text: `&#${source.charCodeAt(0)};`, isForMdx: true }];
   return [];
 }
 

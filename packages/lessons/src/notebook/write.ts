@@ -5,7 +5,7 @@ import { edited, proseOf, rangeOf, type Edit } from "./edits.ts";
 import { fenced, textBreak } from "./fences.ts";
 import { inputElements } from "./is-notebook.ts";
 import { placeholders } from "./read.ts";
-import { repairText } from "./repair-text.ts";
+import { repairText, type Syntax } from "./repair-text.ts";
 import type { Block, CodeBlock, InputBlock, NotebookDocument } from "./types.ts";
 
 /** The file of a notebook. Blank text blocks are left out, and invalid ones are repaired. */
@@ -19,9 +19,9 @@ export function writeNotebook(document: NotebookDocument): string {
   return `${[frontMatter(document), ...parts].join("\n\n")}\n`;
 }
 
-/** One block as the file has it, without a line break at the end. */
-export function writeBlock(block: Block): string {
-  if (block.kind === "text") return withLinksForPictures(repairText(block.source));
+/** One block as the file has it, without a line break at the end. `target` concerns only texts. */
+export function writeBlock(block: Block, target: Syntax = "mdx"): string {
+  if (block.kind === "text") return withLinksForPictures(repairText(block.source, target));
   return block.kind === "code" ? writeCell(block) : writeInput(block);
 }
 

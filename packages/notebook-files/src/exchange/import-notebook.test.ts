@@ -101,9 +101,10 @@ describe("other formats", () => {
     const windows = `\uFEFF${file.replaceAll("\n", "\r\n")}`;
     const utf16 = Buffer.from(windows, "utf16le");
     for (const bytes of [file, windows, utf16, Buffer.from(utf16).swap16(), utf16.subarray(2)])
-      expect(attempt("file.txt", bytes)).toEqual({ ok: true, notebook: expected, leftOut: [] });
+      expect(attempt("file.txt", bytes)).toEqual({ ok: true, faults: [], notebook: expected, leftOut: [] });
     expect(attempt("file", Buffer.from(file, "latin1"))).toEqual({
       ok: true,
+      faults: [],
       notebook: expected,
       leftOut: saying("Windows-1252"),
     });

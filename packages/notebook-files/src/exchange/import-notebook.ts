@@ -5,11 +5,13 @@ import {
   renameNotebookImports,
   writeNotebook,
   type NotebookDocument,
+  type PictureFaults,
 } from "@lightcone/lessons/notebook";
 import { assemble } from "./assemble.ts";
 import type { Report, Section } from "./draft.ts";
 import { draftsOf, withoutPictureData } from "./drafts-of.ts";
 import { formatOf, type TextFormat } from "./format-of.ts";
+import { restoreOriginals } from "./originals.ts";
 import { readJupyter } from "./read-jupyter.ts";
 import { readLesson, type Reading } from "./read-lesson.ts";
 import { readMarkdown } from "./read-markdown.ts";
@@ -23,7 +25,12 @@ import { textOfFile } from "./text-of-file.ts";
 export const largestFile = 20_000_000;
 
 export type Imported =
-  | { readonly ok: true; readonly notebook: NotebookDocument; readonly leftOut: readonly string[] }
+  | {
+      readonly ok: true;
+      readonly notebook: NotebookDocument;
+      readonly faults: readonly PictureFaults[];
+      readonly leftOut: readonly string[];
+    }
   | { readonly ok: false; readonly message: string };
 
 const mostSentences = 50;
@@ -37,9 +44,11 @@ export function importNotebook(name: string, bytes: Uint8Array): Imported {
       throw new Refusal(
         `is larger than ${largestFile / 1e6} MB. Clear its outputs or split it, and try again.`,
       );
-    const { head, blocks } = isZip(bytes)
+    const reading = isZip(bytes)
       ? readProject(bytes, report)
       : readText(name, textOfFile(bytes, report), report);
+    const { head } = reading;
+    const { blocks, faults } = restore(reading, report);
     const notebook = renameNotebookImports({ ...head, title: head.title ?? titleOf(name), blocks });
     if (blocks.length === 0 && head.title === undefined)
       throw new Refusal("has no text and no code. Choose another file.");
@@ -51,6 +60,7 @@ export function importNotebook(name: string, bytes: Uint8Array): Imported {
     return {
       ok: true,
       notebook,
+      faults,
       leftOut: more > 0 ? [...listed, `This list omits ${more} more of these notes.`] : listed,
     };
   } catch (error) {
@@ -59,6 +69,13 @@ export function importNotebook(name: string, bytes: Uint8Array): Imported {
       error instanceof Refusal ? error.message : "could not be read. Save it again in the tool that made it.";
     return { ok: false, message: `“${shortened(name, 80)}” ${reason}` };
   }
+}
+
+function restore({ blocks, originals }: Reading, report: Report) {
+  const restored = originals === undefined ? { blocks, faults: [] } : restoreOriginals(blocks, originals);
+  if (restored === null)
+    report("The saved faults of the scenes are damaged or come from a newer release, so they were left out.");
+  return restored ?? { blocks, faults: [] };
 }
 
 const shortened = (text: string, most: number) => (text.length > most ? `${text.slice(0, most - 1)}…` : text);
@@ -81,8 +98,13 @@ function readText(name: string, text: string, report: Report): Reading {
   if (format === "lesson") return readLesson(text, report);
   const { title, sections } = sectionsOf(format, text, report);
   const { head, drafts } = draftsOf(sections, report);
+  const originals = sections.find(({ note }) => note?.originals !== undefined)?.note?.originals;
   const blocks = assemble(drafts, format !== "results", report);
-  return { head: { ...(title?.trim() && { title: title.slice(0, limits.label) }), ...head }, blocks };
+  return {
+    head: { ...(title?.trim() && { title: title.slice(0, limits.label) }), ...head },
+    blocks,
+    originals,
+  };
 }
 
 function sectionsOf(

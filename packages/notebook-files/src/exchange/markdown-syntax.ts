@@ -1,11 +1,27 @@
 /** Writes texts into Markdown so that they stay texts. */
 
-/** A text as one line without markup. */
+/** The characters that could be markup at their place in a line. */
+const marks = new RegExp(
+  [
+    /[\\`|$]/, //                                 always
+    /^[-+=>#*]|^\[(?=.?\]|.*\]:)|(?<= )#(?=#*$)/, //                a block, a task, or the end of a heading
+    /(?<! )\*|\*(?! )/, //                         emphasis
+    /(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])/u, // emphasis, except inside a word
+    /(?<! |^)~|~(?![ \d])/, // a deletion; `~5 ms` cannot end one
+    /<(?=[a-zA-Z/!?]|[^\s>]*@)|&(?=#?\w+;)/, //     a tag, an address or an entity
+    /\[(?=\^|picture-)|\](?=[([])/, //               a footnote or a link
+  ]
+    .map(({ source }) => source)
+    .join("|"),
+  "gu",
+);
+
+/** A text as one line without markup. Other characters get no backslash, because people also read these files as plain text. */
 export const escaped = (text: string): string =>
   text
     .replace(/\s+/g, " ")
     .trim()
-    .replace(/[\\`*_[\]<>|$~&{}#]|^[-+=]/g, "\\$&")
+    .replace(marks, "\\$&")
     .replace(/^(\d+)([.)])(?= |$)/, "$1\\$2");
 
 /** A code block whose fence is longer than any row of backticks in it. */

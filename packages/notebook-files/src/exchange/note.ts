@@ -11,6 +11,8 @@ export type Note = {
   readonly hash?: string | undefined;
   /** The visible text is the title. */
   readonly head?: Head | undefined;
+  /** Beside `head`: the data of `originals.ts`, which checks it. */
+  readonly originals?: unknown;
   /** The visible text belongs to the export, and not to the notebook. */
   readonly added?: "setup" | "results" | undefined;
   readonly cell?: Omit<CodeBlock, "source"> | undefined;
@@ -48,11 +50,12 @@ const isName = (name: unknown) => typeof name === "string" && /^[\p{ID_Continue}
 
 /** The valid parts of a note from a file. */
 export function readNote(value: unknown): Note {
-  const { hash, added, input, text, places, ...others } = fieldsOf(value);
+  const { hash, added, input, text, places, originals, ...others } = fieldsOf(value);
   const head = picked(others["head"], "title summary objectives");
   const cell = picked(others["cell"], "kind id seed budget title expectThrows expectError isFolded");
   const renamed = Object.entries(fieldsOf(others["renamed"])).slice(0, 100);
   return {
+    originals,
     ...(typeof hash === "string" && { hash }),
     ...(isNotebook({ ...head, blocks: [] }) && { head: head as Head }),
     ...((added === "setup" || added === "results") && { added }),

@@ -21,7 +21,7 @@ const ofTools = /(?:^|\/)(?:node_modules\/|__MACOSX\/|\.[^/])|\/$/;
 export function readProject(zip: Uint8Array, report: Report): Reading {
   const { folder, files } = filesIn(zip, report);
   const text = files.get(notebookPath);
-  const { head, blocks }: Reading =
+  const { head, blocks, originals }: Reading =
     text === undefined ? { head: headOf(folder), blocks: [] } : readLesson(text, report);
   if (text === undefined)
     report("The project has only the code of its cells, without the text between them.");
@@ -88,7 +88,7 @@ export function readProject(zip: Uint8Array, report: Report): Reading {
     .map(({ id, file }) => newCell(id, file));
   const all = [...merged, ...added];
   if (all.some((block) => !blocks.includes(block))) obstaclesIn(all).forEach(report);
-  return { head, blocks: all };
+  return { head, blocks: all, originals };
 }
 
 const headOf = (folder: string): Partial<Head> => {

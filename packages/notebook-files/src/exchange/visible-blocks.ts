@@ -6,12 +6,16 @@ import { commentOf } from "../project/cell-file.ts";
 import type { Head } from "./draft.ts";
 import { escaped } from "./markdown-syntax.ts";
 import type { Note } from "./note.ts";
+import type { Originals } from "./originals.ts";
 
 export type Visible = { readonly source: string; readonly note: Note };
 
-export function visibleHead({ title, summary, objectives }: NotebookDocument): Visible {
+export function visibleHead(
+  { title, summary, objectives }: NotebookDocument,
+  originals?: Originals,
+): Visible {
   const head: Head = { title, ...(summary !== undefined && { summary }), ...(objectives && { objectives }) };
-  return { source: `# ${escaped(title) || "Notebook"}`, note: { head } };
+  return { source: `# ${escaped(title) || "Notebook"}`, note: { head, originals } };
 }
 
 export function visibleBlock(block: Block): Visible {
@@ -24,7 +28,7 @@ export function visibleBlock(block: Block): Visible {
     const unit = input.kind === "slider" && input.unit !== null ? ` (${input.unit})` : "";
     return { source: `${inputCell(input).source} ${commentOf(input.label + unit)}`, note: { input } };
   }
-  const source = mapMarkdown(writeBlock(block), { prose: withoutElements }).trimEnd();
+  const source = mapMarkdown(writeBlock(block, "markdown"), { prose: withoutElements }).trimEnd();
   return { source, note: source === block.source && !/```|~~~/.test(source) ? {} : { text: block.source } };
 }
 

@@ -5,12 +5,17 @@ import { seedCall } from "../project/seeded-random.ts";
 import type { CellResult } from "@lightcone/runtime";
 import { instructions, setupCode } from "./jupyter-setup.ts";
 import { hashOfText } from "./note.ts";
+import type { Originals } from "./originals.ts";
 import { errorLines, resultWriter, type Part } from "./results.ts";
 import { codeOf, runOrder, type Step } from "./run-order.ts";
 import { separateNames } from "./separate-names.ts";
 import { visibleBlock, visibleHead, type Visible } from "./visible-blocks.ts";
 
-export function writeJupyter(notebook: NotebookDocument, results: ReadonlyMap<string, CellResult>): string {
+export function writeJupyter(
+  notebook: NotebookDocument,
+  results: ReadonlyMap<string, CellResult>,
+  originals?: Originals,
+): string {
   const steps = runOrder(notebook.blocks);
   const code = separateNames(steps.map(({ block }) => (block.kind === "text" ? "" : codeOf(block).source)));
   const partsOf = resultWriter();
@@ -40,7 +45,7 @@ export function writeJupyter(notebook: NotebookDocument, results: ReadonlyMap<st
     cells: [
       textCell(idOf("instructions"), { source: instructions, note: { added: "setup" } }),
       codeCell(idOf("setup"), { source: setupFor(steps), note: { added: "setup" } }),
-      textCell(idOf("title"), visibleHead(notebook)),
+      textCell(idOf("title"), visibleHead(notebook, originals)),
       ...cells,
     ],
     metadata: {

@@ -4,10 +4,15 @@ import { strFromU8, strToU8 } from "fflate";
 import type { CellResult } from "@lightcone/runtime";
 import { escaped, fenced } from "./markdown-syntax.ts";
 import { hashOfText, noteComment, type Note } from "./note.ts";
+import type { Originals } from "./originals.ts";
 import { errorLines, resultWriter, type Part } from "./results.ts";
 import { visibleBlock, visibleHead } from "./visible-blocks.ts";
 
-export function writeMarkdown(notebook: NotebookDocument, results: ReadonlyMap<string, CellResult>): string {
+export function writeMarkdown(
+  notebook: NotebookDocument,
+  results: ReadonlyMap<string, CellResult>,
+  originals?: Originals,
+): string {
   const partsOf = resultWriter();
   /** The data of the pictures comes last, so that the text stays readable in an editor. */
   const pictures: string[] = [];
@@ -20,7 +25,7 @@ export function writeMarkdown(notebook: NotebookDocument, results: ReadonlyMap<s
     return `![Picture ${pictures.length}][${label}]\n\n${escaped(part.text)}`;
   };
 
-  const head = visibleHead(notebook);
+  const head = visibleHead(notebook, originals);
   const sections = notebook.blocks.flatMap((block) => {
     const { source, note } = visibleBlock(block);
     if (block.kind === "text") return [noted(note, source), source];

@@ -1,5 +1,5 @@
 /** A notebook as a Node project that contains the library. */
-import { writeNotebook, type NotebookDocument } from "@lightcone/lessons/notebook";
+import type { NotebookDocument } from "@lightcone/lessons/notebook";
 import type { ModuleSources, Sources } from "../project/sources.ts";
 import type { ProjectCell } from "../project/cell-file.ts";
 import { projectFiles, zipOf } from "../project/project-files.ts";
@@ -15,7 +15,12 @@ const aboutNotebook = `
 open the zip on the page \`/notebook/\`. Lightcone reads \`${notebookPath}\` and the files in \`cells/\`, and nothing else.
 `;
 
-export async function writeProject(notebook: NotebookDocument, modules: ModuleSources): Promise<Uint8Array> {
+/** `file` is the notebook as a lesson. */
+export async function writeProject(
+  notebook: NotebookDocument,
+  file: string,
+  modules: ModuleSources,
+): Promise<Uint8Array> {
   const seeds = new Map(runOrder(notebook.blocks).map(({ place, seed }) => [place, seed]));
   const cells = notebook.blocks.flatMap((block, place): ProjectCell[] => {
     if (block.kind === "text") return [];
@@ -31,7 +36,7 @@ export async function writeProject(notebook: NotebookDocument, modules: ModuleSo
   return zipOf(slug, {
     ...files,
     "README.md": files["README.md"] + aboutNotebook,
-    [notebookPath]: writeNotebook(notebook),
+    [notebookPath]: file,
     [hashesPath]: `${JSON.stringify(Object.fromEntries(hashes))}\n`,
   });
 }

@@ -2,7 +2,7 @@ import type { Block } from "@lightcone/lessons/notebook";
 import { memo } from "react";
 import { Menu, type MenuItem } from "../../ui/menu.tsx";
 import { CodeCell } from "./code-cell.tsx";
-import { newCode, newInput, type InputKind } from "../../session/own-notebook/draft.ts";
+import { newInput, type InputKind } from "../../session/own-notebook/draft.ts";
 import { ProseBlock } from "./prose-block.tsx";
 import type { Structure } from "./use-structure.ts";
 import { useDraft, useOwnNotebook } from "./context.ts";
@@ -39,14 +39,14 @@ type BlockRowProps = {
 const BlockRow = memo(function BlockRow({ entry, block, at, isLast, isLastCode, changes }: BlockRowProps) {
   const { draft } = useOwnNotebook();
   const { add, move, remove, focus } = changes;
-  const append = () => add(draft.get().entries.length, newCode(draft.blocks()));
+  const append = () => add(draft.get().entries.length, draft.createCell());
   const menu = (items: readonly MenuItem[]) => (
     <Menu
       text="More"
       label={`More about cell ${at + 1}`}
       items={[
         ...items,
-        { label: "Insert code below", onChoose: () => add(at + 1, newCode(draft.blocks())) },
+        { label: "Insert code below", onChoose: () => add(at + 1, draft.createCell()) },
         { label: "Insert text below", onChoose: () => add(at + 1, emptyText) },
         { label: "Move up", isDisabled: at === 0, onChoose: () => move(at, at - 1) },
         { label: "Move down", isDisabled: isLast, onChoose: () => move(at, at + 1) },
@@ -84,12 +84,7 @@ export function AddBar({ structure }: { readonly structure: Structure }) {
   return (
     <>
       <div className="lc-bar lc-add-bar">
-        <button
-          type="button"
-          className="lc-button"
-          data-add-code
-          onClick={() => add(newCode(draft.blocks()))}
-        >
+        <button type="button" className="lc-button" data-add-code onClick={() => add(draft.createCell())}>
           Add code
         </button>
         <button type="button" className="lc-button" onClick={() => add(emptyText)}>

@@ -12,6 +12,7 @@ import { toShare } from "./share.ts";
 import { RunAll } from "./toolbar.tsx";
 import { useStructure } from "./use-structure.ts";
 import { OwnNotebookProvider } from "./provider.tsx";
+import { untitled } from "../../session/own-notebook/draft.ts";
 import { useDraft, useOwnNotebook } from "./context.ts";
 
 /** A notebook from the link after `#`, inside another website. Readers edit and run it, and it uses no storage. */
@@ -63,7 +64,7 @@ function Cells() {
   };
   return (
     <>
-      <h1>{now.title}</h1>
+      <h1>{now.title || untitled}</h1>
       <p className="lc-notice">{strangerWarning}</p>
       <BlockList structure={useStructure()} />
       <div className="lc-bar">

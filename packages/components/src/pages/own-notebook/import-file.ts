@@ -17,5 +17,7 @@ export async function importFile(file: File): Promise<Imported> {
     .catch(() => null);
   if (bytes === null) return { ok: false, message: `“${file.name}” cannot be read. Choose the file again.` };
   const read = await importer.importNotebook(file.name, new Uint8Array(bytes));
-  return read.ok ? { ok: true, content: contentOf(read.notebook), leftOut: read.leftOut } : read;
+  return read.ok
+    ? { ok: true, content: { ...contentOf(read.notebook), faults: read.faults }, leftOut: read.leftOut }
+    : read;
 }

@@ -8,7 +8,6 @@ import { pageLife } from "../../session/saved-work/page-life.ts";
 import { stateWithoutView } from "../../ui/page/view-history.ts";
 import { createAutosave, type Autosave, type Saved } from "../../session/own-notebook/autosave.ts";
 import { AddBar, BlockList } from "./block-list.tsx";
-import { currentResults } from "../../session/own-notebook/comparison.ts";
 import { createDraftStore } from "../../session/own-notebook/draft-store.ts";
 import { importFile } from "./import-file.ts";
 import { NotebookNotices } from "./notebook-notices.tsx";
@@ -87,22 +86,15 @@ function Parts(props: PartsProps) {
   useEffect(() => {
     if (!isFirst) root.current!.querySelector("h1")!.focus({ preventScroll: true });
   }, [isFirst]);
-  useEffect(
-    () => void (document.title = document.title.replace(/^.*(?= · )/s, () => now.title)),
-    [now.title],
-  );
+  const { title } = draft.content().notebook;
+  useEffect(() => void (document.title = document.title.replace(/^.*(?= · )/s, () => title)), [title]);
 
   async function save(format: ExportFormat) {
     setFailure(null);
     try {
       const file = await load(async () => {
-        const { exportNotebook } = await import("@lightcone/notebook-files/export");
-        // This loads the writer of the format.
-        return exportNotebook(format, {
-          notebook: draft.content().notebook,
-          results: currentResults(session.store.get()),
-          modules: project.entryPoints,
-        });
+        const { exportFile } = await import("./export-file.ts");
+        return exportFile(format, draft.content(), session, project.entryPoints); // this loads the writer of the format
       });
       offerFile(file.name, file.data as BlobPart, file.type);
     } catch {

@@ -34,14 +34,14 @@ export function Toolbar({ structure, status, onShare, onExport, onImport }: Tool
   return (
     <header className="lc-notebook-head">
       <h1 className="lc-unseen" tabIndex={-1}>
-        Notebook: {now.title}
+        Notebook: {now.title.trim() || untitled}
       </h1>
       <input
         className="lc-notebook-title"
         aria-label="Name of the notebook"
         placeholder={untitled}
         maxLength={120}
-        value={now.title === untitled ? "" : now.title}
+        value={now.title}
         onChange={({ currentTarget }) => draft.rename(currentTarget.value)}
       />
       <div className="lc-bar">

@@ -61,8 +61,25 @@ test("the faults of a deleted cell are not saved, and return with the cell", () 
   expect(draft.content().faults).toEqual([faults]);
 });
 
+test("a new cell does not get the id, and so the faults, of a deleted one", () => {
+  const draft = createDraftStore(contentOf({ title: "Notes", blocks: [newCode([])] }));
+  draft.setFaults("code-1", 0, {
+    cell: "code-1",
+    picture: 0,
+    edits: [],
+    without: [],
+    of: "a",
+    fingerprint: "b",
+  });
+  draft.splice(0, 1, []);
+  draft.splice(0, 0, [draft.createCell()]);
+  expect(draft.content().faults).toEqual([]);
+  draft.splice(0, 1, []);
+  expect(draft.createCell().id).toBe("code-3");
+});
+
 test("new cells and inputs get names that are free", () => {
   const blocks = [newCode([]), newInput([], "seed")];
-  expect(newCode(blocks).id).toBe("code-2");
+  expect(createDraftStore(contentOf({ title: "", blocks })).createCell().id).toBe("code-2");
   expect(newInput(blocks, "seed").input.name).toBe("seed2");
 });

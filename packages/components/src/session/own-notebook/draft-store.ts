@@ -1,9 +1,10 @@
 /** The open notebook, with its history of edits. */
-import type { Block, PictureFaults } from "@lightcone/lessons/notebook";
+import type { Block, CodeBlock, PictureFaults } from "@lightcone/lessons/notebook";
 import { createListeners } from "../listeners.ts";
-import { applyEdit, codeIn, untitled, type Content, type Edit, type Entry } from "./draft.ts";
+import { applyEdit, codeIn, newCode, untitled, type Content, type Edit, type Entry } from "./draft.ts";
 
 export type Draft = {
+  /** As the reader has typed it; empty for a notebook without one. */
   readonly title: string;
   readonly entries: readonly Entry[];
   readonly faults: readonly PictureFaults[];
@@ -15,6 +16,8 @@ export type DraftStore = {
   get(): Draft;
   subscribe(listener: () => void): () => void;
   blocks(): readonly Block[];
+  /** An empty cell. It never has the id of a deleted one, whose faults and runs wait for Undo. */
+  createCell(): CodeBlock;
   /** The notebook as it is saved. Faults of deleted cells are left out. */
   content(): Content;
   /** Replaces `count` blocks from the index `at`, and returns the new entries. The reader can undo it. */
@@ -34,9 +37,13 @@ export type DraftStore = {
 export function createDraftStore(first: Content): DraftStore {
   let lastKey = 0;
   let base = first;
-  const entryOf = (block: Block): Entry => ({ key: (lastKey += 1), block });
+  const usedIds = new Set<string>();
+  function entryOf(block: Block): Entry {
+    if (block.kind === "code") usedIds.add(block.id);
+    return { key: (lastKey += 1), block };
+  }
   const draftOf = ({ notebook: { title, blocks }, faults }: Content): Draft => ({
-    title,
+    title: title === untitled ? "" : title,
     entries: blocks.map(entryOf),
     faults,
     undos: [],
@@ -67,6 +74,7 @@ export function createDraftStore(first: Content): DraftStore {
     get: () => draft,
     subscribe: listeners.subscribe,
     blocks,
+    createCell: () => newCode([...usedIds, ...codeIn(blocks()).map(({ id }) => id)]),
     content() {
       const cells = new Set(codeIn(blocks()).map(({ id }) => id));
       const notebook = { ...base.notebook, title: draft.title.trim() || untitled, blocks: blocks() };

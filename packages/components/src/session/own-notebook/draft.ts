@@ -54,12 +54,9 @@ export function freeName(taken: readonly string[], name: (count: number) => stri
   return name(count);
 }
 
-export const newCode = (blocks: readonly Block[]): CodeBlock => ({
+export const newCode = (takenIds: readonly string[]): CodeBlock => ({
   kind: "code",
-  id: freeName(
-    codeIn(blocks).map(({ id }) => id),
-    (count) => `code-${count}`,
-  ),
+  id: freeName(takenIds, (count) => `code-${count}`),
   source: "",
   seed: 1,
   budget: 100_000,
