@@ -83,7 +83,9 @@ export function openGuestSite(course: BuildOptions) {
       const answered = preview
         .then(({ answer }) => answer(request, response))
         .catch(() => refuseGuest(response));
-      const sent = Promise.allSettled([answered, finished(response)]).then(() => responses.delete(sent));
+      const sent: Promise<unknown> = Promise.allSettled([answered, finished(response)]).then(() =>
+        responses.delete(sent),
+      );
       responses.add(sent);
     },
     async close(): Promise<void> {

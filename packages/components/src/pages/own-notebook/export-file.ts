@@ -10,12 +10,12 @@ import {
 import { currentResults } from "../../session/own-notebook/comparison.ts";
 import type { Content } from "../../session/own-notebook/draft.ts";
 import type { Play } from "../../session/play/play.ts";
-import type { CellSession } from "../../session/session.ts";
+import type { Session } from "../../session/session.ts";
 
 export function exportFile(
   format: ExportFormat,
   { notebook, faults }: Content,
-  session: CellSession,
+  session: Session,
   modules: ExportSource["modules"],
 ) {
   const results = currentResults(session.store.get());
