@@ -1,12 +1,12 @@
 /** The notes and comments of other tools that are not HTML. Markdown would show them as text. */
 import type { WrittenElement } from "./written-elements.ts";
 
-/** Those of Obsidian, Liquid, kramdown and CriticMarkup. Text such as `100%%` opens nothing. */
+/** Those of Obsidian, Liquid, kramdown and CriticMarkup, each with its opening mark and its closing one. Text such as `100%%` opens nothing. */
 const comments = [
-  /(?<![\\\d])(%%)[^]*?%%|(?<!\S)(%%)/g,
-  /(?<!\\)(\{%-?\s*comment\b[^{}]*\})(?:[^]*?\{%-?\s*endcomment\b[^{}]*\})?/g,
-  /(?<!\\)(\{::comment\})(?:[^]*?\{:\/(?:comment)?\})?/g,
-  /(?<!\\)(\{>>)(?:[^]*?<<\})?/g,
+  /(?<![\\\d])(%%)[^]*?(%%)|(?<!\S)%%/g,
+  /(?<!\\)(\{%-?\s*comment\b[^{}]*\})[^]*?(\{%-?\s*endcomment\b[^{}]*\}|$)/g,
+  /(?<!\\)(\{::comment\})[^]*?(\{:\/(?:comment)?\}|$)/g,
+  /(?<!\\)(\{>>)[^]*?(<<\}|$)/g,
 ];
 
 /** A fence of Pandoc, Quarto or MyST. Without attributes, it closes the innermost block. */
@@ -24,9 +24,9 @@ export function findForeignNotes(prose: string, isMdx: boolean): WrittenElement[
 function findComments(prose: string): WrittenElement[] {
   return comments
     .flatMap((pattern) => [...prose.matchAll(pattern)])
-    .map(({ 0: whole, 1: name = whole, index }) => {
+    .map(({ 0: whole, 1: name = whole, 2: closing, index }) => {
       const note = createNote(name, index, index + whole.length);
-      return whole === name ? { ...note, lacks: "end" } : note;
+      return closing ? note : { ...note, lacks: "end" };
     });
 }
 
