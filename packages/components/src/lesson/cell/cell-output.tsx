@@ -197,7 +197,7 @@ function MissingOutput({ id }: { readonly id: string }) {
   if (shownOutput(state, id).from === "run" && shownOutput(state, id).isCurrent) return null;
   return (
     <p className="lc-old-output">
-      {t.node("outputNotRun")} <UpdateButton onClick={() => session.run(id)} />
+      {t.node("outputNotRun")} {runsCells(session) && <UpdateButton onClick={() => session.run(id)} />}
     </p>
   );
 }
