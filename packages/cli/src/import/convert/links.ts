@@ -36,11 +36,7 @@ export function newAddress(address: string, context: Context): string | null {
     target || page.draftReason
       ? null
       : (privateReason(file, {}) ?? (isPicture(file) ? null : doubtInName(posix.basename(file))));
-  if (reason)
-    context.report(
-      path,
-      `this link publishes "${path}", although ${reason}. Remove the link to keep it private.`,
-    );
+  if (reason) context.doubt(path, `it would publish "${path}", and ${reason}`);
   const id =
     target && fragment
       ? encodeAddress(site.anchorIn(target, fragment))

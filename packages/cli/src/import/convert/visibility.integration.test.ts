@@ -82,7 +82,7 @@ test.each([
   expect(printed).toMatch(/page\.md:1 a draft, because .* may hide a part of it/);
 });
 
-test("the rules of the repository around the notes count, and a link to a private file is reported", async () => {
+test("the rules of the repository around the notes count, and a link to a private file makes a draft", async () => {
   const notes = notesWith({
     "../.git/HEAD": "",
     "../.gitignore": "/notes/*-key.md",
@@ -90,7 +90,10 @@ test("the rules of the repository around the notes count, and a link to a privat
     "a.md": "[Key](private/key.pdf)",
     "private/key.pdf": "",
   });
-  expect((await notes.import()).printed).toContain('a.md:1 this link publishes "private/key.pdf"');
+  expect((await notes.import()).printed).toContain(
+    'a.md:1 a draft, because it would publish "private/key.pdf"',
+  );
+  expect(notes.everythingIn("../course")).toContain("draft: true");
   expect(notes.everythingIn("../course")).not.toContain("SECRET");
 });
 
