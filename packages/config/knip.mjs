@@ -48,7 +48,7 @@ const notImported = {
   },
   sandbox: { entry: ["src/frame.ts", "test/*-worker.ts"] },
   site: {
-    entry: ["sandbox/worker.ts", "scripts/*.mjs"],
+    entry: ["sandbox/worker.ts", "scripts/*.mjs", "tasks/release-ids.ts"],
     ignoreDependencies: ["@fontsource/.+"],
   },
   "site-builder": {
@@ -64,6 +64,8 @@ const everywhere = ["**/*.{test,test-d,spec,bench}.{ts,tsx,mjs}"];
 export default {
   // Such an export is not dead code. Most are the types of a function's options and results.
   ignoreExportsUsedInFile: true,
+  // A value may have two names, as `clearTimeout` and `clearInterval` do on the web.
+  exclude: ["duplicates"],
   // Tests and commands read these files as data.
   ignoreFiles: [
     "**/{fixtures,template}/**",

@@ -24,7 +24,7 @@ export type PublishedCode = {
 
 type JudgedCell = CellText &
   Pick<ExerciseTest, "imports" | "forbids"> & {
-    /** @internal Whether each node of a run of services evaluates the cell for itself. */
+    /** Whether each node of a run of services evaluates the cell for itself. */
     readonly isNodeMemory?: boolean | undefined;
   };
 

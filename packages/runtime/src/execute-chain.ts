@@ -31,7 +31,7 @@ export type Host = {
   emit?(output: Output): void;
   /** Called whenever events are spent, which may be very often, with the total so far. `Meter` explains the rest. */
   onProgress?(events: number, status?: string, plays?: number): void;
-  /** Called whenever the `caughtNames` of the result grow, because a host may end the run early. @internal */
+  /** Called whenever the `caughtNames` of the result grow, because a host may end the run early. */
   onCaughtNames?(names: readonly CaughtName[]): void;
   /** Is told about slow loops, so that the host can name the loop when it ends a run that makes no progress. */
   readonly loopListener?: LoopListener;

@@ -37,7 +37,7 @@ export type Script = (
 export type Library = {
   /** The names of all modules, if `doors` returns only those that are loaded. */
   readonly names?: readonly string[];
-  /** @internal The names of further modules, which only the test of an exercise may import. */
+  /** The names of further modules, which only the test of an exercise may import. */
   readonly namesForTests?: readonly string[];
   /** The course's own modules, by name. They import the same modules as cells do. */
   readonly scripts?: Readonly<Record<string, Script>>;
@@ -72,7 +72,7 @@ export type RunEvents = {
   ): (EventPlace & { readonly seed: number; readonly trace: object | null }) | "captured" | null;
   /** Null unless the value is a run that has printed. `repeat` runs it again for its most important lines. */
   printsOf(value: unknown): { readonly trace: object; readonly count: number; repeat(): Prints } | null;
-  /** Empty unless the value is a run whose services have answered errors with the status 500. @internal */
+  /** Empty unless the value is a run whose services have answered errors with the status 500. */
   handlerErrorsOf?(value: unknown, describer: Describer): readonly HandlerError[];
   /** The event whose handler is running now; null outside of handlers. */
   runningEvent?(describer: Pick<Describer, "inspect">): FailedEvent | null;
@@ -85,7 +85,7 @@ export type RunEvents = {
     readonly pictures: readonly {
       readonly value: unknown;
       readonly caption: string;
-      /** Whether it is a run that has thrown before it got the options for its picture. @internal */
+      /** Whether it is a run that has thrown before it got the options for its picture. */
       readonly isUndrawn?: boolean;
     }[];
   } | null;

@@ -15,7 +15,6 @@ export type Prepared = {
   readonly ownImports: readonly Import[];
   /** Whether other cells can use this name of the cell. */
   shares(name: string): boolean;
-  /** @internal */
   readonly isNodeMemory?: boolean;
 };
 

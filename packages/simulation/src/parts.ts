@@ -53,7 +53,7 @@ export { hiddenTimerText, httpText, isIdleTimer, timerDeedOf } from "./trace/liv
 export type { Untyped } from "./values/untyped.ts";
 export { nameNodes } from "./protocol/node-names.ts";
 export { signaturesIn } from "./protocol/signature.ts";
-export { canonicalText, Digest, flawOfArray, freezeValue, freezeValue as seal } from "./values/canonical.ts";
+export { canonicalText, Digest, flawOfArray, freezeValue } from "./values/canonical.ts";
 export { sceneEvents } from "./views/scene-event.ts";
 export { readView } from "./views/read-view.ts";
 export { type Allowed, allowedBy } from "./views/allowed.ts";

@@ -82,7 +82,6 @@ test("the page of an entry point has anchors, links between names, and a cell fo
     signature: "function runOnce(): void",
     file: "a.ts",
     line: 3,
-    aliasOf: null,
     comment: "Like `once`, if a <b.",
     members: [seed],
     examples: ["1;", "2;"],
@@ -92,13 +91,9 @@ test("the page of an entry point has anchors, links between names, and a cell fo
     module: "lightcone/own",
     slug: "own",
     comment: "",
-    items: [item, { ...item, name: "once", aliasOf: "runOnce", examples: [] }],
+    items: [item, { ...item, name: "once", examples: [] }],
   };
-  const [alias, section, ...cells] = pageOf(own, [own]).blocks.slice(-4);
-  expect(alias).toMatchObject({
-    id: "once",
-    html: expect.stringContaining('Another name for <a href="#runOnce">'),
-  });
+  const [section, ...cells] = pageOf(own, [own]).blocks.slice(-3);
   for (const part of [
     '<p>Like <a href="/docs/own/#once"><code>once</code></a>, if a &lt;b.</p>',
     '<div id="runOnce.seed">',

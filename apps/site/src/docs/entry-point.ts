@@ -57,12 +57,10 @@ export function pageOf(
 type Places = ReadonlyMap<string, string>;
 
 function itemHtml(item: Item, places: Places): string {
-  const { name, aliasOf, file, line, members } = item;
+  const { name, file, line, members } = item;
   const url = file === "" ? null : inRepository(file);
   const source = url === null ? "" : `<a href="${url}#L${line}" aria-label="Source of ${name}">Source</a>`;
   const head = `<div class="api-head"><h3><a href="#${name}">${name}</a></h3>${source}</div>`;
-  if (aliasOf !== null)
-    return `${head}<p>Another name for <a href="#${aliasOf}"><code>${aliasOf}</code></a>.</p>`;
   const own = [
     name,
     ...members.map((member) => member.name),

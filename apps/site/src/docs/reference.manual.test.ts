@@ -77,7 +77,6 @@ describe("the reference", () => {
     expect(find("protocols/ping", "State").members[2]?.comment).toMatch(
       /^the nodes that the monitor believes/,
     );
-    expect(find("protocols/raft", "raftsRules").aliasOf).toBe("standardRules");
   });
 
   test("lists the rules that a function takes apart, so links such as #bank.pay lead to them", () => {
@@ -88,9 +87,7 @@ describe("the reference", () => {
   test("describes every entry point, and every name of the simulator", () => {
     expect(entryPoints.filter(({ comment }) => comment === "").map(({ slug }) => slug)).toEqual([]);
     const { items } = entryPoints.find(({ slug }) => slug === "simulation")!;
-    expect(
-      items.filter(({ comment, aliasOf }) => comment === "" && aliasOf === null).map(({ name }) => name),
-    ).toEqual([]);
+    expect(items.filter(({ comment }) => comment === "").map(({ name }) => name)).toEqual([]);
   });
 
   test("has each anchor once, and every link to a type leads to one", () => {

@@ -39,6 +39,9 @@ const corrected = {
   "raft-clients": [expect.stringMatching(/^With repair-promises of e2b1c9e, .* a late copy of a request/)],
 };
 
+/** Some cells of the first release import these names. Running such an edit must name the missing import. */
+const removedNames = ["raftsRules", "lamportsRules", "castroAndLiskovsRules"];
+
 /** These released repairs ended in a bare call. Today's exercises expect its argument under a name. */
 const withName = (repair: string) =>
   repair
@@ -188,9 +191,12 @@ describe("all releases", { tags: "deep" }, () => {
     skip(edits.size === 0 && chosen === undefined);
     expect(edits.size, "The lesson has no released code").toBeGreaterThan(0);
     const failures: string[] = [];
-    for (const edit of edits.values())
-      for (const failure of await failuresOf(lesson, edit))
-        failures.push(`With ${edit.id} of ${edit.release}, ${failure}`);
+    for (const edit of edits.values()) {
+      const found = await failuresOf(lesson, edit);
+      const removed = removedNames.find((name) => edit.source.includes(name));
+      if (removed !== undefined) expect.soft(found.join("\n"), edit.id).toContain(removed);
+      else failures.push(...found.map((failure) => `With ${edit.id} of ${edit.release}, ${failure}`));
+    }
     expect(failures).toEqual(corrected[slug] ?? []);
   });
 });

@@ -234,7 +234,7 @@ export function readCourse(json: string, file: string): CourseReading {
   return read.ok ? { ok: true, course: read.value } : { ok: false, problems: read.problems };
 }
 
-/** @internal The same, with the readable parts of a file that has mistakes. */
+/** The same, with the readable parts of a file that has mistakes. */
 export function salvageCourse(json: string, file: string): Salvageable<Course> {
   const reading = readJson(json, courseSchema, { file, name: "the course" });
   const inFile = reading.ok ? [] : reading.problems;
@@ -250,7 +250,7 @@ export function salvageCourse(json: string, file: string): Salvageable<Course> {
   };
 }
 
-/** @internal The rest of a course in which these entries are wrong. */
+/** The rest of a course in which these entries are wrong. */
 export function withoutLessons(course: Course, entries: readonly CourseLesson[]): Course {
   if (entries.length === 0) return course;
   const stays = (entry: CourseLesson) => !entries.includes(entry);

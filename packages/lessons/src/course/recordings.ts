@@ -33,7 +33,7 @@ export function readRecording(
 ): Loaded<unknown> & {
   readonly isNewer?: true;
   readonly hasAllPrints?: true;
-  /** @internal The release that wrote the file. Version 1 does not name it. */
+  /** The release that wrote the file. Version 1 does not name it. */
   readonly release?: string;
 } {
   const hint = `Record it again: \`npx --no lightcone record --lesson ${slug}\`.`;

@@ -27,7 +27,7 @@ export function decodeText(bytes: Uint8Array, file: string): Loaded<string> {
   }
 }
 
-/** @internal The likeliest text of a file that `decodeText` refuses. It serves only to find more mistakes. */
+/** The likeliest text of a file that `decodeText` refuses. It serves only to find more mistakes. */
 export function guessText(bytes: Uint8Array): string {
   const encoding = encodingOf(bytes);
   const text = new TextDecoder(encoding).decode(bytes);

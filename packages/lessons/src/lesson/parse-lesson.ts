@@ -51,7 +51,7 @@ export type LessonReading =
   | {
       readonly ok: false;
       readonly problems: readonly LessonProblem[];
-      /** @internal The parts without mistakes, in which `check` looks for more. Never build, record or grade it. */
+      /** The parts without mistakes, in which `check` looks for more. Never build, record or grade it. */
       readonly partial?: LessonIR;
     };
 

@@ -27,7 +27,7 @@ type Surroundings = {
   readonly others?: readonly string[];
   /** The initial code of an exercise. Its types apply even if the answer has removed them. */
   readonly start?: string;
-  /** @internal Whether the code's top-level variables are a node's memory, which nothing else shares. */
+  /** Whether the code's top-level variables are a node's memory, which nothing else shares. */
   readonly isNodeMemory?: boolean | undefined;
 };
 

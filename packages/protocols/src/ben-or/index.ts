@@ -1,4 +1,3 @@
-export * from "./aliases.ts";
 export {
   benOr,
   standardRules,

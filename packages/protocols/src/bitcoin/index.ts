@@ -1,4 +1,3 @@
-export * from "./aliases.ts";
 export { selfishMiner, withholdingMiner } from "./adversaries.ts";
 export { bitcoin, mainnet, standardRules } from "./bitcoin.ts";
 export { activeChain, confirmationsOf, undone } from "./chain.ts";

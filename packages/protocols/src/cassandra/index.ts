@@ -1,5 +1,4 @@
 /** `lightcone/protocols/cassandra` */
-export * from "./aliases.ts";
 export { scripted } from "@lightcone/simulation";
 export { adders, type Adding, addsIn, type Way, ways } from "./adders.ts";
 export { cassandra, standardRules, standard } from "./cassandra.ts";

@@ -1,5 +1,4 @@
 /** `lightcone/protocols/dynamo` */
-export * from "./aliases.ts";
 export { dynamo, standardRules, standard } from "./dynamo.ts";
 export { type BrokenDynamo, mutants } from "./mutants.ts";
 export * from "./properties.ts";

@@ -1,5 +1,4 @@
 /** `lightcone/protocols/dynamodb` */
-export * from "./aliases.ts";
 export { admitted, type Capacity, refilled, unitsOf } from "./admission.ts";
 export { dynamodb, standardRules, standard } from "./dynamodb.ts";
 export { isLeading } from "./lease.ts";

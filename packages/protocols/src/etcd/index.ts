@@ -1,5 +1,4 @@
 /** `lightcone/protocols/etcd` */
-export * from "./aliases.ts";
 export { etcd, type EtcdOptions, standardRules, standard } from "./etcd.ts";
 export { leaseLasted, missedNothing } from "./clients-saw.ts";
 export { type LeaseClock } from "./leases.ts";

@@ -1,5 +1,4 @@
 /** `lightcone/protocols/multi-paxos` */
-export * from "./aliases.ts";
 export { type Configuration, type Configure } from "./configuration.ts";
 export { isUnderWay, toFinish } from "./leader.ts";
 export { standardRules, multiPaxos, standard } from "./multi-paxos.ts";

@@ -1,5 +1,4 @@
 /** Paxos: consensus on one value among nodes that crash and restart. */
-export * from "./aliases.ts";
 export { type Ballot, ballotAfter, proposerOf } from "./ballot.ts";
 export { explorable, flexible, type Sizes, symmetryOf } from "./flexible.ts";
 export { mutants } from "./mutants.ts";

@@ -1,5 +1,4 @@
 /** `lightcone/protocols/pbft` */
-export * from "./aliases.ts";
 export { type Clients, pbftClients } from "./client.ts";
 export { type BrokenPbft, mutants } from "./mutants.ts";
 export { lastStable, latest, toPropose, viewOf } from "./new-view.ts";

@@ -1,5 +1,4 @@
 /** `lightcone/protocols/raft` */
-export * from "./aliases.ts";
 export * from "./configuration.ts";
 export * from "./log.ts";
 export { type Administration, hasSettled } from "./membership.ts";

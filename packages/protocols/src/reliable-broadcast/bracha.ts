@@ -199,6 +199,3 @@ export const brachaBroadcast = (options: Options, rules: Rules = brachaRules) =>
     },
   });
 };
-
-/** The name from earlier releases, kept for programs that use it. */
-export { brachaRules as brachasRules };

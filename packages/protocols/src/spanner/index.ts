@@ -1,5 +1,4 @@
 /** `lightcone/protocols/spanner` */
-export * from "./aliases.ts";
 export * from "./properties.ts";
 export { type Clients, type Operation, type Result, transactions } from "./client.ts";
 export { asSeen, database, exactReads, sawExactly, strictSerializability } from "./client-history.ts";

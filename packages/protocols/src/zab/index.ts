@@ -1,5 +1,4 @@
 /** `lightcone/protocols/zab` */
-export * from "./aliases.ts";
 export {
   between,
   compacted,

@@ -1,5 +1,4 @@
 /** `lightcone/protocols/zookeeper` */
-export * from "./aliases.ts";
 export { type Heard, type Program, sessions, type SessionOptions, type Wish } from "./client.ts";
 export * from "./client-history.ts";
 export { lockAndCounter, locking, theHolder, theOneBefore, type WaitFor } from "./lock.ts";

@@ -62,7 +62,6 @@ export class World {
   readonly surroundings: Surroundings;
   /** Null until a live program starts. */
   live: LiveRun | null = null;
-  /** @internal */
   private loadableDraws = 0;
   /** Whether the run notes which facts of live programs its properties read. */
   notesReads = true;
@@ -196,18 +195,18 @@ export class World {
     return views;
   }
 
-  /** The seed of an entity's choices and timers. @internal */
+  /** The seed of an entity's choices and timers. */
   choiceSeedOf(entity: Entity): number {
     const { seed, choiceSeed = seed } = this.options;
     return isEnvironment(entity) ? seed : Math.floor(choiceSeed);
   }
 
-  /** Notes that an entity's code has drawn a random number. @internal */
+  /** Notes that an entity's code has drawn a random number. */
   noteDraw(entity: Entity): void {
     if (this.trace !== null && !isEnvironment(entity)) this.trace.draws.plain++;
   }
 
-  /** The same for a draw that `choiceSeed` can load. Returns its end, if it is loaded. @internal */
+  /** The same for a draw that `choiceSeed` can load. Returns its end, if it is loaded. */
   noteLoadableDraw(entity: Entity): End | null {
     if (isEnvironment(entity)) return null;
     const draw = this.loadableDraws;

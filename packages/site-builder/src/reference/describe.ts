@@ -21,7 +21,7 @@ const root = fileURLToPath(new URL("../../../..", import.meta.url));
 /** A longer signature has one parameter on each line. */
 const width = 80;
 
-export function describe(checker: Checker, name: string, symbol: TsSymbol): Omit<Item, "links" | "aliasOf"> {
+export function describe(checker: Checker, name: string, symbol: TsSymbol): Omit<Item, "links"> {
   const declarations = symbol.declarations ?? [];
   const [first] = declarations;
   if (first === undefined) throw new Error(`The exported name ${name} has no declaration.`);

@@ -44,18 +44,8 @@ export function referenceOf(names: readonly string[], program: Program = program
     });
     const items = [...own.symbols].map(([name, symbol]) => {
       const item = describe(checker, name, symbol);
-      if (symbol.name !== name && own.symbols.get(symbol.name) === symbol)
-        return {
-          ...item,
-          signature: "",
-          comment: "",
-          members: [],
-          examples: [],
-          links: {},
-          aliasOf: symbol.name,
-        };
       const examples = item.examples.map((example) => withImports(example, offers));
-      return { ...item, examples, links: linksOf(checker, item, symbol, [...near, ...found]), aliasOf: null };
+      return { ...item, examples, links: linksOf(checker, item, symbol, [...near, ...found]) };
     });
     if (own.module === null)
       return { module: null, slug: own.slug, comment: headerOf(sourceOf(providedFile)), items };

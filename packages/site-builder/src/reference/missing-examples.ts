@@ -15,13 +15,11 @@ export function missingExamples(entryPoints: readonly EntryPoint[], lessons: rea
       ),
   );
   return entryPoints.flatMap(({ module, items }) => {
-    const used = new Set(
-      items
-        .filter(({ name }) => imported.has(`${module} ${name}`))
-        .map(({ name, aliasOf }) => aliasOf ?? name),
-    );
     const functions = items
-      .filter(({ name, kind, examples }) => kind === "function" && used.has(name) && examples.length === 0)
+      .filter(
+        ({ name, kind, examples }) =>
+          kind === "function" && imported.has(`${module} ${name}`) && examples.length === 0,
+      )
       .map(
         ({ name, file, line }) => `${file}:${line}: Lessons import ${name}: add an @example to its comment.`,
       );

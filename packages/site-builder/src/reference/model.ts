@@ -20,8 +20,6 @@ export type Item = Declared & {
   readonly examples: readonly string[];
   /** The addresses below `/docs/` of the types that the signature and the members name. */
   readonly links: Readonly<Record<string, string>>;
-  /** The name under which the same entry point also exports it, and under which it is described. */
-  readonly aliasOf: string | null;
   readonly line: number;
 };
 

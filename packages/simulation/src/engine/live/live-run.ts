@@ -128,25 +128,25 @@ export class LiveRun {
     trace?.deeds.set(step.event, (trace.deeds.get(step.event) ?? new Set<string>()).add(deed));
   }
 
-  /** Notes that a program has drawn a random number. @internal */
+  /** Notes that a program has drawn a random number. */
   noteDraw(node: NodeId): void {
     const world = this.#world;
     world.noteDraw(world.entities[world.places.get(node)!]!);
   }
 
-  /** Notes a draw that a `choiceSeed` can load, and says at which end of its range it must lie. @internal */
+  /** Notes a draw that a `choiceSeed` can load, and says at which end of its range it must lie. */
   noteLoadableDraw(node: NodeId): End | null {
     const world = this.#world;
     return world.noteLoadableDraw(world.entities[world.places.get(node)!]!);
   }
 
-  /** Notes a call that leaves no message, because its signal was already aborted. @internal */
+  /** Notes a call that leaves no message, because its signal was already aborted. */
   noteAbortedCall(to: NodeId, site: string | null): void {
     const { trace, step } = this.#world;
     trace?.abortedCalls.set(step.event, { to, site });
   }
 
-  /** Keeps the first error of each place, so that a page can show its line. @internal */
+  /** Keeps the first error of each place, so that a page can show its line. */
   keepError(thrown: HandlerError): void {
     const known = this.#world.trace?.handlerErrors;
     if (known === undefined || known.length === MOST_HANDLER_ERRORS) return;

@@ -1,6 +1,6 @@
 import { fails, judge, overSeeds } from "lightcone/checkers/judge";
 import { checkLinearizability, classify, register } from "lightcone/checkers";
-import { abd, abdsRules, readersAndWriters, slowNews } from "lightcone/protocols/abd";
+import { abd, readersAndWriters, slowNews, standardRules } from "lightcone/protocols/abd";
 import { asynchronous, crash, crashStop, type HistoryEvent, systemModel } from "lightcone/simulation";
 
 /** The writer c1 numbers its values, from "c1 1" on. */
@@ -8,7 +8,7 @@ const _pictureOf = (value: unknown) =>
   value === null ? "no picture" : String(value).replace("c1", "picture");
 
 const _register: ReturnType<typeof abd> = {
-  ...abd({ writer: "A", writesBack: readsWriteBack }, { ...abdsRules, isEnough }),
+  ...abd({ writer: "A", writesBack: readsWriteBack }, { ...standardRules, isEnough }),
   view: ({ value }) => ({ role: `has ${_pictureOf(value)}` }),
   picture: {
     label({ type, value, result }, { operation }) {

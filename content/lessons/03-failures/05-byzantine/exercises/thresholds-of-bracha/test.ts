@@ -9,7 +9,7 @@ import {
 import { simulate, type NodeView } from "lightcone/simulation";
 
 type _Nodes = readonly NodeView<bracha.State>[];
-const _rules = { ...bracha.brachasRules, echoes: enough, readiesToJoin: some, readiesToDeliver: many };
+const _rules = { ...bracha.brachaRules, echoes: enough, readiesToJoin: some, readiesToDeliver: many };
 const _until = { timeMs: 24 * 3_600_000 };
 
 /** The broadcast, with a property for the purpose of each threshold. */

@@ -4,9 +4,9 @@ import {
   mutants,
   type Place,
   raft,
-  raftsRules,
   type Rules,
   stage,
+  standardRules,
   type State,
 } from "lightcone/protocols/raft";
 import {
@@ -38,7 +38,7 @@ function _narrate({ node, from, before, state, states }: SceneEvent<State>) {
 
 /** Combines the reader's rule with Raft's other rules, in the scene that finds this mistake. */
 const _inSceneOf = (mistake: string, rule: keyof typeof logRules) => () => {
-  const rules: Rules = { ...raftsRules, [rule]: logRules[rule] };
+  const rules: Rules = { ...standardRules, [rule]: logRules[rule] };
   const { protocol, options } = stage(mutants[mistake]!.scene, rules);
   const found = explore(pictured(protocol, { narrate: _narrate }), options);
   return found.verdict.kind === "ok" || found;
@@ -63,7 +63,7 @@ const _workload = closedLoop({
 /** The problem of the clients in this run, or null if all of them got correct answers. */
 const _asked = (seed: number) => {
   const faults = randomFaults({ nodes: _nodes, model: _model, seed, count: 8, withinMs: 1_500 });
-  const protocol = raft({}, { ...raftsRules, ...logRules });
+  const protocol = raft({}, { ...standardRules, ...logRules });
   const options = {
     nodes: _nodes,
     model: _model,
@@ -112,7 +112,9 @@ const _mergedWrongly = () => {
       for (const sent of _terms(terms[after - 1] ?? 1, 3)) {
         if (!_canMeet(terms.slice(after), sent)) continue;
         const entries = _entries(sent, after);
-        const [yours, rafts] = [logRules, raftsRules].map(({ merge }) => merge(log, after, entries).entries);
+        const [yours, rafts] = [logRules, standardRules].map(
+          ({ merge }) => merge(log, after, entries).entries,
+        );
         if (JSON.stringify(yours) !== JSON.stringify(rafts))
           return {
             says: _messageInWords(terms, after, sent),
@@ -163,7 +165,8 @@ judge({
   "isUpToDate: the answer is correct for logs up to index 3 and term 3": () => {
     const pairs = _ends.flatMap((candidate) => _ends.map((own) => ({ candidate, own })));
     const wrong = pairs.find(
-      ({ candidate, own }) => logRules.isUpToDate(candidate, own) !== raftsRules.isUpToDate(candidate, own),
+      ({ candidate, own }) =>
+        logRules.isUpToDate(candidate, own) !== standardRules.isUpToDate(candidate, own),
     );
     if (!wrong) return true;
     const { candidate, own } = wrong;
@@ -193,7 +196,7 @@ judge({
       const place = (term: number) => ({ term, index: pick.integer(1, 10_000_000) });
       const own = place(pick.integer(1, 200));
       const candidate = place(pick.oneOf([own.term, own.term + 1, pick.integer(1, 200)]));
-      return { args: [candidate, own], expected: raftsRules.isUpToDate(candidate, own) };
+      return { args: [candidate, own], expected: standardRules.isUpToDate(candidate, own) };
     }),
 
   "stepsDown: the answer is correct for any role and any two terms": () =>
@@ -205,7 +208,7 @@ judge({
       return {
         args: [heardTerm, state],
         story: `The rule is asked about a ${role} in term ${term} that hears of term ${heardTerm}.`,
-        expected: raftsRules.stepsDown(heardTerm, state),
+        expected: standardRules.stepsDown(heardTerm, state),
       };
     }),
 
@@ -227,7 +230,7 @@ judge({
         args,
         story: _messageInWords(own, after, sent),
         check: ({ entries }) =>
-          JSON.stringify(entries) === JSON.stringify(raftsRules.merge(...args).entries) ||
+          JSON.stringify(entries) === JSON.stringify(standardRules.merge(...args).entries) ||
           `Your log then has the terms: ${entries.map((entry) => entry.term).join(", ") || "none"}.`,
       };
     }),
@@ -235,7 +238,7 @@ judge({
   "toCommit: a follower commits safely, and keeps up with its leader": () =>
     overInputs(logRules.toCommit, (pick) => {
       const args = [pick.integer(0, 2_000), pick.integer(0, 2_000)] as const;
-      const safe = raftsRules.toCommit(...args);
+      const safe = standardRules.toCommit(...args);
       return {
         args,
         check(index) {
@@ -253,6 +256,6 @@ judge({
       const entryTerm = pick.integer(1, 200);
       // For consecutive terms, either answer is safe.
       const term = entryTerm + pick.oneOf([0, pick.integer(2, 200)]);
-      return { args: [entryTerm, term], expected: raftsRules.mayCommit(entryTerm, term) };
+      return { args: [entryTerm, term], expected: standardRules.mayCommit(entryTerm, term) };
     }),
 });

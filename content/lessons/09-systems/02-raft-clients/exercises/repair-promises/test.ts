@@ -5,9 +5,9 @@ import {
   configurationOf,
   linearizable,
   mutants,
-  raftsRules,
   type Rules,
   stage,
+  standardRules,
   type State,
 } from "lightcone/protocols/raft";
 import type { HistoryEvent, PictureOptions, SceneEvent } from "lightcone/simulation";
@@ -43,7 +43,7 @@ const _picture: PictureOptions = {
 
 /** Combines the reader's rule with Raft's other rules, in the scene that finds this mistake. */
 const _inSceneOf = (mistake: string, rule: keyof typeof promiseRules) => () => {
-  const rules: Rules = { ...raftsRules, [rule]: promiseRules[rule] };
+  const rules: Rules = { ...standardRules, [rule]: promiseRules[rule] };
   const { scene, killedBy } = mutants[mistake]!;
   const { protocol, options } = stage(scene, rules);
   const explain: typeof protocol.explain = {
@@ -162,7 +162,7 @@ judge({
       const sessions = _sessionsAt(pick.list(0, 12, () => pick.integer(1, 2_000)));
       const client = `c${pick.integer(1, 12)}`;
       const args = [sessions, client, `${client}-${pick.integer(1, 2_000)}`] as const;
-      return { args, expected: raftsRules.isDone(...args) };
+      return { args, expected: standardRules.isDone(...args) };
     }),
 
   "snapshot: it keeps the data and the session of every client": () =>
@@ -186,9 +186,9 @@ judge({
     overInputs(promiseRules.readIndex, (pick) => {
       const commitIndex = pick.integer(0, 2_000);
       const first = pick.integer(1, 2_000);
-      const enough = raftsRules.readIndex(commitIndex, first);
+      const enough = standardRules.readIndex(commitIndex, first);
       // The leader's first entry changes nothing, so a read need not see it.
-      const least = raftsRules.readIndex(commitIndex, first - 1);
+      const least = standardRules.readIndex(commitIndex, first - 1);
       return {
         args: [commitIndex, first],
         check: (index) =>

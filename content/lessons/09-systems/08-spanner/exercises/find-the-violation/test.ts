@@ -1,8 +1,8 @@
 import { fails, judge } from "lightcone/checkers/judge";
-import { externalConsistency, spanner, spannersRules } from "lightcone/protocols/spanner";
+import { externalConsistency, spanner, standardRules } from "lightcone/protocols/spanner";
 import { sweep } from "lightcone/simulation";
 
-const _hasty = spanner({}, { ...spannersRules, isOver: () => true });
+const _hasty = spanner({}, { ...standardRules, isOver: () => true });
 
 judge({
   "in at least one of 20 executions, a transaction gets an earlier timestamp than one that committed before it began":

@@ -1,5 +1,5 @@
 import { judge, overInputs } from "lightcone/checkers/judge";
-import { spanner, spannersRules, transactions } from "lightcone/protocols/spanner";
+import { spanner, standardRules, transactions } from "lightcone/protocols/spanner";
 import { simulate } from "lightcone/simulation";
 
 judge({
@@ -24,7 +24,7 @@ judge({
     return true;
   },
   "transfers commit with this rule, and no client waits for long": () => {
-    const { history, violations } = simulate(spanner({}, { ...spannersRules, assign }), {
+    const { history, violations } = simulate(spanner({}, { ...standardRules, assign }), {
       nodes: 2,
       model: world(4),
       workload: transactions({

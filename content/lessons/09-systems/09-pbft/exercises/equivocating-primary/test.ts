@@ -1,9 +1,9 @@
 import { explore } from "lightcone/checkers";
 import { fails, judge, overInputs } from "lightcone/checkers/judge";
-import { castroAndLiskovsRules, equivocation, pbft, trial, type Vote } from "lightcone/protocols/pbft";
+import { equivocation, pbft, standardRules, trial, type Vote } from "lightcone/protocols/pbft";
 import { simulate } from "lightcone/simulation";
 
-const _rules = { ...castroAndLiskovsRules, ...careful };
+const _rules = { ...standardRules, ...careful };
 
 /** Two of seven replicas conspire, and each pretends to be two different replicas. */
 const _conspiracy = (seed: number) => {

@@ -1,6 +1,6 @@
 import { explore } from "lightcone/checkers";
 import { fails, judge, overInputs } from "lightcone/checkers/judge";
-import { castroAndLiskovsRules, type Certificate, takeover, viewOf } from "lightcone/protocols/pbft";
+import { type Certificate, standardRules, takeover, viewOf } from "lightcone/protocols/pbft";
 import { simulate } from "lightcone/simulation";
 
 /** A certificate as `takesOver` sees it, for a request that was prepared in this view. */
@@ -12,7 +12,7 @@ const _prepared = (view: number, value: string, seq = 1): Certificate => ({
   prepares: [],
 });
 
-const _rules = { ...castroAndLiskovsRules, tells, takesOver };
+const _rules = { ...standardRules, tells, takesOver };
 const _small = () => takeover(_rules, { hasCommitted: true });
 
 function _stateOfD() {

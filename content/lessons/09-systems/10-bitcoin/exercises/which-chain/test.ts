@@ -1,9 +1,9 @@
 import { explore } from "lightcone/checkers";
 import { fails, judge, overInputs } from "lightcone/checkers/judge";
-import { nakamotosRules, type Placed, stage, type State } from "lightcone/protocols/bitcoin";
+import { type Placed, stage, standardRules, type State } from "lightcone/protocols/bitcoin";
 import type { SceneEvent } from "lightcone/simulation";
 
-const _rules = { ...nakamotosRules, isBetter };
+const _rules = { ...standardRules, isBetter };
 const _hourMs = 3_600_000;
 
 const _equal = stage({ blocks: { Ann: 1, Bob: 1 } }, _rules);
@@ -87,6 +87,6 @@ judge({
       const chain = (work: number) => ({ height: pick.integer(1, work), work }) as Placed;
       const tip = chain(pick.integer(2, 1_000_000));
       const candidate = chain(pick.oneOf([tip.work, tip.work + 1, tip.work - 1, pick.integer(1, 1_000_000)]));
-      return { args: [candidate, tip], expected: nakamotosRules.isBetter(candidate, tip) };
+      return { args: [candidate, tip], expected: standardRules.isBetter(candidate, tip) };
     }),
 });

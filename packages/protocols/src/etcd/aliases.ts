@@ -1,2 +1,0 @@
-/** Names from earlier releases, kept for programs that use them. */
-export { standardRules as etcdsRules } from "./etcd.ts";

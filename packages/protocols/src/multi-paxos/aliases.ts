@@ -1,2 +1,0 @@
-/** Names from earlier releases, kept for programs that use them. */
-export { standardRules as lamportsRules } from "./multi-paxos.ts";
