@@ -23,7 +23,7 @@ const savedRows = <Row>(page: Page, kind: "edits" | "answers" | "progress"): Pro
   page.evaluate(
     (store) =>
       new Promise<Row[]>((resolve, reject) => {
-        const opening = indexedDB.open("lightcone");
+        const opening = indexedDB.open(`lightcone(${document.documentElement.dataset["site"]})`);
         // If the page has not made the database yet, this function must not make it either.
         opening.onupgradeneeded = () => opening.transaction!.abort();
         opening.onerror = () =>
@@ -56,7 +56,7 @@ export const saveMark = (page: Page, lesson: string, id: string): Promise<void> 
 const saveRow = (page: Page, kind: "edits" | "progress", row: object, key: string[]): Promise<void> =>
   page.evaluate(
     async (saved) => {
-      const opening = indexedDB.open("lightcone");
+      const opening = indexedDB.open(`lightcone(${document.documentElement.dataset["site"]})`);
       const database = await new Promise<IDBDatabase>((resolve) => {
         opening.onsuccess = () => resolve(opening.result);
       });

@@ -1,5 +1,6 @@
 import { forBrowser } from "@lightcone/lessons/catalog";
-import { replacedGamesIn } from "@lightcone/lessons/successors";
+import { labSlug } from "@lightcone/lessons";
+import { listRenamedExercises, replacedGamesIn } from "@lightcone/lessons/successors";
 import { withAreas, offlineMessages } from "@lightcone/base";
 import { TranslationProvider } from "@lightcone/components/language";
 import { earlyClicksScript } from "@lightcone/components/early-clicks";
@@ -85,12 +86,15 @@ export default async function Layout({ children }: { children: ReactNode }) {
   const { id, allowedHosts, language, translation, theme } = read;
   const plans = plansOf(read);
   const lessons = read.parts.flatMap((part) => part.lessons);
-  const replacedGames = replacedGamesIn(read.opening ? [read.opening, ...lessons] : lessons, read.successors);
+  const texts = read.opening ? [read.opening, ...lessons] : lessons;
+  const replacedGames = replacedGamesIn(texts, read.successors);
+  const labs = Object.fromEntries(read.labs.map(({ name }) => [labSlug(name), {}]));
   for (const [role, { pathname }] of Object.entries(firstFonts)) {
     const own = theme.fonts.find((font) => font.role === role && font.face === "regular");
     const at = own ? assetAddress(own.file) : pathname;
     preload(at, { as: "font", type: mediaType(at), crossOrigin: "" });
   }
+  const site = new URL(process.env["LIGHTCONE_ALL_COURSES"] ?? address("/"), "https://host.invalid");
   const style = themeStyle(theme);
   return (
     // The script in the head changes this element before React does.
@@ -98,6 +102,8 @@ export default async function Layout({ children }: { children: ReactNode }) {
       {...inLanguage(language)}
       data-course={id}
       data-replaced-games={JSON.stringify(replacedGames)}
+      data-lessons={JSON.stringify({ ...listRenamedExercises(texts, read.successors), ...labs })}
+      data-site={site.pathname}
       data-base={address("/")}
       suppressHydrationWarning
     >

@@ -3,6 +3,7 @@ import { messagesOf } from "@lightcone/components/messages";
 import { course } from "../src/content.ts";
 import { Frame } from "../src/frame.tsx";
 import { linkTo } from "../src/link-to.tsx";
+import { GoneWork, WithWork } from "../src/returning/work-context.tsx";
 
 export async function generateMetadata() {
   return { title: translator(siteMessages, (await course()).translation)("notFound") };
@@ -17,6 +18,9 @@ export default async function NotFound() {
         <h1>{t.node("notFound")}</h1>
         <p>{t.rich("notFoundAdvice", linkTo("/#contents"))}</p>
         {reportUrl !== undefined && <p>{t.node("reportLink")}</p>}
+        <WithWork>
+          <GoneWork />
+        </WithWork>
       </div>
     </Frame>
   );

@@ -10,6 +10,7 @@ import { LessonText } from "../src/lesson-text.tsx";
 import { entriesFor } from "../src/list-entries.ts";
 import { formerLessons } from "../src/moved.tsx";
 import { Returning } from "../src/returning/returning.tsx";
+import { GoneWork } from "../src/returning/work-context.tsx";
 import { ordersOf } from "../src/plans/orders.ts";
 import { plansOf } from "../src/plans/plans.ts";
 
@@ -37,6 +38,7 @@ export default async function Home() {
           <FirstScreen course={read} />
         )}
         <HomeContents course={read} />
+        <GoneWork />
         <OtherWays course={read} />
       </Returning>
       <script dangerouslySetInnerHTML={{ __html: unfoldScript }} />

@@ -1,6 +1,6 @@
 import * as grammar from "@lightcone/components";
 import { usesHiddenSolution, type FormerLesson, type LessonIR } from "@lightcone/lessons";
-import { cutCellsOf, replacedCellsOf } from "@lightcone/lessons/successors";
+import { listMovedCells, replacedCellsOf } from "@lightcone/lessons/successors";
 import { compileLesson, foldedImports, orderOfCells } from "@lightcone/lessons/compile";
 import { getMDXComponent } from "mdx-bundler/client/index.js";
 import { forBrowser } from "@lightcone/lessons/catalog";
@@ -8,7 +8,7 @@ import type { TextElement } from "@lightcone/lessons/load";
 import type { ReactNode } from "react";
 import { assetAddress } from "./assets.ts";
 import { Attribution } from "./attribution.tsx";
-import { hasWork, recorded, type ReferenceData } from "./content.ts";
+import { course as readCourse, hasWork, recorded, type ReferenceData } from "./content.ts";
 import { drillData } from "./drill-data.ts";
 import { exerciseData, questionData } from "./exercise-data.ts";
 import { generated } from "./generated.ts";
@@ -89,7 +89,7 @@ export async function LessonText({
   const silentCells = [...results.values()]
     .filter(({ outputs, error }) => outputs.length === 0 && error === null)
     .map(({ cell }) => cell);
-  const cutCells = cutCellsOf(lesson);
+  const { successors } = await readCourse();
   const figures = lesson.cells
     .map(({ id }) => id)
     .filter((id) => (results.has(id) || usesHiddenSolution(lesson, id)) && !silentCells.includes(id));
@@ -111,7 +111,8 @@ export async function LessonText({
           questions: lesson.questions.map((question) => questionData(question, data, lesson)),
           drills: drills.map(({ id }) => ({ id })),
           formerLessons: former,
-          ...(cutCells.length > 0 && { cutCells, replacedCells: replacedCellsOf(lesson) }),
+          movedCells: listMovedCells(lesson, successors),
+          replacedCells: replacedCellsOf(lesson),
           ...(lesson.repairs && { repairHelp: repairHelpOf(lesson) }),
           packages,
           course,
@@ -155,11 +156,6 @@ export async function LessonText({
             translation={lesson.translation}
           />
           {hasOwnHeading && ending}
-          {lesson.isGuide && (
-            <ErrorBoundary>
-              <grammar.CutEdits />
-            </ErrorBoundary>
-          )}
           <Attribution reuse={lesson.reuse} />
         </div>
       </grammar.Notebook>

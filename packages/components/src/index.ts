@@ -1,7 +1,6 @@
 export { Notebook, type NotebookProps } from "./pages/notebook/notebook.tsx";
 export type { ExerciseData, Lesson, QuestionData, RepairHelp, Urls } from "./session/lesson.ts";
 export { Cell, type CellProps } from "./lesson/cell/cell.tsx";
-export { CutEdits } from "./lesson/saved-work/cut-edits.tsx";
 export { Exercise, type ExerciseProps } from "./lesson/exercise/exercise.tsx";
 export { Drill } from "./lesson/drill/drill.tsx";
 export type { DrillData } from "./lesson/drill/use-drill.ts";

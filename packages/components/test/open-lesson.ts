@@ -5,7 +5,7 @@ import type { Lesson } from "../src/session/lesson.ts";
 import type { CellResult } from "../src/session/result.ts";
 import { createLessonSession } from "../src/session/lesson-session.ts";
 import { originOf } from "../src/session/origin.ts";
-import { replacedGamesOfCourse, withPresentMarks } from "../src/session/saved-work/replaced-games.ts";
+import { followIds } from "../src/session/saved-work/present-ids.ts";
 import type { SessionParts } from "../src/session/session.ts";
 import { shownOutput } from "../src/session/shown-output.ts";
 import { oldOutputMessage, statusOf } from "../src/session/words.ts";
@@ -28,7 +28,7 @@ type Shows = {
 /** A lesson's page in a browser that saves work. */
 export function openLesson(lesson: Lesson, browser = fakeBrowser(), parts: Partial<SessionParts> = {}) {
   const tab = browser.openTab();
-  const store = withPresentMarks(tab.store, replacedGamesOfCourse);
+  const store = followIds(tab.store);
   const sandbox = sandboxInNode();
   const session = createLessonSession(lesson, {
     notebook: async () => notebook,

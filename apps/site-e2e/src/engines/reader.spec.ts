@@ -13,7 +13,7 @@ const expectSaved = (tab: Tab, store: "edits" | "answers", text: string) =>
 /** Runs in the page. It never creates the database. */
 const savedIn = (store: string) =>
   new Promise<string>((resolve) => {
-    const opening = indexedDB.open("lightcone");
+    const opening = indexedDB.open("lightcone(/)");
     opening.onupgradeneeded = () => opening.transaction!.abort();
     opening.onerror = (event) => {
       event.preventDefault(); // Firefox would report the abort as an uncaught error

@@ -3,6 +3,7 @@ import type { ReviewFile, ReviewLesson } from "@lightcone/components/review";
 import { mentionsAsText, type LessonIR } from "@lightcone/lessons";
 import { keyPointsHtml, leadHtml, markdownHtml, paragraphsOf } from "@lightcone/lessons/compile";
 import { assetOf, type Asset } from "@lightcone/lessons/load";
+import { makeOptionKeys } from "@lightcone/components/option-keys";
 import { address } from "../address.ts";
 import { assetAddress } from "../assets.ts";
 import type { ReadCourse } from "../content.ts";
@@ -63,16 +64,20 @@ export function reviewAssets(course: ReadCourse): ReadonlyMap<string, Asset> {
 
 export async function reviewLesson(course: ReadCourse, lesson: LessonIR): Promise<ReviewLesson> {
   const asset = reviewAssets(course).get(lesson.slug);
-  const questions = questionsOf(lesson).map(({ id, kind, ask, options, range }) => ({
-    kind: "question" as const,
-    id,
-    title: beginningOf(paragraphsOf(mentionsAsText(ask, course.data, lesson.translation)).join(" ")),
-    key: {
-      kind,
-      range,
-      options: options.map(({ label, isRight }) => ({ label: kind === "number" ? label : "", isRight })),
-    },
-  }));
+  const questions = questionsOf(lesson).map((question) => {
+    const { id, kind, ask, options, range } = question;
+    return {
+      kind: "question" as const,
+      id,
+      optionKeys: makeOptionKeys(questionData(question, course.data, lesson).options),
+      title: beginningOf(paragraphsOf(mentionsAsText(ask, course.data, lesson.translation)).join(" ")),
+      key: {
+        kind,
+        range,
+        options: options.map(({ label, isRight }) => ({ label: kind === "number" ? label : "", isRight })),
+      },
+    };
+  });
   const drills = (lesson.drills ?? []).map(async (drill) => ({
     kind: "drill" as const,
     id: drill.id,
@@ -89,7 +94,7 @@ export async function reviewLesson(course: ReadCourse, lesson: LessonIR): Promis
     file: asset ? assetAddress(asset) : null,
     summarizes: summarizedBy(course, lesson),
     items: [...questions, ...(await Promise.all(drills))],
-    exercises: lesson.exercises.map(({ id, title, formerIds }) => ({ id, title, formerIds })),
+    exercises: lesson.exercises.map(({ id, title }) => ({ id, title })),
   };
 }
 

@@ -94,8 +94,8 @@ export async function judgedDrift(
         : [recorded, recordingOf(lesson, knowsUntested ? one : withoutUntested, recorded)];
     if (unread.length > 0 || isDeepStrictEqual(before, now)) continue;
     if (recorded?.test && isDeepStrictEqual({ ...before, test: null }, { ...now, test: null })) {
-      const { message, effect } = testChange(exercise, recorded.test);
-      const hint = `Record it: ${record}. ${effect}`;
+      const message = testChange(exercise, recorded.test);
+      const hint = `Record it: ${record}. Solved exercises stay solved if their answers still pass.`;
       if (release === thisRelease) problems.push({ file: lesson.file, ...position, message, hint });
       else notes.push(`${message}\n    ${hint}`);
       continue;
@@ -121,15 +121,12 @@ export async function judgedDrift(
   return { problems, notes };
 }
 
-/** Describes how a test differs from its recording, and what that means for readers. */
+/** Describes how a test differs from its recording. */
 function testChange({ id, scene, test }: LessonExercise, recorded: TestWordings) {
   const subject =
     scene === undefined ? `the test of \`${id}\`` : `the scene \`${scene}\`, which tests \`${id}\`,`;
   const isReworded = wordingsOf(test.text, recorded).code === recorded.code;
-  return {
-    message: `the ${isReworded ? "wording" : "code"} of ${subject} has changed since it was recorded`,
-    effect: isReworded ? "Solved exercises stay solved." : "Readers must check their answers again.",
-  };
+  return `the ${isReworded ? "wording" : "code"} of ${subject} has changed since it was recorded`;
 }
 
 async function leftOver(course: CourseReader, lesson: LessonIR): Promise<string[]> {

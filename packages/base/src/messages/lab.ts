@@ -13,6 +13,9 @@ export const labMessages = {
     stage: "Stage",
     check: "Check",
     progress: "{passed} of {total} passed",
+    checksChanged: "The checks may have changed since you passed this stage. Check your code again.",
+    lapsed:
+      "The checks have changed, and the code with which you passed this stage no longer passes. That code is still under “Stuck?”.",
     seedOf: "Seed {seed} of “{check}”",
     canWatch: "You can also watch a run of a check that passes. After an edit, check your code first.",
     checkToWatch: "Check to watch",

@@ -14,6 +14,8 @@ export const workMessages = {
     startAfresh: "You can start afresh, or import the file to get your work back.",
     menu: "More actions for this page",
     cutEdit: "Your edit of the cell “{cell}”, which is no longer on this page",
+    goneEdit: "Your edit of “{cell}” in “{lesson}”",
+    goneEdits: "Your work on pages that this course no longer has",
     staysHere: "Your work stays in this browser.",
     saved: "Saved",
     notSaved: "Not saved",

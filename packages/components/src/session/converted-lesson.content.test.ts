@@ -40,7 +40,6 @@ test("the edits are the answers, the slider keeps its value, and the game keeps 
   setReplacedGames(replacedGamesIn([fallacies], new Map()));
   const page = openLesson(lesson, browser);
   onTestFinished(page.close);
-  const cut = page.session.savedWork.editsWithoutCell();
   await page.calm();
   const { cells, answers, done } = page.state();
   const edited = Object.entries(cells).filter(([, work]) => isEdited(work));
@@ -49,7 +48,7 @@ test("the edits are the answers, the slider keeps its value, and the game keeps 
   expect(Object.fromEntries(edited.map(([id, { source }]) => [id, source]))).toEqual(
     saved("checkout", "total-spent", "search", "redeem", "await-transfer"),
   );
-  expect(Object.fromEntries((await cut).map(({ cell, source }) => [cell, source]))).toEqual(
+  expect(Object.fromEntries(page.state().editsWithoutCell.map(({ cell, source }) => [cell, source]))).toEqual(
     saved("lost-answer", "verdicts"),
   );
   expect(edited.filter(([, work]) => isOutdated(work))).toEqual([]);

@@ -42,7 +42,6 @@ const after: Lesson = {
   exercises: [
     { ...exercise, scene: "new-game", start: `${start}\n`, solution: "const pay = 3;", test: "pay" },
   ],
-  cutCells: ["old-game", "helpers"],
   replacedCells: { "old-game": "new-game" },
 };
 
@@ -98,7 +97,7 @@ async function importInto(page: Page, text: string) {
 
 test("the edit of the cell is the answer, and the edits of the other cells are only text", async () => {
   const state = await visit(after, await browserWithWork(), async (page) => {
-    const cut = await served(page, page.session.savedWork.editsWithoutCell());
+    const cut = page.state().editsWithoutCell;
     expect(cut.map(({ source }) => source).sort()).toEqual(["const router = 2;", "pay + router + 1;"]);
   });
   expect(state.cells["pay"]!.source).toBe(repair);

@@ -5,8 +5,8 @@ import { afterPause } from "./saved-work/page-life.ts";
 import { acceptedSource, referencesOf } from "./accepted.ts";
 import { createAutoRun } from "./auto-run.ts";
 import { sourcesSeenBy } from "./environment.ts";
+import { createExerciseMarks } from "./exercise-marks.ts";
 import { createFollowing } from "./following.ts";
-import { earnedReceipt } from "./judgment.ts";
 import { withAnswers, type Lesson } from "./lesson.ts";
 import { initialState } from "./lesson-state.ts";
 import { currentCheck, hasCurrentAnswer } from "./named-scene.ts";
@@ -17,6 +17,7 @@ import { expectationOf, rehearsalOf } from "./rehearsal.ts";
 import { createRelations } from "./relations.ts";
 import { createRunner, type Ending, type RunOptions } from "./runner.ts";
 import { createSavedWork, storageTrouble } from "./saved-work.ts";
+import { makeOptionKeys } from "./saved-work/option-keys.ts";
 import type { LessonSession, SessionParts } from "./session.ts";
 import { createStore } from "./store.ts";
 import { parseInSteps } from "./written-order.ts";
@@ -32,8 +33,11 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
     ...parts,
     formerLessons: lesson.formerLessons,
     questions: [...(lesson.questions ?? []), ...(lesson.drills ?? [])].map(({ id }) => id),
+    optionKeys: new Map(lesson.questions?.map(({ id, options }) => [id, makeOptionKeys(options)])),
+    movedCells: lesson.movedCells,
     onTrouble: (trouble) => store.dispatch({ type: "storage", trouble: storageTrouble(trouble) }),
   });
+  const marks = createExerciseMarks(lesson, store, savedWork, parts);
   const following = createFollowing(given, store, savedWork.trust, later);
   const runner = createRunner(following.supervise(cellJobs(lesson.cells, store, parts, given)), store, parts);
   const relations = createRelations(lesson, store, { ...parts, later, onNews: () => autoRun.look() });
@@ -138,6 +142,7 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
     lesson,
     slug: lesson.slug,
     course: lesson.course,
+    checks: marks.checks,
     store,
     plays,
     cells: () => lesson.cells,
@@ -190,11 +195,8 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
       asked += 1;
       savedWork.save();
       void runCheck(id).then(() => {
-        const receipt = earnedReceipt(lesson, store.get(), id);
-        if (receipt !== null) {
-          savedWork.complete(id, receipt);
+        if (marks.noteCheck(id))
           savedWork.trust.grant({ id, source: acceptedSource(store.get(), id)! }, store.get().cells[id]!);
-        }
         const { scene } = store.get().references[id]!;
         if (scene !== undefined) illustrate(id, scene);
         follow();
@@ -240,10 +242,12 @@ export function createLessonSession(given: Lesson, parts: SessionParts): LessonS
       autoRun.wake(); // React may attach a session again after it has ended
       const endRelating = relations.attach();
       const endChoices = followRecordedChoices();
+      const endRechecks = marks.attach();
       const endSaving = savedWork.attach();
       return () => {
         endChoices();
         endRelating();
+        endRechecks();
         endSaving();
         autoRun.rest();
         runner.dispose();

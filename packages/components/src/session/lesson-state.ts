@@ -3,7 +3,7 @@ import type { LessonInput } from "@lightcone/lessons";
 import type { CellResult, CellSource, CaughtName, Output } from "./result.ts";
 import { untouched, type CellWork } from "./saved-work/cell-work.ts";
 import type { StorageTrouble } from "./saved-work.ts";
-import type { Done, Json } from "./saved-work/work.ts";
+import type { Done, Json, Version } from "./saved-work/work.ts";
 import type { References } from "./accepted.ts";
 import type { Need } from "./chain.ts";
 import { inputsById } from "./inputs.ts";
@@ -86,6 +86,12 @@ export type LessonState = {
   readonly answers: Readonly<Record<string, Json>>;
   /** The exercises that the reader has solved. */
   readonly done: Readonly<Record<string, Done>>;
+  /** The marks whose code has failed the changed checks. */
+  readonly lapsed: Readonly<Record<string, Done>>;
+  /** The ids of the marks whose code the page is about to check again. */
+  readonly rechecking: readonly string[];
+  /** The saved versions of cells that the lesson no longer has, also under its earlier slugs. */
+  readonly editsWithoutCell: readonly Version[];
   /** Why work cannot be saved, in words; null if it can. */
   readonly storageTrouble: StorageTrouble | null;
 };
@@ -93,6 +99,10 @@ export type LessonState = {
 /** The run of a cell or of a check; undefined if the page has neither with this id. */
 export const runIn = ({ cells, checks }: LessonState, id: string): Run | undefined =>
   cells[id]?.run ?? checks[id];
+
+/** The mark of an exercise or a stage, also if it has lapsed. */
+export const findMark = ({ done, lapsed }: LessonState, id: string): Done | undefined =>
+  [done, lapsed].find((marks) => Object.hasOwn(marks, id))?.[id];
 
 export function initialState(
   cells: readonly CellSource[],
@@ -113,6 +123,9 @@ export function initialState(
     needs: null,
     answers: {},
     done: {},
+    lapsed: {},
+    rechecking: [],
+    editsWithoutCell: [],
     storageTrouble: null,
   };
 }

@@ -22,9 +22,9 @@ export type Lesson = {
   readonly silentCells?: readonly string[];
   /** The lessons that had parts of this one under another slug. Their saved work is found there. */
   readonly formerLessons?: readonly FormerLesson[] | undefined;
-  /** The ids of cells that an earlier release had. The end of the page shows the edits that were saved for them. */
-  readonly cutCells?: readonly string[];
-  /** For some of those, the cell that has replaced it. That cell has its anchor, and the marks of its games. */
+  /** For its slug and its former ones: the cells that other lessons have taken over. Their edits are shown there. */
+  readonly movedCells?: Readonly<Record<string, readonly string[]>>;
+  /** For a cell that an earlier release had, the cell that has replaced it. That cell has its anchor, and the marks of its games. */
   readonly replacedCells?: Readonly<Record<string, string>>;
   /** The address of the `RepairHelp` for each second round that has some, by the cell of its game. */
   readonly repairHelp?: Readonly<Record<string, string>>;

@@ -21,7 +21,10 @@ import { shownOutput } from "./shown-output.ts";
 export type Action =
   | { readonly type: "edited"; readonly cell: string; readonly source: string }
   | { readonly type: "worked"; readonly cell: string; readonly work: CellWork }
-  | ({ readonly type: "recalled" } & Pick<LessonState, "answers" | "done">)
+  | ({ readonly type: "recalled" } & Partial<
+      Pick<LessonState, "answers" | "done" | "lapsed" | "editsWithoutCell">
+    >)
+  | { readonly type: "rechecking"; readonly ids: readonly string[] }
   | { readonly type: "opened" | "closed"; readonly cell: string }
   | {
       readonly type: "started";
@@ -66,7 +69,11 @@ export function reduce(state: LessonState, action: Action): LessonState {
   if (action.type === "linked") return { ...state, ancestors: action.ancestors };
   if (action.type === "storage")
     return state.storageTrouble === action.trouble ? state : { ...state, storageTrouble: action.trouble };
-  if (action.type === "recalled") return { ...state, answers: action.answers, done: action.done };
+  if (action.type === "recalled") {
+    const { type: _, ...recalled } = action;
+    return { ...state, ...recalled };
+  }
+  if (action.type === "rechecking") return { ...state, rechecking: action.ids };
   const before = state.cells[action.cell];
   if (before === undefined) return reduceCheck(state, action);
   const isRecordingShown =

@@ -27,10 +27,9 @@ test("her old edit stays readable, her win counts, and the game runs her new edi
   setReplacedGames(replacedGamesIn([cap], new Map()));
   const page = openLesson({ ...cap, questions: [], exercises: [] }, browser);
   onTestFinished(page.close);
-  const cut = page.session.savedWork.editsWithoutCell();
   await page.calm();
   const { source } = file.edits.find(({ cell }) => cell === "eager");
-  expect(await cut).toContainEqual(expect.objectContaining({ cell: "eager", source }));
+  expect(page.state().editsWithoutCell).toContainEqual(expect.objectContaining({ cell: "eager", source }));
   expect(Object.values(page.state().done).map(({ id }) => id)).toContain("won.cut-the-cable.0");
 
   const run = vi.spyOn(page.sandbox, "run");

@@ -4,6 +4,8 @@ import { choose, discard, reconcile, save, type Step } from "./saved-work/cell-s
 import { isEdited, type CellWork } from "./saved-work/cell-work.ts";
 import { adopt, withMovedRows, withoutCell, type FormerLesson, type Heir } from "./saved-work/former-work.ts";
 import { createKeeper, type KeeperParts } from "./saved-work/keeper.ts";
+import { followOptions } from "./saved-work/option-keys.ts";
+import { withoutSecondTry } from "./saved-work/second-try.ts";
 import { type PageLife, afterPause, type Later } from "./saved-work/page-life.ts";
 import { createSaveTimer } from "./saved-work/save-timer.ts";
 import { createStudentName, type StudentName } from "./saved-work/student-name.ts";
@@ -11,15 +13,17 @@ import { createTrust, type Texts, type Trust } from "./saved-work/trust.ts";
 import { newId, type NewVersion, type Text } from "./saved-work/versions.ts";
 import {
   apply,
+  isStanding,
   noWork,
   ofLesson,
   type Change,
+  type Done,
   type Json,
   type Version,
   type Work,
 } from "./saved-work/work.ts";
 import type { WorkFile } from "./saved-work/work-file.ts";
-import type { LessonState } from "./lesson-state.ts";
+import { findMark, type LessonState } from "./lesson-state.ts";
 import type { Store } from "./store.ts";
 
 /** `isShown`: the page shows a play with this value. It is not the reader's, so it is not saved. */
@@ -47,14 +51,14 @@ export type SavedWork = StudentName & {
   isInputShown(id: string): boolean;
   /** Gives such an input the reader's own value again. */
   restoreInput(id: string): void;
-  /** The reader has solved an exercise or a game. The receipt proves it; null if there is none. */
-  complete(id: string, receipt: Json): void;
+  /** The reader has solved an exercise or a game. The receipt proves it; null if there is none. `checks` is as in `Done`. */
+  complete(id: string, receipt: Json, checks?: string): void;
+  /** The code of a mark has failed these checks. */
+  lapse(mark: Done, checks: string): void;
   /** Saves all unsaved work now. */
   save(): void;
   /** All saved work of every lesson. If the store cannot be read, the work that this page has. */
   everything(): Promise<Work>;
-  /** The saved versions of cells that the lesson does not have, also under its earlier slugs. */
-  editsWithoutCell(): Promise<readonly Version[]>;
   /** An imported file, with the work on parts that this lesson has got from a former one as its own. */
   placed(file: WorkFile): WorkFile | Promise<WorkFile>;
   /** Applies an import, which may change any lesson. Resolves when the page shows it: to false if the store has refused it. */
@@ -79,6 +83,10 @@ export type SavedWorkParts = Omit<KeeperParts, "onOutcome"> & {
   readonly formerLessons?: readonly FormerLesson[] | undefined;
   /** The ids of the lesson's questions and drills. */
   readonly questions?: readonly string[] | undefined;
+  /** For each question, the keys of its options. */
+  readonly optionKeys?: ReadonlyMap<string, readonly string[]>;
+  /** For the lesson's slug and its former ones: the cells that other lessons have taken over. */
+  readonly movedCells?: Readonly<Record<string, readonly string[]>> | undefined;
   /** Creates an id that no other version has. */
   readonly makeId?: () => string;
 };
@@ -118,8 +126,16 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
   };
 
   function showInput(id: string, value: Json) {
-    const { answers, done } = store.get();
-    store.dispatch({ type: "recalled", answers: withAnswer(answers, id, value), done });
+    store.dispatch({ type: "recalled", answers: withAnswer(store.get().answers, id, value) });
+  }
+
+  const findOptionKeys = (id: string) => parts.optionKeys?.get(withoutSecondTry(id));
+
+  function keepMark(mark: Done) {
+    const { done, lapsed } = store.get();
+    const others = Object.values({ ...done, ...lapsed }).filter(({ id }) => id !== mark.id);
+    store.dispatch({ type: "recalled", ...sortMarks([...others, mark]) });
+    void keeper.keep([{ kind: "progress", put: mark }]);
   }
 
   function saveInputs() {
@@ -151,17 +167,20 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
 
   /** The work that this page has without the store: what it shows, and what it could not save for any lesson. */
   function workInPage(): Work {
-    const { cells, answers, done } = store.get();
+    const { cells, answers, done, lapsed, editsWithoutCell } = store.get();
     const own = [...shownInputs].reduce((all, [id, value]) => withAnswer(all, id, value), answers);
     const shown: Work = {
-      edits: Object.values(cells).flatMap(({ seen, others }) => [...seen, ...others]),
+      edits: [
+        ...Object.values(cells).flatMap(({ seen, others }) => [...seen, ...others]),
+        ...editsWithoutCell,
+      ],
       answers: Object.entries(own).map(([id, answer]) => ({
         lesson,
         id,
         answer,
         savedAt: answeredAt.get(id) ?? Date.now(),
       })),
-      progress: Object.values(done),
+      progress: Object.values({ ...done, ...lapsed }),
     };
     return apply(shown, keeper.unconfirmed());
   }
@@ -176,7 +195,17 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
       void keeper.keep(changes);
       work = apply(work, changes);
     }
+    showEditsWithoutCell([work, ...earlier].flatMap(({ edits }) => edits));
     return work;
+  }
+
+  function showEditsWithoutCell(edits: readonly Version[]) {
+    const moved = new Map(Object.entries(parts.movedCells ?? {}));
+    const editsWithoutCell = withoutCell(edits, heir(), formerLessons).filter(
+      (edit) => !moved.get(edit.lesson)?.includes(edit.cell),
+    );
+    if (editsWithoutCell.length + store.get().editsWithoutCell.length > 0)
+      store.dispatch({ type: "recalled", editsWithoutCell });
   }
 
   /** Shows the stored work. An import is shown even if the store cannot be read. */
@@ -204,8 +233,11 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
     for (const { id, savedAt } of answers) answeredAt.set(id, savedAt);
     const mine = store.get().answers; // unsaved values stay
     // Most visits find no answers, and need not render every cell again.
-    if ([answers, progress, mine, store.get().done].every((rows) => Object.keys(rows).length === 0)) return;
-    const kept = Object.fromEntries(answers.map(({ id, answer }) => [id, answer]));
+    const { done, lapsed } = store.get();
+    if ([answers, progress, mine, done, lapsed].every((rows) => Object.keys(rows).length === 0)) return;
+    const kept = Object.fromEntries(
+      answers.map((row) => [row.id, followOptions(row, findOptionKeys(row.id))]),
+    );
     for (const id of shownInputs.keys()) shownInputs.set(id, kept[id] ?? null);
     store.dispatch({
       type: "recalled",
@@ -213,7 +245,7 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
         (all, id) => withAnswer(all, id, mine[id] ?? null),
         kept,
       ),
-      done: Object.fromEntries(progress.map((done) => [done.id, done])),
+      ...sortMarks(progress),
     });
   }
 
@@ -231,11 +263,12 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
     },
     discard: (cell, version) => applySteps({ [cell]: discard(workOf(cell), version) }),
     answer(id, answer) {
-      const { answers, done } = store.get();
-      store.dispatch({ type: "recalled", answers: { ...answers, [id]: answer }, done });
+      store.dispatch({ type: "recalled", answers: { ...store.get().answers, [id]: answer } });
       const savedAt = Date.now();
       answeredAt.set(id, savedAt);
-      void keeper.keep([{ kind: "answers", put: { lesson, id, answer, savedAt } }]);
+      const row = { lesson, id, answer, savedAt };
+      const options = findOptionKeys(id);
+      void keeper.keep([{ kind: "answers", put: options ? { ...row, options } : row }]);
     },
     keepAsAttempt(id, isRight) {
       const at = answeredAt.get(id);
@@ -264,22 +297,15 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
       showInput(id, value);
       timer.noteChange();
     },
-    complete(id, receipt) {
-      const { answers, done } = store.get();
-      const row = { lesson, id, doneAt: done[id]?.doneAt ?? Date.now(), receipt };
-      store.dispatch({ type: "recalled", answers, done: { ...done, [id]: row } });
-      void keeper.keep([{ kind: "progress", put: row }]);
+    complete(id, receipt, checks) {
+      const row = { lesson, id, doneAt: findMark(store.get(), id)?.doneAt ?? Date.now(), receipt };
+      keepMark(checks === undefined ? row : { ...row, checks });
     },
+    lapse: (mark, checks) => keepMark({ ...mark, checks, hasLapsed: true }),
     save: saveAll,
     everything() {
       saveAll();
       return keeper.read().catch(workInPage);
-    },
-    async editsWithoutCell() {
-      const slugs = [lesson, ...formerLessons.map(({ slug }) => slug)];
-      const works = await Promise.all(slugs.map((slug) => keeper.read(slug)));
-      const saved = works.flatMap(({ edits }) => edits);
-      return withoutCell(saved, heir(), formerLessons);
     },
     placed: (file) => withMovedRows(file, heir(), formerLessons),
     async change(changes) {
@@ -311,6 +337,11 @@ export function createSavedWork(lesson: string, store: Store, parts: SavedWorkPa
       };
     },
   };
+}
+
+function sortMarks(marks: readonly Done[]): Pick<LessonState, "done" | "lapsed"> {
+  const index = (rows: readonly Done[]) => Object.fromEntries(rows.map((row) => [row.id, row]));
+  return { done: index(marks.filter(isStanding)), lapsed: index(marks.filter(({ hasLapsed }) => hasLapsed)) };
 }
 
 const troubleMessages = {

@@ -59,6 +59,8 @@ export type CellSession = Omit<Session, "cells"> & {
 export type CourseSession = Session & {
   /** The title of the course, for receipts. */
   readonly course: string | undefined;
+  /** A hash of everything that decides whether an answer passes. Marks name the one that has judged them. */
+  readonly checks: string;
   /** The reader's edits, answers and solved exercises, and how they are saved. */
   readonly savedWork: SavedWork;
 };
@@ -85,7 +87,9 @@ export const lessonIn = (session: Session): Lesson | null => (isLesson(session) 
 
 /** What the browser provides to a session that saves the reader's versions of the course's code. */
 export type SessionParts = RunnerParts &
-  Omit<SavedWorkParts, "onTrouble" | "formerLessons" | "questions"> & {
+  Omit<SavedWorkParts, "onTrouble" | "formerLessons" | "questions" | "optionKeys" | "movedCells"> & {
+    /** Changes with the sandbox, the library and the course's modules. */
+    readonly libraryVersion?: string;
     /** Loads the outputs that were recorded for other values of the inputs. */
     readonly recordedChoices?: (() => Promise<readonly RecordedChoice[]>) | undefined;
   };

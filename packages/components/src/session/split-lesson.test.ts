@@ -169,8 +169,15 @@ test("an edit that no cell takes over stays readable, also if its id now means o
   const formerLessons = [{ slug: "models", shared: { edits: [], answers: [] }, unrelated: ["setup"] }];
   const page = await open({ slug: "merged", cells: [setup, election], formerLessons }, browser);
   expect(page.work()).toMatchObject({ ...mine("election"), setup: setup.source });
-  const [readable] = await Promise.all([page.savedWork.editsWithoutCell(), page.calm()]);
+  const readable = page.state().editsWithoutCell;
   expect(readable.map(({ cell }) => cell).sort()).toEqual(["setup", "timeouts", "vote"]);
+  await page.leave();
+});
+
+test("an edit of a cell that has moved to the other lesson is not listed as one without a cell", async () => {
+  const movedCells = { models: ["election", "vote"] };
+  const page = await open({ ...first, cells: [setup], movedCells }, await browserWithWork());
+  expect(page.state().editsWithoutCell.map(({ cell }) => cell)).toEqual(["timeouts"]);
   await page.leave();
 });
 
@@ -184,7 +191,7 @@ test("a cut game's edit stays readable, and its mark goes to no other lesson", a
   expect(heir.work().solved).toEqual(["won.election.0"]);
   await heir.leave();
   const page = await open({ ...first, cells: [setup] }, browser);
-  const [readable] = await Promise.all([page.savedWork.editsWithoutCell(), page.calm()]);
+  const readable = page.state().editsWithoutCell;
   expect(readable).toMatchObject([{ cell: "timeouts", source: "const mine = 1;" }]);
   await page.leave();
 });

@@ -7,7 +7,7 @@
 export const courseDescriptions: Readonly<Record<string, string>> = {
   title: "The name of the course.",
   description: "One sentence that says what the course is about.",
-  id: "The name under which browsers save your readers' work, in lower-case words joined by hyphens. On one host, all courses without an id share their saved work. Once you have readers, do not add or change the id, or they will no longer see their work.",
+  id: "The name under which browsers save your readers' work, in lower-case words joined by hyphens. Without an id, the work belongs to the site's folder on its host; with one, it survives a move to another folder. Choose it before you have readers, because a new id starts without their work.",
 
   parts: "The table of contents: the parts of the course and their lessons, in reading order.",
   "parts.id":

@@ -263,7 +263,7 @@ export type Course = CourseOptions & {
   readonly translation?: Translation | undefined;
   /** The warnings about `translations.json`. */
   readonly warnings?: readonly LessonProblem[];
-  /** Browsers save the work of readers under this name. Courses without an id share their work on one host. */
+  /** Browsers save the work of readers under this name. Without it, they use the site's folder on the host. */
   readonly id?: string | undefined;
   readonly title: string;
   readonly description: string;

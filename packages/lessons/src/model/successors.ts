@@ -103,6 +103,40 @@ function replacementsIn(heirs: readonly Parts[]): Replacements {
   return { cells, exercises };
 }
 
+/** For each slug under which readers may have saved work: the ids of its exercises, by their former ids. */
+export type RenamedExercises = Readonly<Record<string, Readonly<Record<string, string>>>>;
+
+/** `successors` has the successors of each former slug. An id that one of them still uses is not renamed. */
+export function listRenamedExercises(
+  lessons: readonly Parts[],
+  successors: ReadonlyMap<string, readonly Parts[]>,
+): RenamedExercises {
+  const all = new Map([...lessons.map((lesson) => [lesson.slug, [lesson]] as const), ...successors]);
+  const entries = [...all].map(([slug, heirs]) => {
+    const used = heirs.flatMap((heir) => partIds(heir).edits);
+    const renames = heirs
+      .flatMap(({ exercises }) => exercises)
+      .flatMap(({ id, formerIds }) => formerIds.map((former) => [former, id] as const))
+      .filter(([former]) => !used.includes(former));
+    return [slug, Object.fromEntries(renames)] as const;
+  });
+  return Object.fromEntries(entries);
+}
+
+/** For the slug of a lesson and for its former ones: the cells and exercises that the other successors of that slug have. */
+export function listMovedCells(
+  { slug }: Pick<Parts, "slug">,
+  successors: ReadonlyMap<string, readonly Parts[]>,
+): Readonly<Record<string, readonly string[]>> {
+  const entries = [...successors]
+    .filter(([, heirs]) => heirs.some((heir) => heir.slug === slug))
+    .map(([former, heirs]) => {
+      const others = heirs.filter((heir) => heir.slug !== slug);
+      return [former, others.flatMap((heir) => partIds(heir).edits)] as const;
+    });
+  return Object.fromEntries(entries);
+}
+
 /** The anchors of a former lesson that are not in its first successor, by the slug of the lesson that has them. */
 export function movedAnchors(successors: readonly Parts[]): Readonly<Record<string, readonly string[]>> {
   const [first, ...others] = successors;

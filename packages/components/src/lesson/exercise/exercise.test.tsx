@@ -48,7 +48,13 @@ async function solvedWith(answer: string, passedTest = "double(2) === 4") {
   const { savedWork } = page.session;
   savedWork.type("double", answer);
   const cells = [{ id: testId("double"), hash: hashOf(passedTest) }];
-  savedWork.complete("double", { format: "lightcone-receipt", answer, cells });
+  const isCurrent = passedTest === lesson.exercises![0]!.test;
+  if (!isCurrent) savedWork.trust.noteLink("double"); // the page would check the reader's own code by itself
+  savedWork.complete(
+    "double",
+    { format: "lightcone-receipt", answer, cells },
+    isCurrent ? page.session.checks : "other",
+  );
   await page.calm();
   const text = () =>
     renderToString(
@@ -96,12 +102,12 @@ test("the form for a receipt asks for a name, which may be left out", async () =
   close();
 });
 
-test("a solved exercise says so if its test has changed since", async () => {
+test("a solved exercise asks for a check if its test has changed, and its code may not run unasked", async () => {
   const answer = "const double = (n) => n + n;";
   const current = await solvedWith(answer);
   const earlier = await solvedWith(answer, "double(0) === 0");
-  expect(current.text()).not.toContain("The test has changed");
-  expect(earlier.text()).toContain("The test has changed since you solved this exercise.");
+  expect(current.text()).not.toContain("The test may have changed");
+  expect(earlier.text()).toContain("The test may have changed since you solved this exercise.");
   expect(earlier.text()).not.toContain("Uses your own solution");
   current.close();
   earlier.close();
@@ -112,8 +118,27 @@ test("a mark without a receipt is shown as an earlier success, and asks for a ch
   savedWork.complete("double", null);
   await calm();
   expect(text()).toContain("✓ Solved earlier");
-  expect(text()).toContain("Check your answer again.");
+  expect(text()).toContain("You solved an earlier version of this exercise. Check your code");
   expect(text()).not.toMatch(/receipt|Twice is two times|Uses your own solution/i);
+  close();
+});
+
+test("a mark without an answer does not speak of one, and leads to the edits of removed cells", async () => {
+  const { savedWork, calm, text, close } = await solvedWith(lesson.exercises![0]!.start);
+  savedWork.complete("double", null);
+  expect(text()).toContain("You solved an earlier version of this exercise.");
+  expect(text()).not.toMatch(/your (answer|code)/i);
+  const put = {
+    lesson: "lesson",
+    cell: "gone",
+    id: "1",
+    source: "1;",
+    original: "",
+    savedAt: 1,
+    isAside: false,
+  };
+  await Promise.all([savedWork.change([{ kind: "edits", put }]), calm()]);
+  expect(text()).toContain("Your code from then is at the end of this page.");
   close();
 });
 

@@ -56,8 +56,7 @@ function ExerciseContent({ id, imports, children }: ExerciseProps) {
   const { run, sceneRuns } = state.cells[testId(id)]!;
   const [hasChecked, setChecked] = useState(false);
   const isSolved = state.done[id] !== undefined;
-  // The mark of a game that was repaired before it became an exercise does not say which code has earned it.
-  const isChangedSince = state.done[id]?.receipt === null || (passedAnswer(state, id) ?? answer) !== answer;
+  const isChangedSince = state.done[id]?.checks !== session.checks || passedAnswer(state, id) !== answer;
 
   const actions = {
     ...useRunActions(id, frame),

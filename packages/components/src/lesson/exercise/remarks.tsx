@@ -6,6 +6,7 @@ import type { ExerciseData } from "../../session/lesson.ts";
 import { useLesson } from "../../ui/page/context.ts";
 import { Html } from "./html.tsx";
 import { IgnoredChanges } from "./ignored-changes.tsx";
+import { MarkRemarks } from "./mark-remarks.tsx";
 import { useMessages } from "../../ui/page/language.tsx";
 import { Pending } from "../../ui/not-loaded.tsx";
 import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
@@ -14,9 +15,9 @@ import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 export function Remarks({ exercise }: { readonly exercise: ExerciseData }) {
   const t = useMessages(exerciseMessages);
   const { id, explanationHtml, gradedNote, assignments, usedBy } = exercise;
-  const { session, state } = useLesson(testId(id));
+  const { state } = useLesson(testId(id));
   const [isReceiptOpen, setReceiptOpen] = useState(false);
-  const { source, original } = state.cells[id]!;
+  const { source } = state.cells[id]!;
   const isChecked = state.cells[testId(id)]!.run.phase === "ended";
   const receipt = state.done[id]?.receipt ?? null;
   const form = useLoaded(isReceiptOpen, () => import("./receipt-form.tsx"));
@@ -32,21 +33,7 @@ export function Remarks({ exercise }: { readonly exercise: ExerciseData }) {
         </details>
       )}
       {isChecked && <IgnoredChanges exercise={id} />}
-      {state.done[id] !== undefined && passed === null && (
-        <p className="lc-remark">{t.node("testChanged")}</p>
-      )}
-      {passed !== null && passed !== source && (
-        <p className="lc-remark">
-          {t.node("changedSince")}{" "}
-          <button
-            type="button"
-            className="lc-button"
-            onClick={() => session.savedWork.choose(id, { source: passed, original })}
-          >
-            {t.node("restore")}
-          </button>
-        </p>
-      )}
+      <MarkRemarks id={id} />
       {assignments?.map(({ title, href }) => (
         <p className="lc-remark" key={href}>
           {t.node("partOf", { title: <a href={href}>{title}</a> })}

@@ -1,25 +1,35 @@
-"use client";
 import { workMessages } from "@lightcone/base";
-import { useEffect, useState } from "react";
-import { useLesson } from "../../ui/page/context.ts";
-import type { Version } from "../../session/saved-work/work.ts";
+import type { ReactNode } from "react";
+import { keyOf } from "../../session/saved-work/work.ts";
+import { useCourseCode } from "../../ui/page/context.ts";
 import { useMessages } from "../../ui/page/language.tsx";
 
-/**
- * The reader's edits of cells that the page no longer has. They cannot run, but the reader can copy them.
- * `cells` leaves out all other edits, such as those that belong to another half of a split lesson.
- */
-export function CutEdits({ cells }: { readonly cells?: readonly string[] }) {
+const anchor = "earlier-edits";
+
+/** The reader's edits of cells that the page no longer has. They cannot run, but the reader can copy them. */
+export function CutEdits() {
   const t = useMessages(workMessages);
-  const { savedWork } = useLesson(null).session;
-  const [edits, setEdits] = useState<readonly Version[]>([]);
-  // The page already warns if saved work cannot be read.
-  useEffect(() => void savedWork.editsWithoutCell().then(setEdits, () => {}), [savedWork]);
-  const shown = edits.filter(({ cell }) => cells?.includes(cell) ?? true);
-  return shown.map(({ cell, id, source }) => (
-    <details className="lc-cut-edit" key={`${cell} ${id}`}>
-      <summary>{t.node("cutEdit", { cell })}</summary>
-      <pre {...t.english}>{source}</pre>
-    </details>
-  ));
+  const { editsWithoutCell } = useCourseCode(null).state;
+  if (editsWithoutCell.length === 0) return null;
+  return (
+    <div id={anchor} tabIndex={-1}>
+      {editsWithoutCell.map((edit) => (
+        <details className="lc-cut-edit" key={keyOf(edit).join()}>
+          <summary>{t.node("cutEdit", { cell: edit.cell })}</summary>
+          <pre {...t.english}>{edit.source}</pre>
+        </details>
+      ))}
+    </div>
+  );
+}
+
+/** Leads to those edits, and unfolds them. */
+export const CutEditsLink = ({ children }: { readonly children: ReactNode }) => (
+  <a href={`#${anchor}`} onClick={unfold}>
+    {children}
+  </a>
+);
+
+function unfold() {
+  for (const edit of document.querySelectorAll<HTMLDetailsElement>(`#${anchor} details`)) edit.open = true;
 }

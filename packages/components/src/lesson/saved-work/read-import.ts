@@ -3,7 +3,7 @@ import { encodingOf } from "@lightcone/lessons/decode-text";
 import { courseId } from "../../session/saved-work/may-have-work.ts";
 import { readReceipt } from "../../session/saved-work/read-receipt.ts";
 import { workInReceipt, type CourseTasks, type ReceiptWork } from "../../session/saved-work/receipt-work.ts";
-import { presentMarks, replacedGamesOfCourse } from "../../session/saved-work/replaced-games.ts";
+import { updateIds } from "../../session/saved-work/present-ids.ts";
 import type { Work } from "../../session/saved-work/work.ts";
 import { readWorkFile, type Refused } from "../../session/saved-work/work-file.ts";
 import { loadJson } from "../../session/loading/files.ts";
@@ -25,8 +25,7 @@ export async function readImport(
   if (receipt === null) {
     const reading = readWorkFile(text, courseId, t);
     if (!reading.ok) return reading;
-    const progress = presentMarks(reading.file.progress, replacedGamesOfCourse());
-    return { file: { ...reading.file, progress }, remarks: [] };
+    return { file: { ...reading.file, ...updateIds(reading.file) }, remarks: [] };
   }
   const tasks = await loadTasks().catch(() => null);
   return tasks === null ? { problems: [t("noTasks")] } : workInReceipt(receipt, tasks, kept, Date.now(), t);

@@ -25,6 +25,11 @@ export function YourWork({ isExplained }: { readonly isExplained: boolean }) {
           <SavedWork />
         </ErrorBoundary>
       )}
+      {!isExplained && state.editsWithoutCell.length > 0 && (
+        <section className="lc-your-work" {...t.mark()} {...t.label("yourWork")}>
+          <CutEdits />
+        </section>
+      )}
       {state.storageTrouble !== null && (
         // Stays at the edge of the window: nothing matters more to the reader.
         <div className="lc-trouble" {...t.mark()}>
@@ -47,13 +52,8 @@ function SavedWork() {
   const common = useMessages(cellMessages);
   const { session, state } = useLesson(null);
   const { savedWork } = session;
-  const { cutCells } = session.lesson;
   const [note, setNote] = useState<ReactNode>(null);
   const [status, setStatus] = useState<ReactNode>(null);
-  // An import or its undoing may change the edits of cut cells.
-  const [imports, setImports] = useState(0);
-  const change: typeof savedWork.change = (changes) =>
-    savedWork.change(changes).finally(() => setImports((count) => count + 1));
   const deletion: Deletion = {
     name: t.node("deleteAll"),
     warning: t.node("aboutDeleting"),
@@ -69,8 +69,8 @@ function SavedWork() {
       <p>
         <b>{t.node("yourWork")}.</b> {state.storageTrouble === null && t.node("yourWorkLead")}
       </p>
-      {cutCells !== undefined && <CutEdits key={imports} cells={cutCells} />}
-      <WorkTransfer savedWork={{ ...savedWork, change }} deletion={deletion}>
+      <CutEdits />
+      <WorkTransfer savedWork={savedWork} deletion={deletion}>
         <MenuButton text={common.node("menu")} label={t("menu")}>
           {(menu) => <LoadedMenu menu={menu} onStatus={setStatus} onNote={setNote} />}
         </MenuButton>

@@ -1,16 +1,17 @@
 import { receiptMessages } from "@lightcone/base";
 import { labAnswer } from "@lightcone/notebook/exercises";
-import { useState } from "react";
 import { ReceiptForm } from "../../lesson/exercise/receipt-form.tsx";
-import { useNotebook } from "../../ui/page/context.ts";
+import { useCourseCode } from "../../ui/page/context.ts";
 import { answerIn, passedVersion, receiptOf, type LabData } from "../../session/lab/lab.ts";
+import { handInChoiceId } from "../../session/saved-work/hand-in-choice.ts";
 import { useMessages } from "../../ui/page/language.tsx";
 
 /** Downloads one file for `grade`. Unfinished work may break earlier stages, so the reader can choose the last code that passed. */
 export function HandIn({ lab }: { readonly lab: LabData }) {
   const t = useMessages(receiptMessages);
-  const { state } = useNotebook(null);
-  const [usesPassed, setUsesPassed] = useState(false);
+  const { session, state } = useCourseCode(null);
+  const choiceId = handInChoiceId(labAnswer);
+  const usesPassed = state.answers[choiceId] === true;
   const answer = answerIn(state);
   const best = lab.stages.findLast((stage) => passedVersion(state, stage) !== null);
   const passed = best ? passedVersion(state, best)! : answer;
@@ -31,7 +32,11 @@ export function HandIn({ lab }: { readonly lab: LabData }) {
       {passed !== answer && (
         <p>
           <label>
-            <input type="checkbox" checked={usesPassed} onChange={() => setUsesPassed(!usesPassed)} />{" "}
+            <input
+              type="checkbox"
+              checked={usesPassed}
+              onChange={() => session.savedWork.answer(choiceId, usesPassed ? null : true)}
+            />{" "}
             {t.node("usePassed", { number: best!.number })}
           </label>
         </p>

@@ -2,12 +2,15 @@ import { labMessages } from "@lightcone/base";
 import { labAnswer, suppliedFiles } from "@lightcone/notebook/exercises";
 import { useState, type ReactNode } from "react";
 import { Html } from "../../lesson/exercise/html.tsx";
+import { findMark } from "../../session/lesson-state.ts";
+import { findStaleCode } from "../../session/rechecks.ts";
+import { readMarkedCode } from "../../session/saved-work/work.ts";
 import { useIsHydrated } from "../../ui/hydration.ts";
 import { useTextLanguage, useMessages } from "../../ui/page/language.tsx";
 import { useCourseCode } from "../../ui/page/context.ts";
 import { StuckPanel } from "../../ui/stuck/stuck-panel.tsx";
 import { Stuck } from "../../ui/stuck/stuck.tsx";
-import { answerIn, passedVersion, type LabData, type StageData } from "../../session/lab/lab.ts";
+import { answerIn, type LabData, type StageData } from "../../session/lab/lab.ts";
 
 type Props = { readonly lab: LabData; readonly stage: StageData };
 
@@ -26,6 +29,7 @@ export function Task({ lab, stage }: Props) {
       <h2>
         {t.node("stageTitle", { number: stage.number, title: <span {...language}>{stage.title}</span> })}
       </h2>
+      <StageRemark stage={stage} />
       <Html html={stage.taskHtml} />
       <p className="lc-choices">
         {suppliedFiles(lab.tests).map(([path, text]) => (
@@ -53,13 +57,23 @@ export function Task({ lab, stage }: Props) {
   );
 }
 
+/** Explains a mark that changed checks have ended, or that they have not judged yet. */
+function StageRemark({ stage: { id } }: Pick<Props, "stage">) {
+  const t = useMessages(labMessages);
+  const { session, state } = useCourseCode(null);
+  const isStale = findStaleCode(state, id, session.checks) !== null && !state.rechecking.includes(id);
+  const hasLapsed = Object.hasOwn(state.lapsed, id);
+  if (!hasLapsed && !isStale) return null;
+  return <p className="lc-notice">{t.node(hasLapsed ? "lapsed" : "checksChanged")}</p>;
+}
+
 /** The reader's own and the reference versions from the beginning and the end of a stage. */
 function Versions({ lab, stage }: Props) {
   const t = useMessages(labMessages);
   const { session, project, state } = useCourseCode(null);
   const [replaced, setReplaced] = useState<ReactNode>(null);
   const versions = lab.stages.slice(Math.max(0, stage.number - 2), stage.number).flatMap((each) => [
-    { keys: ownKeys, number: each.number, source: passedVersion(state, each) },
+    { keys: ownKeys, number: each.number, source: readMarkedCode(findMark(state, each.id)) },
     { keys: referenceKeys, number: each.number, source: each.reference },
   ]);
   const choose = (source: string) => session.savedWork.choose(labAnswer, { source, original: lab.start });

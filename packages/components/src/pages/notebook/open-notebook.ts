@@ -43,6 +43,8 @@ export function openSession<Own extends CourseSession>(
     ...runnerParts(urls, entryPoints),
     ...(keepsWork ? inBrowser() : inMemory()),
     page: pageLife,
+    // The names of these files contain their hashes. Their folder depends on the host.
+    libraryVersion: [urls.sandbox, urls.entryPoints].map((url) => url.split("/").at(-1)).join(),
     recordedChoices:
       choices === undefined
         ? undefined

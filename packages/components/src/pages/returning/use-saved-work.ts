@@ -4,25 +4,28 @@ import { useEffect, useState } from "react";
 import { inOwnTask } from "../../ui/hydration.ts";
 import { mayHaveWork } from "../../session/saved-work/may-have-work.ts";
 import { broadcastTabs } from "../../session/saved-work/tabs.ts";
-import type { Work } from "../../session/saved-work/work.ts";
+import { isStanding, type Work } from "../../session/saved-work/work.ts";
 import { store } from "./store.ts";
 import { keepLoading } from "../../session/loading/loader.ts";
 
 export { achievementOf, gameCellOf } from "../../session/saved-work/game-progress.ts";
 export { withoutSecondTry } from "../../session/saved-work/second-try.ts";
 export { readingsIn } from "../../session/saved-work/reading.ts";
+export { GoneEdits } from "./gone-edits.tsx";
 export { saveReading } from "./save-reading.ts";
 export { SolvedCount } from "../../lesson/exercise/progress.tsx";
 export type { Work } from "../../session/saved-work/work.ts";
 
-/** The work on all lessons that this browser has saved; null until it is read. It follows changes in other tabs. */
+/** The work on all lessons that this browser has saved, without lapsed marks; null until it is read. It follows changes in other tabs. */
 export function useSavedWork(): Work | null {
   const [work, setWork] = useState<Work | null>(null);
   useEffect(() => {
     let stopLooking = () => {};
     const look = async () => {
       await inOwnTask();
-      return (await mayHaveWork()) ? (await store()).read() : null;
+      if (!(await mayHaveWork())) return null;
+      const saved = await (await store()).read();
+      return { ...saved, progress: saved.progress.filter(isStanding) };
     };
     // If the saved work cannot be read, the page stays as it is. The lessons report the problem.
     const refresh = () => {

@@ -103,6 +103,10 @@ test("points follow the saved answer, and ignore changes to the lesson's cells",
   session.choose(assignment.parts[0]!, true);
   expect(await points()).toEqual([10, 0]);
   expect(session.receipt().answers[0]!.answer).toBe(right.double);
+
+  const nextVisit = openAssignment();
+  expect(await nextVisit.points()).toEqual([10, 0]);
+  expect(nextVisit.session.receipt().answers[0]!.answer).toBe(right.double);
 });
 
 test("a result is remembered only for the same cells and the same library", async () => {

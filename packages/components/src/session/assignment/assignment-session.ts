@@ -45,7 +45,6 @@ export function createAssignmentSession(assignment: AssignmentData, version: str
   const followed = [...saved, tried];
   const tests = parts.map((part) => hashOf(JSON.stringify([version, part, lessons[part.lesson]])));
   const results = openResults(4 * parts.length);
-  const choices = new Map<Part, boolean>();
   /** The keys of the checks that the reader has asked for in this visit. */
   const asked = new Set<string>();
   const listeners = createListeners();
@@ -58,8 +57,7 @@ export function createAssignmentSession(assignment: AssignmentData, version: str
     const { lesson, exercise, start } = part;
     const { answerTo, isOwn } = saved[slugs.indexOf(lesson)]!;
     const own = answerTo(part);
-    const usesPassed = choices.get(part) ?? own.current === start;
-    const answer = (usesPassed ? own.passed : null) ?? own.current;
+    const answer = (own.usesPassed ? own.passed : null) ?? own.current;
     const handedIn = { lesson, exercise, answer, uses: own.uses };
     const key = `${tests[place]} ${hashOf(JSON.stringify(handedIn))}`;
     const unchecked = asked.has(key) || isOwn(part, handedIn) ? "waiting" : "foreign";
@@ -134,10 +132,7 @@ export function createAssignmentSession(assignment: AssignmentData, version: str
     names: tried.names,
     addTry: tried.addTry,
     /** Chooses between the current code and the code that passed. */
-    choose(part: Part, usesPassed: boolean) {
-      choices.set(part, usesPassed);
-      update();
-    },
+    choose: (part: Part, usesPassed: boolean) => saved[slugs.indexOf(part.lesson)]!.choose(part, usesPassed),
     /** Stops the check of an answer, or starts it. */
     toggleCheck({ key }: Row) {
       if (running?.key === key) {

@@ -1,9 +1,11 @@
 import type { ReceiptAnswer } from "@lightcone/notebook/exercises";
-import { initialState } from "../lesson-state.ts";
+import { findMark, initialState } from "../lesson-state.ts";
 import { createSavedWork, storageTrouble } from "../saved-work.ts";
 import type { SessionParts } from "../session.ts";
 import { createStore } from "../store.ts";
 import { isEdited, rivals } from "../saved-work/cell-work.ts";
+import { handInChoiceId } from "../saved-work/hand-in-choice.ts";
+import { readMarkedCode } from "../saved-work/work.ts";
 import type { AssignmentData, Part } from "./assignment.ts";
 
 export type SavedAnswer = Pick<ReceiptAnswer, "uses"> & {
@@ -11,6 +13,8 @@ export type SavedAnswer = Pick<ReceiptAnswer, "uses"> & {
   readonly current: string;
   /** The code that passed the exercise, or the furthest stage; null if there is none, or if it is the current code. */
   readonly passed: string | null;
+  /** Whether the reader hands in that code, if there is some. */
+  readonly usesPassed: boolean;
   /** Two tabs have saved different code. */
   readonly hasRivals: boolean;
 };
@@ -31,8 +35,8 @@ export function openSavedAnswers({ parts, lessons }: AssignmentData, slug: strin
 
   /** Even if the test has changed since, because the page judges every answer again. */
   function passedCode(id: string): string[] {
-    const answer = (store.get().done[id]?.receipt as Partial<ReceiptAnswer> | null | undefined)?.answer;
-    return typeof answer === "string" ? [answer] : [];
+    const code = readMarkedCode(findMark(store.get(), id));
+    return code === null ? [] : [code];
   }
 
   /** An answer may pass although the reader has never checked it in the lesson. */
@@ -43,13 +47,17 @@ export function openSavedAnswers({ parts, lessons }: AssignmentData, slug: strin
 
   function answerTo(part: Part): SavedAnswer {
     const work = store.get().cells[part.exercise]!;
-    const passed =
-      ("test" in part ? [part.test] : part.stages).flatMap(({ id }) => passedCode(id)).at(-1) ?? null;
+    const ids = ("test" in part ? [part.test] : part.stages).map(({ id }) => id);
+    const { answers, done } = store.get();
+    const furthest = ids.findLast((id) => readMarkedCode(done[id]) !== null);
+    const passed = (furthest === undefined ? ids : [furthest]).flatMap(passedCode).at(-1) ?? null;
+    const choice = answers[handInChoiceId(part.exercise)];
     const others = graded.filter(({ id }) => id !== part.exercise);
     const uses = Object.fromEntries(others.flatMap(({ id }) => usableCode(id).map((code) => [id, code])));
     return {
       current: work.source,
       passed: passed === work.source ? null : passed,
+      usesPassed: choice === true || (!isEdited(work) && choice !== false),
       hasRivals: rivals(work).length > 0,
       ...("test" in part && { uses }),
     };
@@ -68,5 +76,11 @@ export function openSavedAnswers({ parts, lessons }: AssignmentData, slug: strin
     );
   }
 
-  return { store, savedWork, answerTo, isOwn };
+  /** Choosing an edit is not remembered as a refusal: after a later reset, the code that passed is handed in again. */
+  function choose({ exercise }: Part, usesPassed: boolean) {
+    const isDefault = !usesPassed && isEdited(store.get().cells[exercise]!);
+    savedWork.answer(handInChoiceId(exercise), isDefault ? null : usesPassed);
+  }
+
+  return { store, savedWork, answerTo, isOwn, choose };
 }

@@ -1,6 +1,6 @@
 import * as notebook from "@lightcone/notebook";
 import { outlineTests } from "@lightcone/notebook/labs";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { fakeBrowser } from "../../../test/fake-browser.ts";
 import { createLabSession } from "./lab-session.ts";
 import { runOf, statusOf, testOf } from "./lab.ts";
@@ -23,7 +23,7 @@ const lab = {
 };
 
 /** A lab whose only check has the finding that `findingOf` returns for the name in the code. */
-function openLab(findingOf = (_name: string, _request): object => ({ passes: true })) {
+function openLab(findingOf = (_name: string, _request): object => ({ passes: true }), libraryVersion = "1") {
   const requests = [];
   async function run(request) {
     requests.push(request);
@@ -37,12 +37,14 @@ function openLab(findingOf = (_name: string, _request): object => ({ passes: tru
   const tab = fakeBrowser().openTab();
   const session = createLabSession(lab, {
     notebook: async () => notebook,
-    sandbox: async () => ({ run, prepare, stop: () => {} }),
+    sandbox: async () => ({ run, prepare, stop: () => {}, dispose: () => {} }),
     entryPoints: async () => [],
     store: async () => tab.store,
     tabs: tab.tabs,
     journal: tab.journal,
     later: () => () => {},
+    page: { watch: () => () => {} },
+    libraryVersion,
   });
   async function check(answer: string, stage = stages[0]) {
     session.edit("answer", answer);
@@ -102,4 +104,29 @@ test("a question repeats the code that was checked, with one seed if it names it
   expect(withSeed.chain.at(-1).source).toContain('"seed":1');
   expect(withSeed.ask.question.of.seed).toBe(7);
   expect(withoutSeed.chain).toEqual(checked.chain);
+});
+
+test.each([
+  ["all pass", [], ["one", "two"]],
+  ["the later code fails the first stage", ["late one.ts"], ["one"]],
+  ["the earlier code fails, but the later code passes its stage too", ["early one.ts"], ["one", "two"]],
+  ["the second stage fails", ["late two.ts"], ["one"]],
+  ["both fail the first stage", ["early one.ts", "late one.ts"], []],
+])("after the checks have changed, the marks are checked again: %s", async (_, failures, standing) => {
+  const before = openLab();
+  await before.check(code("early"));
+  await before.check(code("late"), stages[1]);
+  const { session, done, requests } = openLab((name, request) => {
+    const stage = request.chain.some(({ id }) => id.includes("two.ts")) ? "two.ts" : "one.ts";
+    return { passes: !failures.includes(`${name} ${stage}`) };
+  }, "2");
+  onTestFinished(session.attach());
+  const { store } = session;
+  const hasEnded = new Promise((resolve) =>
+    store.subscribe(() => requests.length > 0 && store.get().rechecking.length === 0 && resolve()),
+  );
+  store.dispatch({ type: "recalled", done: before.session.store.get().done });
+  await hasEnded;
+  expect([done().sort(), requests.length]).toEqual([standing, 2]);
+  expect({ ...store.get().done, ...store.get().lapsed }.one.receipt.answer).toBe(code("early"));
 });

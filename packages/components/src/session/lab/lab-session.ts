@@ -5,8 +5,9 @@ import { createRunner } from "../runner.ts";
 import { createSavedWork, storageTrouble } from "../saved-work.ts";
 import type { CourseSession, SessionParts } from "../session.ts";
 import { createStore } from "../store.ts";
-import { answerIn, receiptOf, runOf, statusOf, testOf, type LabData, type StageData } from "./lab.ts";
+import { answerIn, runOf, statusOf, testOf, type LabData, type StageData } from "./lab.ts";
 import { stageJobs, withFiles } from "./stage-jobs.ts";
+import { createStageMarks } from "./stage-marks.ts";
 
 /** A session with one cell, the answer, which the checks of each stage judge. */
 export type LabSession = CourseSession & {
@@ -24,6 +25,7 @@ export function createLabSession(lab: LabData, parts: SessionParts): LabSession 
     ...parts,
     onTrouble: (trouble) => store.dispatch({ type: "storage", trouble: storageTrouble(trouble) }),
   });
+  const marks = createStageMarks(lab, store, savedWork, parts);
 
   /** All stages of a check judge the same code, even if the reader goes on typing. */
   let checked = lab.start;
@@ -48,23 +50,26 @@ export function createLabSession(lab: LabData, parts: SessionParts): LabSession 
     runner.stop(); // a lab has one check at a time
     const answer = (checked = answerIn(store.get()));
     savedWork.save(); // save first: the run may crash the page
-    const passes = (stage: StageData) => statusOf(runOf(store.get(), stage), answer) === "passes";
-    const complete = ({ id }: StageData) => savedWork.complete(id, receiptOf(lab, answer));
+    const status = (stage: StageData) => statusOf(runOf(store.get(), stage), answer);
     for (const stage of checkingOrder(lab.stages, goal)) {
-      if (stage === goal || !passes(stage)) await runner.run(testOf(stage));
+      if (stage === goal || status(stage) !== "passes") await runner.run(testOf(stage));
       isPrepared = false;
-      if (asked !== request || !passes(stage)) return;
+      if (asked !== request) return;
+      if (status(stage) === "fails") marks.noteFailure(stage, answer);
+      if (status(stage) !== "passes") return;
       // The earlier stages come in order, so each of them is passed even if a later one fails.
-      if (stage !== goal && !store.get().done[stage.id]) complete(stage);
+      if (stage !== goal) marks.confirm(stage, answer);
     }
     // A reference version never replaces a version of the reader's own.
     const isOwn = lab.stages.every(({ reference }) => reference !== answer);
-    if (isOwn || !store.get().done[goal.id]) complete(goal);
+    if (isOwn) marks.complete(goal, answer);
+    else marks.confirm(goal, answer);
   }
 
   return {
     slug,
     course: lab.course,
+    checks: marks.checks,
     store,
     plays: createPlays(),
     savedWork,
@@ -81,9 +86,11 @@ export function createLabSession(lab: LabData, parts: SessionParts): LabSession 
       runner.stop();
     },
     attach() {
+      const endRechecks = marks.attach();
       const endSaving = savedWork.attach();
       return () => {
         asked += 1;
+        endRechecks();
         endSaving();
         runner.dispose();
       };

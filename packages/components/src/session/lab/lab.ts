@@ -9,6 +9,8 @@ import {
 import type { OutlinedTests } from "@lightcone/notebook/labs";
 import { judgmentIn } from "../judgment.ts";
 import type { LessonState, Run } from "../lesson-state.ts";
+import { hasJudged } from "../rechecks.ts";
+import { readMarkedCode } from "../saved-work/work.ts";
 
 /** A lab as its page has it. Fields that end in `Html` come from the course's own Markdown, so they are trusted. */
 export type LabData = {
@@ -55,17 +57,13 @@ export function statusOf(run: Run, answer: string): StageStatus {
   if (run.phase === "running") return "running";
   if (run.phase === "none" || run.chain.some(({ id, source }) => id === labAnswer && source !== answer))
     return "open";
-  // A sandbox that did not load, broke down or ran out of time has not judged the answer.
-  const { kind, detail } = run.result.error ?? {};
-  if (kind === "stopped" || kind === "crashed" || detail?.code === "stalled") return "stopped";
+  if (!hasJudged(run)) return "stopped";
   return judgmentIn(run.result)?.passes ? "passes" : "fails";
 }
 
 /** The code with which the reader passed a stage; null if there is none. */
-export function passedVersion({ done }: LessonState, { id }: StageData): string | null {
-  const answer = (done[id]?.receipt as Partial<Receipt2> | null | undefined)?.answer;
-  return typeof answer === "string" ? answer : null;
-}
+export const passedVersion = ({ done }: LessonState, { id }: StageData): string | null =>
+  readMarkedCode(done[id]);
 
 /** The receipt for an answer, finished or not. It claims no verdict, because `grade` judges every stage. */
 export const receiptOf = ({ name, tests, packages }: LabData, answer: string) =>

@@ -2,14 +2,15 @@
 import { givenIn, isRight, type AnswerKey } from "../answers.ts";
 import type { LanguageMark, QuestionData } from "../lesson.ts";
 import { attemptsIn, type Attempt } from "../saved-work/attempts.ts";
+import { followOptions } from "../saved-work/option-keys.ts";
 import { readingsIn } from "../saved-work/reading.ts";
-import type { Work } from "../saved-work/work.ts";
+import { isStanding, type Work } from "../saved-work/work.ts";
 import { standingOf, type Standing } from "./schedule.ts";
 
 type Titled = { readonly id: string; readonly title: string };
 type ListedItem = Titled &
   (
-    | { readonly kind: "question"; readonly key: AnswerKey }
+    | { readonly kind: "question"; readonly key: AnswerKey; readonly optionKeys: readonly string[] }
     | { readonly kind: "drill"; readonly file: string; readonly titleHtml?: string }
   );
 
@@ -26,7 +27,7 @@ export type ReviewLesson = {
   /** The slugs of the lessons that it sums up. Its readers get their questions too. */
   readonly summarizes?: readonly string[];
   readonly items: readonly ListedItem[];
-  readonly exercises: readonly (Titled & { readonly formerIds: readonly string[] })[];
+  readonly exercises: readonly Titled[];
 };
 
 export type ReviewPart = { readonly title: string; readonly lessons: readonly ReviewLesson[] };
@@ -54,7 +55,7 @@ export function itemsOf(lessons: readonly ReviewLesson[], work: Work, now: numbe
       const history = attempts.filter(({ id }) => id === item.id);
       const saved = answers.find(({ id }) => id === item.id);
       if (saved !== undefined && item.kind === "question") {
-        const given = givenIn(item.key, saved.answer);
+        const given = givenIn(item.key, followOptions(saved, item.optionKeys));
         const { id, savedAt: at } = saved;
         if (given !== null && given !== "skipped")
           history.push({ lesson: lesson.slug, id, isRight: isRight(item.key, given), at, order: at });
@@ -89,9 +90,8 @@ export function visitedLessons(
 /** The exercises that the reader has begun but not solved. */
 export function unfinishedIn(lesson: ReviewLesson, work: Work): Titled[] {
   const edits = rowsOf(lesson, work.edits);
-  const solved = rowsOf(lesson, work.progress);
-  return lesson.exercises.filter(({ id, formerIds }) => {
-    const ids = [id, ...formerIds];
-    return edits.some(({ cell }) => ids.includes(cell)) && !solved.some((done) => ids.includes(done.id));
-  });
+  const solved = rowsOf(lesson, work.progress).filter(isStanding);
+  return lesson.exercises.filter(
+    ({ id }) => edits.some(({ cell }) => cell === id) && !solved.some((done) => done.id === id),
+  );
 }

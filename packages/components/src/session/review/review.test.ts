@@ -57,7 +57,7 @@ const raft: ReviewLesson = {
   href: "/",
   file: null,
   items: [{ kind: "question", id: "vote", title: "Vote", key: { kind: "single", range: null, options } }],
-  exercises: [{ id: "log", title: "Log", formerIds: [] }],
+  exercises: [{ id: "log", title: "Log" }],
 };
 const saved = (lesson: string, id: string, answer: Json, savedAt = 1): Work => ({
   ...noWork,

@@ -1,7 +1,8 @@
 import { localTexts } from "../local-storage.ts";
 import type { SavedWork } from "../saved-work.ts";
-import { databaseName } from "./may-have-work.ts";
+import { databaseName, hasShared } from "./may-have-work.ts";
 import { readingSlug } from "./reading.ts";
+import { clearSharedWork } from "./shared-work.ts";
 import { trustedCodePrefix } from "./trust.ts";
 import { kinds, type Change, type Work } from "./work.ts";
 
@@ -13,6 +14,7 @@ export async function clearWork(
   const work = await savedWork.everything();
   if (withoutReadings(work) !== withoutReadings(exported)) return false;
   await savedWork.change(kinds.flatMap((kind) => work[kind].map((remove) => ({ kind, remove }) as Change)));
+  if (hasShared) await clearSharedWork().catch(() => {}); // the page reports a browser that refuses its databases
   // The marks of foreign code stay, because another tab may still show such code.
   localTexts.keys(trustedCodePrefix)?.forEach(localTexts.remove);
   try {

@@ -5,15 +5,17 @@ import { writeWorkFile } from "./write-work-file.ts";
 afterEach(() => vi.unstubAllGlobals());
 
 test.each([
-  [undefined, "lightcone", "lightcone-unsaved-1-"],
-  ["basics", "lightcone(basics)", "lightcone(basics)-unsaved-1-"],
+  [undefined, "/", "lightcone(/)", true],
+  [undefined, "/basics/", "lightcone(/basics/)", true],
+  ["basics", "/", "lightcone(basics)", false],
 ])(
-  "the course with the id %s has permanent names in the browser",
-  async (course, databaseName, notePrefix) => {
-    vi.stubGlobal("document", { documentElement: { dataset: { course } } });
+  "the course with the id %s at %s has permanent names in the browser",
+  async (course, base, databaseName, hasShared) => {
+    vi.stubGlobal("document", { documentElement: { dataset: { course, site: base } } });
     // The query gives a new copy of the module, and leaves the one of the other test files alone.
-    const copy = `./may-have-work.ts?course=${course}`;
-    expect(await import(/* @vite-ignore */ copy)).toMatchObject({ databaseName, notePrefix });
+    const copy = `./may-have-work.ts?course=${course}&base=${base.length}`;
+    const notePrefix = `${databaseName}-unsaved-1-`;
+    expect(await import(/* @vite-ignore */ copy)).toMatchObject({ databaseName, hasShared, notePrefix });
   },
 );
 

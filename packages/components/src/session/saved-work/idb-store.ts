@@ -1,18 +1,25 @@
-import { openDB, type DBSchema, type IDBPDatabase } from "idb";
+import type { IDBPDatabase } from "idb";
+import { openDatabase, readRows, type Schema } from "./database.ts";
 import { gameCellOf } from "./game-progress.ts";
 import type { WorkStore } from "./keeper.ts";
-import { databaseName } from "./may-have-work.ts";
-import { replacedGamesOfCourse, withPresentMarks } from "./replaced-games.ts";
-import { keyOf, kinds, rowOf, type Answer, type Change, type Done, type Version } from "./work.ts";
+import { databaseName, hasShared } from "./may-have-work.ts";
+import { followIds } from "./present-ids.ts";
+import { adoptSharedWork } from "./shared-work.ts";
+import { keyOf, kinds, rowOf, type Change } from "./work.ts";
 
-type Schema = DBSchema & {
-  edits: { key: string[]; value: Version };
-  answers: { key: string[]; value: Answer };
-  progress: { key: string[]; value: Done };
-};
+/** Saved work in IndexedDB. */
+export const idbStore = (): WorkStore => followIds(storedRows());
 
-/** Saved work in IndexedDB: database "lightcone", one object store for each kind of row, with `keyOf` as the key. */
-export const idbStore = (): WorkStore => withPresentMarks(storedRows(), replacedGamesOfCourse);
+async function open(onGone: () => void): Promise<IDBPDatabase<Schema>> {
+  const database = await openDatabase(databaseName, onGone);
+  try {
+    if (hasShared) await adoptSharedWork(database);
+  } catch (cause) {
+    database.close();
+    throw cause;
+  }
+  return database;
+}
 
 function storedRows(): WorkStore {
   let opening: Promise<IDBPDatabase<Schema>> | null = null;
@@ -24,15 +31,7 @@ function storedRows(): WorkStore {
 
   return {
     async read(lesson) {
-      const transaction = (await database()).transaction(kinds);
-      // An array sorts after every string, so this range has all keys that start with the lesson.
-      const range = lesson === undefined ? null : IDBKeyRange.bound([lesson], [lesson, []]);
-      const [edits, answers, progress] = await Promise.all([
-        transaction.objectStore("edits").getAll(range),
-        transaction.objectStore("answers").getAll(range),
-        transaction.objectStore("progress").getAll(range),
-      ]);
-      return { edits, answers, progress };
+      return readRows(await database(), lesson);
     },
 
     async write(changes) {
@@ -64,42 +63,6 @@ function abort(transaction: { abort(): void }): void {
   } catch {
     // It has already ended.
   }
-}
-
-/** An edit in version 1 of the database, with the key [lesson, cell]. */
-type FirstEdit = { readonly source: string; readonly savedAt: number };
-
-class OlderPageError extends Error {
-  override readonly name = "OlderPageError";
-}
-
-/** Opens the database. `onGone` is called when it has closed by itself and must be opened again. */
-async function open(onGone: () => void): Promise<IDBPDatabase<Schema>> {
-  let refuse: (cause: Error) => void;
-  const refused = new Promise<never>((_, reject) => (refuse = reject));
-  const opened = openDB<Schema>(databaseName, 2, {
-    async upgrade(db, from, _to, transaction) {
-      for (const kind of kinds) if (!db.objectStoreNames.contains(kind)) db.createObjectStore(kind);
-      if (from !== 1) return;
-      const edits = transaction.objectStore("edits");
-      const [keys, values] = await Promise.all([edits.getAllKeys(), edits.getAll()]);
-      await edits.clear();
-      for (const [place, [lesson = "", cell = ""]] of keys.entries()) {
-        const { source, savedAt } = values[place] as FirstEdit;
-        // Version 1 did not store the lesson's code, so a merge finds nothing in common and shows both texts in full.
-        const version = { lesson, cell, id: "1", source, original: "", savedAt, isAside: false };
-        await edits.put(version, keyOf(version));
-      }
-    },
-    // Another tab blocks the new version of the database: an error is better than waiting forever.
-    blocked: () => refuse(new OlderPageError("Another tab holds an older version of the database open.")),
-    blocking(_from, _to, event) {
-      (event.target as IDBDatabase).close();
-      onGone();
-    },
-    terminated: onGone,
-  });
-  return Promise.race([opened, refused]);
 }
 
 /** Firefox asks the reader, so a page makes only one request. */

@@ -82,10 +82,28 @@ describe("an import", () => {
     expect(after(0).answers).toMatchObject([{ answer: "no" }]);
   });
 
-  test("of a version that is aside here does not show it again", () => {
-    const { disputes, after } = plan({ edits: [version("x", { isAside: true })] }, { edits: [version("x")] });
-    expect(disputes).toEqual([]);
-    expect(texts(after(), false)).toEqual([]);
+  test("after a reset shows the exported code again", () => {
+    const { disputes, counts, after } = plan(
+      { edits: [version("x", { isAside: true })] },
+      { edits: [version("x")] },
+    );
+    expect([disputes, counts.edits]).toEqual([[], 1]);
+    expect([texts(after(), false), texts(after(), true)]).toEqual([["x"], []]);
+  });
+
+  test("asks about exported code that is aside here, if the cell shows another edit", () => {
+    const mine = [version("x", { isAside: true }), version("y")];
+    const { after } = plan({ edits: mine }, { edits: [version("x")] });
+    expect([texts(after(), false), texts(after(), true)]).toEqual([["y"], ["x"]]);
+    expect([texts(after(0), false), texts(after(0), true)]).toEqual([["x"], ["y"]]);
+  });
+
+  test("replaces a lapsed mark only by one that other code has earned", () => {
+    const mark = (answer) => ({ ...done("e"), receipt: { answer } });
+    const lapsed = { ...mark("old"), hasLapsed: true };
+    const imported = (row) => plan({ progress: [lapsed] }, { progress: [row] }).after().progress;
+    expect(imported(mark("old"))).toEqual([lapsed]);
+    expect(imported(mark("new"))).toEqual([mark("new")]);
   });
 
   test("keeps the date on which an exercise was first solved", () => {

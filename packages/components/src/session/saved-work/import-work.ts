@@ -1,10 +1,21 @@
 /** Compares an imported file with the saved work. Nothing is overwritten without the reader's decision. */
 import { practiceSlug } from "./attempts.ts";
 import { gameCellOf } from "./game-progress.ts";
+import { isHandInChoice } from "./hand-in-choice.ts";
 import { readingSlug } from "./reading.ts";
 import { isStudentName, studentNameIn } from "./student-name.ts";
-import { byAge, decide, isLive, put, type NewVersion } from "./versions.ts";
-import { type Answer, type Change, type Done, keyOf, rowOf, type Version, type Work } from "./work.ts";
+import { byAge, decide, isLive, put, remove, type NewVersion } from "./versions.ts";
+import {
+  type Answer,
+  type Change,
+  type Done,
+  isStanding,
+  keyOf,
+  readMarkedCode,
+  rowOf,
+  type Version,
+  type Work,
+} from "./work.ts";
 import type { WorkFile } from "./work-file.ts";
 
 /** Work that differs in the file: the reader decides. Code that is not chosen is kept aside. */
@@ -38,10 +49,9 @@ export function planImport(kept: Work, file: WorkFile, newId: () => string): Imp
   const keptAnswers = new Map(kept.answers.map((row) => [nameOf(row), row]));
   const answers = file.answers.map((theirs) => planAnswer(keptAnswers.get(nameOf(theirs)), theirs));
   const done = new Map(kept.progress.map((row) => [nameOf(row), row]));
-  const progress = file.progress
-    .filter((row) => addsTo(done.get(nameOf(row)), row))
-    .map((row): Change => ({ kind: "progress", put: row }));
-  const games = progress.filter((change) => gameCellOf(rowOf(change).id) !== null).length;
+  const marks = file.progress.filter((row) => addsTo(done.get(nameOf(row)), row));
+  const progress = marks.map((row): Change => ({ kind: "progress", put: row }));
+  const games = marks.filter(({ id }) => gameCellOf(id) !== null).length;
   const newAnswers = answers.flatMap(({ additions }) => additions);
   const readings = newAnswers.filter((change) => rowOf(change).lesson === readingSlug).length;
   const names = newAnswers.map(rowOf).filter(({ lesson, id }) => isStudentName(lesson, id)).length;
@@ -51,7 +61,7 @@ export function planImport(kept: Work, file: WorkFile, newId: () => string): Imp
     counts: {
       edits: edits.filter(({ additions }) => additions.length > 0).length,
       answers: newAnswers.length - readings - names,
-      progress: progress.length - games,
+      progress: marks.filter(isStanding).length - games,
       games,
       readings,
     },
@@ -66,9 +76,13 @@ export const importChanges = ({ additions, disputes }: ImportPlan, theirs: Reado
   ...disputes.flatMap(({ keepMine, takeTheirs }, place) => (theirs.has(place) ? takeTheirs : keepMine)),
 ];
 
-/** A mark without a receipt must not keep out one that has a receipt. */
-const addsTo = (mine: Done | undefined, theirs: Done): boolean =>
-  mine === undefined || (mine.receipt === null && theirs.receipt !== null);
+/** A mark without a receipt must not keep out one that has a receipt, nor a lapsed mark one that other code has earned. */
+function addsTo(mine: Done | undefined, theirs: Done): boolean {
+  if (mine === undefined) return true;
+  if (!isStanding(theirs)) return false;
+  if (!isStanding(mine)) return ![null, readMarkedCode(mine)].includes(readMarkedCode(theirs));
+  return mine.receipt === null && theirs.receipt !== null;
+}
 
 type Plan = { readonly additions: readonly Change[]; readonly dispute: Dispute | null };
 
@@ -88,7 +102,6 @@ function cellsOf<Row extends FileVersion>(edits: readonly Row[]): Map<string, Ro
 function planCell(edits: readonly Version[], theirs: readonly FileVersion[], newId: () => string): Plan {
   const { lesson, cell } = theirs[0]!;
   const kept = [...edits].sort(byAge);
-  const isKept = ({ source }: FileVersion) => kept.some((version) => version.source === source);
   const [shown] = theirs.filter(({ isAside }) => !isAside);
   // The file may contain versions from two tabs. The older one is kept aside.
   const known = new Set([shown, ...kept].map((version) => version?.source));
@@ -97,11 +110,13 @@ function planCell(edits: readonly Version[], theirs: readonly FileVersion[], new
     if (!known.has(version.source)) aside.push(put({ ...version, id: newId(), isAside: true }));
     known.add(version.source);
   }
-  if (shown === undefined || isKept(shown)) return { additions: aside, dispute: null };
+  const copies = kept.filter(({ source }) => source === shown?.source);
+  if (shown === undefined || copies.some(isLive)) return { additions: aside, dispute: null };
 
-  const taken = put({ ...shown, id: newId() });
+  // A copy that is set aside, as after a reset, gives way to the one that the cell shows.
+  const taken = [...copies.map(remove), put({ ...shown, id: newId() })];
   const mine = kept.find(isLive);
-  if (mine === undefined) return { additions: [...aside, taken], dispute: null };
+  if (mine === undefined) return { additions: [...aside, ...taken], dispute: null };
   const newVersion: NewVersion = (text) => {
     const { savedAt } = text.isAside ? mine : shown;
     return { lesson, cell, id: newId(), savedAt, ...text };
@@ -110,7 +125,7 @@ function planCell(edits: readonly Version[], theirs: readonly FileVersion[], new
     kind: "edit",
     mine,
     theirs: shown,
-    keepMine: [put({ ...shown, id: newId(), isAside: true })],
+    keepMine: copies.length > 0 ? [] : [put({ ...shown, id: newId(), isAside: true })],
     takeTheirs: decide(kept, shown, newVersion),
   };
   return { additions: aside, dispute };
@@ -120,7 +135,7 @@ function planAnswer(mine: Answer | undefined, theirs: Answer): Plan {
   const take: Change = { kind: "answers", put: theirs };
   if (mine === undefined) return { additions: [take], dispute: null };
   // These rows are not worth a question: the later one wins.
-  if (theirs.lesson === readingSlug || theirs.lesson === practiceSlug)
+  if (theirs.lesson === readingSlug || theirs.lesson === practiceSlug || isHandInChoice(theirs.id))
     return { additions: theirs.savedAt > mine.savedAt ? [take] : [], dispute: null };
   if (JSON.stringify(mine.answer) === JSON.stringify(theirs.answer)) return { additions: [], dispute: null };
   return { additions: [], dispute: { kind: "answer", mine, theirs, keepMine: [], takeTheirs: [take] } };

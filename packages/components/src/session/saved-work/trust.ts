@@ -2,6 +2,7 @@
 import { renameImports } from "@lightcone/notebook/former-names";
 import type { CellSource } from "../result.ts";
 import type { CellWork } from "./cell-work.ts";
+import { listRenames, readCourseLessons } from "./course-lessons.ts";
 import { databaseName } from "./may-have-work.ts";
 import type { Change } from "./work.ts";
 
@@ -35,8 +36,12 @@ export function createTrust(lesson: string, formerSlugs: readonly string[], text
   const markOf = (slug: string, cell: string) => texts?.get(keyOf("foreign", slug, cell));
   /** Tabs share the marks. If another one sets foreign code aside, this one may still show it. */
   const shownHere = new Set<string>();
+  const renames = listRenames(readCourseLessons(), lesson);
   function foreignIn(cell: string) {
-    const stored = [lesson, ...formerSlugs].map((slug) => markOf(slug, cell)).find(Boolean);
+    const ids = [cell, ...renames.filter(([, id]) => id === cell).map(([former]) => former)];
+    const stored = [lesson, ...formerSlugs]
+      .flatMap((slug) => ids.map((id) => markOf(slug, id)))
+      .find(Boolean);
     if (stored === "shown") shownHere.add(cell);
     return shownHere.has(cell) ? "shown" : stored;
   }

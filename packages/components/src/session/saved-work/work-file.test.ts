@@ -36,7 +36,7 @@ function problems(change: (file: Record<string, Json & object>) => unknown): rea
 test("a file names its format and has no data that matters only in one browser", () => {
   expect(JSON.parse(written)).toMatchObject({
     format: "lightcone-saved-work",
-    version: 1,
+    version: 2,
     exportedAt: "1970-01-01T00:00:00.000Z",
     edits: [{ lesson: "system-models", cell: "gst", source: "1;\n“2”;" }],
   });
@@ -85,8 +85,8 @@ describe("a file that cannot be imported is reported:", () => {
     ["null", "contains no saved work"],
     ['{"format":"something"}', "contains no saved work"],
     [
-      '{"format":"lightcone-saved-work","version":2}',
-      "uses version 2 of the format, but this page reads version 1",
+      '{"format":"lightcone-saved-work","version":3}',
+      "uses version 3 of the format, but this page reads version 2",
     ],
     ['{"format":"lightcone-saved-work"}', "uses version undefined"],
   ])("%j", (text, expected) => {
@@ -130,4 +130,19 @@ test("a time that no date can show is refused", () => {
 test("a version in quotes is not reported as the version that the page reads", () => {
   const text = JSON.stringify({ format: "lightcone-saved-work", version: "1" });
   expect(readWorkFile(text).problems).toEqual([expect.stringContaining('uses version "1"')]);
+});
+
+test("a file keeps the options of an answer and the checks of a mark, and version 1 needs neither", () => {
+  const answer = { lesson: "a", id: "quiz", answer: [0], savedAt: 1 };
+  const mark = { lesson: "a", id: "sum", doneAt: 1, receipt: null };
+  const old = { edits: [], answers: [answer], progress: [mark] };
+  expect(readWorkFile(JSON.stringify({ format: "lightcone-saved-work", version: 1, ...old })).file).toEqual(
+    old,
+  );
+  const work = {
+    edits: [],
+    answers: [{ ...answer, options: ["+1234"] }],
+    progress: [{ ...mark, checks: "5-6", hasLapsed: true }],
+  };
+  expect(readWorkFile(writeWorkFile(work, new Date(0))).file).toEqual(work);
 });

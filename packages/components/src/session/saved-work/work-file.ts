@@ -29,7 +29,8 @@ export function readWorkFile(text: string, course = courseId, t = translator(res
     return failed(t("notJson"));
   }
   if (!isRecord(json) || json["format"] !== format) return failed(t("noWork"));
-  if (json["version"] !== version)
+  // Version 2 only adds optional fields.
+  if (json["version"] !== version && json["version"] !== 1)
     return failed(t("fileVersion", { found: String(JSON.stringify(json["version"])), version }));
   // A file without an id opens in any course, so readers keep their work if a course gets an id later.
   if (typeof json["course"] === "string" && json["course"] !== course)
@@ -52,8 +53,21 @@ export function readWorkFile(text: string, course = courseId, t = translator(res
       savedAt: isTime,
       isAside: isTruth,
     }),
-    answers: rows<Answer>("answers", { lesson: isName, id: isName, answer: isJson, savedAt: isTime }),
-    progress: rows<Done>("progress", { lesson: isName, id: isName, doneAt: isTime, receipt: isJson }),
+    answers: rows<Answer>("answers", {
+      lesson: isName,
+      id: isName,
+      answer: isJson,
+      savedAt: isTime,
+      options: optional(isTexts),
+    }),
+    progress: rows<Done>("progress", {
+      lesson: isName,
+      id: isName,
+      doneAt: isTime,
+      receipt: isJson,
+      checks: optional(isText),
+      hasLapsed: optional(isTruth),
+    }),
   };
   if (problems.length > 0) return { ok: false, problems, isTechnical: true };
   return { ok: true, file: renameSavedImports(file) };
@@ -62,17 +76,23 @@ export function readWorkFile(text: string, course = courseId, t = translator(res
 const failed = (problem: string): FileReading => ({ ok: false, problems: [problem] });
 
 /** A test of a field, and a description of valid values. */
-type Check = readonly [test: (value: unknown) => boolean, expected: string];
+type Check = readonly [test: (value: unknown) => boolean, expected: string, isOptional?: boolean];
 type Fields<T> = Readonly<Record<keyof T, Check>>;
 
 const isName: Check = [(value) => typeof value === "string" && value !== "", "a non-empty string"];
 const isText: Check = [(value) => typeof value === "string", "a string"];
+const isTexts: Check = [
+  (value) => Array.isArray(value) && value.every((each) => typeof each === "string"),
+  "a list of strings",
+];
 const isTruth: Check = [(value) => typeof value === "boolean", "true or false"];
 const isTime: Check = [
   (value) => typeof value === "number" && Number.isFinite(new Date(value).getTime()) && value >= 0,
   "a time in milliseconds since 1970",
 ];
 const isJson: Check = [(value: unknown): value is Json => value !== undefined, "a value, possibly null"];
+
+const optional = ([test, expected]: Check): Check => [test, expected, true];
 
 /** Reads only the known fields of a row. Returns null and reports the problems if one is invalid. */
 function readRow<T>(row: unknown, fields: Fields<T>, where: string, problems: string[]): T | null {
@@ -81,7 +101,10 @@ function readRow<T>(row: unknown, fields: Fields<T>, where: string, problems: st
     return null;
   }
   const before = problems.length;
-  const read = Object.entries<Check>(fields).map(([field, [test, expected]]) => {
+  const wanted = Object.entries<Check>(fields).filter(
+    ([field, [, , isOptional]]) => !isOptional || Object.hasOwn(row, field),
+  );
+  const read = wanted.map(([field, [test, expected]]) => {
     if (!Object.hasOwn(row, field)) problems.push(`${where}.${field} is missing. It should be ${expected}.`);
     else if (!test(row[field])) problems.push(`${where}.${field} should be ${expected}.`);
     return [field, row[field]];

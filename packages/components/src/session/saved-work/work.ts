@@ -30,16 +30,30 @@ export type Answer = {
   readonly id: string;
   readonly answer: Json;
   readonly savedAt: number;
+  /** The keys of a question's options in the order that they had then; see `option-keys.ts`. */
+  readonly options?: readonly string[];
 };
 
-/** A solved exercise, or a game that is won or repaired. Once solved, it stays solved. */
+/** A solved exercise, or a game that is won or repaired. */
 export type Done = {
   readonly lesson: string;
   readonly id: string;
   readonly doneAt: number;
   /** The proof; null if there is none. */
   readonly receipt: Json;
+  /** For an exercise or a stage: a hash of the checks that have last judged the receipt's answer. */
+  readonly checks?: string;
+  /** That answer has failed those checks. The row stays, because it has the code, but it does not count. */
+  readonly hasLapsed?: boolean;
 };
+
+export const isStanding = ({ hasLapsed }: Done): boolean => !hasLapsed;
+
+/** The code that earned a mark; null if the mark has none. */
+export function readMarkedCode(mark: Done | undefined): string | null {
+  const answer = (mark?.receipt as { readonly answer?: unknown } | null | undefined)?.answer;
+  return typeof answer === "string" ? answer : null;
+}
 
 export type Rows = { readonly edits: Version; readonly answers: Answer; readonly progress: Done };
 

@@ -2,7 +2,7 @@ import { courseId } from "./may-have-work.ts";
 import type { Work } from "./work.ts";
 
 export const format = "lightcone-saved-work";
-export const version = 1;
+export const version = 2;
 
 /** All saved work as one JSON file with a format name and a version. */
 export function writeWorkFile(work: Work, exportedAt: Date, course = courseId): string {
