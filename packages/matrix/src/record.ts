@@ -1,11 +1,12 @@
 /** The recorded results of every protocol in every setting, as computed by `npm run matrix -- --record`. */
 import type { Run } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { type Attack, attackNamed, namedAttacks } from "./attacks.ts";
 import type { Candidate } from "./candidate.ts";
 import { candidates } from "./candidates/index.ts";
 import type { Entry } from "./entry.ts";
 import recorded from "./recorded/matrix.json" with { type: "json" };
-import { gstMs, type Setting } from "./settings.ts";
+import { failures as allFailures, gstMs, type Setting, timings } from "./settings.ts";
 import { sizesOf } from "./table-one.ts";
 import { trial, untilMs } from "./trial.ts";
 
@@ -20,7 +21,13 @@ export type Asked = Setting & { readonly protocol: string; readonly fewer: boole
  * @example
  * entryOf({ protocol: "FloodSet", timing: "late messages", failures: "crash", fewer: false });
  */
-export function entryOf({ protocol, timing, failures, fewer }: Asked): Entry | undefined {
+export function entryOf(asked: Asked): Entry | undefined {
+  const { protocol, timing, failures, fewer } = checkedOptions("entryOf", asked, {
+    timing: timings,
+    failures: allFailures,
+    protocol: "text",
+    fewer: "flag",
+  });
   const { nodes } = sizesOf({ timing, failures })[Number(fewer)]!;
   return matrix.find(
     (entry) =>

@@ -1,5 +1,6 @@
 /** The matrix in words, as tables for a page. */
 import { agreement } from "@lightcone/checkers/impossibility";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { candidates } from "./candidates/index.ts";
 import type { Entry } from "./entry.ts";
 import { entryOf, isGuaranteed } from "./record.ts";
@@ -36,22 +37,25 @@ export function verdictOf(entry: Entry): string {
  * @example
  * tableOf("crash");
  */
-export const tableOf = (failures: Failures, { fewer = false } = {}): Table => ({
-  columns: [
-    "",
-    ...timings.map((timing) => {
-      const { nodes, faulty } = sizesOf({ timing, failures })[Number(fewer)]!;
-      return `${timing}: ${faulty} of ${nodes} may fail`;
-    }),
-  ],
-  rows: candidates.map(({ name: protocol }) => [
-    protocol,
-    ...timings.map((timing): Cell => {
-      const entry = entryOf({ protocol, timing, failures, fewer });
-      return entry ? { text: verdictOf(entry), turns: { protocol, timing } } : "needs signatures";
-    }),
-  ]),
-});
+export const tableOf = (failures: Failures, options: { readonly fewer?: boolean } = {}): Table => {
+  const { fewer = false } = checkedOptions("tableOf", options, { fewer: "flag" });
+  return {
+    columns: [
+      "",
+      ...timings.map((timing) => {
+        const { nodes, faulty } = sizesOf({ timing, failures })[Number(fewer)]!;
+        return `${timing}: ${faulty} of ${nodes} may fail`;
+      }),
+    ],
+    rows: candidates.map(({ name: protocol }) => [
+      protocol,
+      ...timings.map((timing): Cell => {
+        const entry = entryOf({ protocol, timing, failures, fewer });
+        return entry ? { text: verdictOf(entry), turns: { protocol, timing } } : "needs signatures";
+      }),
+    ]),
+  };
+};
 
 /**
  * Table I of Dwork, Lynch & Stockmeyer (1988), with evidence from the matrix: the published bound, a protocol that

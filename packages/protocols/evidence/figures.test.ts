@@ -94,7 +94,7 @@ const refused: Readonly<Record<string, readonly (readonly [call: () => unknown, 
   chancesOf: [[() => gossip.chancesOf(1, 1), "sites = 1: give a whole number from 2"]],
   spread: [
     [() => gossip.spread(rumor, 1, gossip.chancesOf(2, 1)), "sites = 1"],
-    [() => gossip.spread({ ...rumor, k: NaN }, 20, gossip.chancesOf(20, 1)), "variant.k = NaN"],
+    [() => gossip.spread({ ...rumor, k: NaN }, 20, gossip.chancesOf(20, 1)), "spread({ k }) is NaN"],
   ],
   spreadOneByOne: [
     [() => gossip.spreadOneByOne(push, 0, 1), "sites = 0"],

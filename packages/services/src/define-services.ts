@@ -10,9 +10,9 @@ import {
 } from "@lightcone/simulation";
 import {
   asLive,
+  checkedOptions,
   type ConnectionEnd,
   liveRun,
-  refuseUnknownKeys,
   runningStep,
   type Untyped,
 } from "@lightcone/simulation/parts";
@@ -120,7 +120,7 @@ export function protocolOf<Facts>(
   { clients, onStart }: Conventions,
 ): ServiceProtocol<Facts> {
   const names = checkedNames(services);
-  refuseUnknownKeys(options, ["name", "entry", "crashes", "startDate", ...passedOn], "defineServices");
+  checkedOptions("defineServices", options, ["name", "entry", "crashes", "startDate", ...passedOn]);
   const { entry = names[0]!, view = viewOf, crashes, startDate, ...rest } = options;
   const isLoaded = Object.values(services).some((service) => placeInStack in service);
   const surroundings = readSurroundings({ crashes, startDate }, isLoaded);

@@ -69,8 +69,17 @@ export { withAppearance } from "./views/with-appearance.ts";
 export { groupDigits, nearest } from "@lightcone/base";
 export { clockless } from "./engine/contexts.ts";
 export { isRecord } from "./values/is-record.ts";
-export { refuseUnknownKeys, requireNumber, truth } from "./values/mistake.ts";
-export { checkedOptions, checkRules } from "./values/options.ts";
+export { requireNumber, truth } from "./values/mistake.ts";
+export { delayRules } from "./protocol/delay.ts";
+export { algorithmParts } from "./protocol/rounds.ts";
+export {
+  checkedOptions,
+  checkRules,
+  eachItem,
+  eachValue,
+  type Rules as OptionRules,
+  refuseExtraOptions,
+} from "./values/options.ts";
 export {
   orInfinity,
   positive,

@@ -1,6 +1,6 @@
 import { isRecord, type Translation } from "@lightcone/base";
 import { executionOf, Mistake, Run, stream } from "@lightcone/simulation";
-import { refuseUnknownKeys } from "@lightcone/simulation/parts";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { type DrillAnswer, type DrillNote, type DrillVariant, type DrillVerdict, isSketch } from "./data.ts";
 import type { AnswerTo, Explanation, Field } from "./fields.ts";
 
@@ -17,7 +17,9 @@ export type DrillCase = {
 };
 
 export function checked(made: DrillCase): DrillCase {
-  refuseUnknownKeys(made, ["question", "picture", "fields", "judge", "worked"], "A variant of a drill");
+  checkedOptions("A variant of a drill", made, ["question", "picture", "fields", "judge", "worked"]);
+  if (isRecord(made.worked))
+    checkedOptions("The worked solution of a drill", made.worked, ["text", "picture"]);
   if (typeof made.question !== "string" || made.question.trim() === "")
     throw new Mistake("The variant has no question: give a text.");
   const fields = isRecord(made.fields) ? Object.values(made.fields) : [];

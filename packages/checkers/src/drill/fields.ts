@@ -1,6 +1,6 @@
 import { answerMessages, type Translation, translator } from "@lightcone/base";
 import { Mistake } from "@lightcone/simulation";
-import { refuseUnknownKeys } from "@lightcone/simulation/parts";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import type { DrillAnswer, DrillField } from "./data.ts";
 import { advise, type Reading, readNumber, readNumbers, tidy, type Words } from "./read-typed.ts";
 import { readSet, readWord } from "./read-words.ts";
@@ -121,7 +121,7 @@ function fieldOf<Value>(
   given: Common<Value> & { readonly unit?: string; readonly options?: Texts },
   { entry, read, accepts }: Pick<Field<Value>, "entry" | "accepts"> & { readonly read: Reader<Value> },
 ): Field<Value> {
-  refuseUnknownKeys(given, ["label", "key", "accepts", "explain", ...ownKeys[kind]], `field.${kind}`);
+  checkedOptions(`field.${kind}`, given, ["label", "key", "accepts", "explain", ...ownKeys[kind]]);
   const { label, unit = null, options = [] } = given;
   if (!label) throw new Mistake(`field.${kind} has no label: say in a few words what it asks for.`);
   if (ownKeys[kind].includes("options") && (options.length < 2 || !isAmong(options, options)))

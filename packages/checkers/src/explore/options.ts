@@ -1,5 +1,5 @@
 import { type Meter, Mistake } from "@lightcone/simulation";
-import { checkedOptions, refuseUnknownKeys, requireNumber, truth } from "@lightcone/simulation/parts";
+import { checkedOptions, type OptionRules, requireNumber, truth } from "@lightcone/simulation/parts";
 import { strategies, type Strategy } from "./exploration.ts";
 import type { Progress, Watch } from "./search/guard.ts";
 import { type Limits, readLimits } from "./search/limits.ts";
@@ -25,15 +25,22 @@ export type SearchOptions = {
   readonly parallel?: boolean;
 };
 
-const known = ["strategy", "walks", "seed", "limits", "onProgress", "parallel"];
+const rules = {
+  strategy: "any",
+  walks: "any",
+  seed: "any",
+  limits: "any",
+  onProgress: "function",
+  parallel: "any",
+} as const;
 
-/** Checks the search options and fills in defaults. `more` lists the keys that the caller reads itself. */
+/** Checks the search options and fills in defaults. `more` has the rules for the options that the caller reads itself. */
 export function readSearchOptions(
   options: SearchOptions,
-  more: readonly string[],
+  more: OptionRules,
   meter: Meter | null,
 ): { readonly method: SearchMethod; readonly watch: Watch } {
-  refuseUnknownKeys(options, [...more, ...known], "explore");
+  checkedOptions("explore", options, { ...more, ...rules });
   const { strategy = "breadth-first", walks = 1_000, seed = 1, limits = {}, onProgress = null } = options;
   if (!strategies.includes(strategy))
     throw new Mistake(
@@ -42,7 +49,6 @@ export function readSearchOptions(
   requireNumber(walks, "explore({ walks })", 1);
   if (!Number.isSafeInteger(seed))
     throw new Mistake(`explore({ seed }) is ${String(seed)}: a seed is an integer.`);
-  checkedOptions("explore", { onProgress }, { onProgress: "function" });
   checkParallel(options);
   return { method: { strategy, walks, seed }, watch: { limits: readLimits(limits), onProgress, meter } };
 }

@@ -1,4 +1,5 @@
 import { Mistake, type Protocol } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import type { AnyProtocol, Tagged } from "@lightcone/simulation/parts";
 
 /** An input or a decision. For the generals, 1 means attack and 0 means stay. */
@@ -21,6 +22,7 @@ export type AnyAttempt = {
 export const anyAttempt = <State, Message extends Tagged, Timer extends string>(
   attempt: Attempt<State, Message, Timer>,
 ): AnyAttempt => {
+  checkedOptions("An attempt", attempt, ["protocol", "decision"]);
   for (const part of ["protocol", "decision"] as const)
     if (typeof attempt[part] !== "function")
       throw new Mistake(

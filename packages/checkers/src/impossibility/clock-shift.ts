@@ -73,10 +73,16 @@ const rounding = 1e-6;
  * clockShift({ protocol: averaging(delays), correctionMs: ({ correctionMs }) => correctionMs }, delays);
  */
 export function clockShift<State, Message extends Tagged, Timer extends string>(
-  { protocol: given, correctionMs }: ClockAttempt<State, Message, Timer>,
+  attempt: ClockAttempt<State, Message, Timer>,
   options: ClockOptions = {},
   meter?: Meter,
 ): Answer<ClockEvidence> {
+  const { protocol: given, correctionMs } = checkedOptions(
+    "clockShift",
+    attempt,
+    { protocol: "any", correctionMs: "function" },
+    ["correctionMs"],
+  );
   const {
     nodes = 2,
     delayMs = 50,
@@ -90,7 +96,6 @@ export function clockShift<State, Message extends Tagged, Timer extends string>(
     claimMs: "number",
     untilMs: "number",
   });
-  checkedOptions("clockShift", { correctionMs }, { correctionMs: "function" }, ["correctionMs"]);
   if (!Number.isInteger(nodes) || nodes < 2 || !(delayMs > uncertaintyMs) || !(uncertaintyMs > 0))
     throw new Mistake(
       `clockShift({ nodes: ${nodes}, delayMs: ${delayMs}, uncertaintyMs: ${uncertaintyMs} }): give at least 2 nodes (a whole number), and an uncertaintyMs greater than 0 and less than delayMs.`,

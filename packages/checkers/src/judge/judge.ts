@@ -13,7 +13,6 @@ import {
   type AnyProtocol,
   asLive,
   checkProtocol,
-  refuseUnknownKeys,
   surroundingsOf,
   type Tagged,
   withHeartbeat,
@@ -30,7 +29,7 @@ import type { ServiceOptions } from "./scenarios/options.ts";
 import { readScenarios } from "./scenarios/read-scenarios.ts";
 import { runScenario } from "./scenarios/run-scenario.ts";
 import { Score } from "./score.ts";
-import { checkSeedChoice, type SeedChoice, seedChoiceKeys } from "./seed-choice.ts";
+import { checkSeedChoice, type SeedChoice, seedChoiceRules } from "./seed-choice.ts";
 
 /**
  * The checks of a test. The key of a check is either a sentence that should be true of the answer, or an id, in which
@@ -191,6 +190,14 @@ const functionsFor = (verbs: Host) => ({
  * });
  */
 export const fails = (says: string, details: FailureDetails = {}): Failure => {
+  checkedOptions("fails", details, {
+    reason: "text",
+    advice: "text",
+    shows: "any",
+    isSame: "function",
+    event: "number",
+    checked: "object",
+  });
   const { advice, reason } = details;
   if (!advice) return new Failure(says, details);
   return new Failure(`${says} ${advice}`, details, reason, { told: { headline: says, advice } });
@@ -230,14 +237,9 @@ function inTests(protocol: AnyProtocol): AnyProtocol {
 const notRun = { passes: false, says: null, reason: null, code: null, shows: null, skipped: true } as const;
 
 function runChecks(checks: Checks, options: JudgeOptions, host: Host): Judgment {
-  refuseUnknownKeys(options, ["stopAtFailure", ...seedChoiceKeys], "judge");
+  checkedOptions("judge", options, { stopAtFailure: "flag", ...seedChoiceRules });
   checkSeedChoice(options, "judge");
-  checkedOptions(
-    "judge",
-    { checks, stopAtFailure: options.stopAtFailure },
-    { checks: "object", stopAtFailure: "flag" },
-    ["checks"],
-  );
+  checkedOptions("judge", { checks }, { checks: "object" }, ["checks"]);
   let unnamed = 0;
   const failing: Finding[] = [];
   const { score } = host;

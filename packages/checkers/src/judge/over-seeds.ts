@@ -15,7 +15,6 @@ import {
   describeException,
   gapsIn,
   isSameException,
-  refuseUnknownKeys,
   requireNumber,
   requireRanges,
   type Tagged,
@@ -73,7 +72,6 @@ export const overSeedsWith =
       wrong: "function",
       stopAtFailure: "flag",
     } as const;
-    refuseUnknownKeys(range, Object.keys(rules), "overSeeds");
     checkedOptions("overSeeds", range, rules);
     const offset = meter?.seedOffset?.() ?? 0;
     const { from = 1 + offset, count, vary, wrong, stopAtFailure = false } = range;

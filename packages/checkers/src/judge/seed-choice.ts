@@ -1,5 +1,5 @@
 import { Mistake } from "@lightcone/simulation";
-import { checkedOptions, positive, requireRanges, whole } from "@lightcone/simulation/parts";
+import { positive, requireRanges, whole } from "@lightcone/simulation/parts";
 
 /** Seeds that have failed, the latest first, by the id of their check. */
 export type FailingSeeds = Readonly<Record<string, readonly number[]>>;
@@ -28,15 +28,17 @@ export type SeedChoice = {
   readonly onProgress?: ((progress: SeedProgress) => void) | undefined;
 };
 
-export const seedChoiceKeys = ["seed", "first", "seedFactor", "memory", "onProgress"];
+export const seedChoiceRules = {
+  seed: "any",
+  first: "any",
+  seedFactor: "any",
+  memory: "object",
+  onProgress: "function",
+} as const;
 
 export const anySeed = whole(-Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER);
 
-export function checkSeedChoice(
-  { seed = 1, seedFactor = 1, first = [], memory, onProgress }: SeedChoice,
-  caller: string,
-): void {
-  checkedOptions(caller, { memory, onProgress }, { memory: "object", onProgress: "function" });
+export function checkSeedChoice({ seed = 1, seedFactor = 1, first = [] }: SeedChoice, caller: string): void {
   requireRanges(caller, { seed: [seed, anySeed], seedFactor: [seedFactor, positive] });
   if (typeof first !== "object" || !Object.values(first).flat().every(Number.isSafeInteger))
     throw new Mistake(`${caller}({ first }) takes a list of seeds, such as [17, 4].`);

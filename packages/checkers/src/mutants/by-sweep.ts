@@ -2,7 +2,6 @@ import { type Meter, type Protocol, type Run, simulate, type SimulateOptions } f
 import {
   checkedOptions,
   type AnyProtocol,
-  refuseUnknownKeys,
   requireNumber,
   requireRanges,
   type Tagged,
@@ -45,7 +44,6 @@ export function bySweep<State = unknown>(
     judge: "function",
     shrinkLimit: "number",
   } as const;
-  refuseUnknownKeys(range, Object.keys(rules), "bySweep");
   checkedOptions("bySweep", range, rules);
   const { from = 1, count, vary, judge = firstViolation, shrinkLimit = 0 } = range;
   requireNumber(count, "bySweep's count", 1);

@@ -3,7 +3,7 @@
  * 11(4), 1978): a suite is evidence for a correct protocol only if it catches incorrect ones.
  */
 import { Mistake } from "@lightcone/simulation";
-import { checkedOptions, refuseUnknownKeys } from "@lightcone/simulation/parts";
+import { checkedOptions } from "@lightcone/simulation/parts";
 
 /** How a check caught a protocol. */
 export type Catch = {
@@ -54,7 +54,6 @@ export function checkMutants<Protocol>(options: {
   readonly suite: readonly Check<Protocol>[];
 }): MutantsReport {
   const rules = { base: "any", mutants: "object", suite: "list" } as const;
-  refuseUnknownKeys(options, Object.keys(rules), "checkMutants");
   checkedOptions("checkMutants", options, rules, ["base", "mutants", "suite"]);
   const { base, mutants, suite } = options;
   const named = Object.entries(mutants);

@@ -1,5 +1,5 @@
 import { Mistake, type NodeId } from "@lightcone/simulation";
-import { isRecord, refuseUnknownKeys } from "@lightcone/simulation/parts";
+import { checkedOptions, isRecord } from "@lightcone/simulation/parts";
 
 /** An entry of a log: plain data with a term. Its other fields are free, and are equal on all servers. */
 export type RaftEntry = { readonly term: number };
@@ -34,7 +34,7 @@ const noEntries: readonly RaftEntry[] = [];
  */
 export function readRaftFacts(facts: RaftFacts): RaftServer {
   if (!isRecord(facts)) refuse("", facts, "an object such as { role, term, votedFor }");
-  refuseUnknownKeys(facts, fields, "The result of facts(state)");
+  checkedOptions("The result of facts(state)", facts, fields);
   const { role, term, votedFor, log = noEntries, commitIndex = 0, snapshotIndex = 0 } = facts;
   if (!roles.includes(role)) refuse(".role", role, '"follower", "candidate" or "leader"');
   if (votedFor !== null && typeof votedFor !== "string")

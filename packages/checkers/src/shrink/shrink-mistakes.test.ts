@@ -46,7 +46,7 @@ describe("Z10 mistakes", () => {
     [
       "a misspelled option",
       () => shrink(leaderRun(1), null, { limits: 3 } as never),
-      'shrink has no "limits": did you mean "limit"?',
+      'shrink has no "limits": did you mean "limit"? Use one of limit, onProgress, claims, keep.',
     ],
     [
       "no replay at all",

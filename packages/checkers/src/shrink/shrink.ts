@@ -1,5 +1,5 @@
 import { type Meter, Mistake, optionsOf, replay, type Run } from "@lightcone/simulation";
-import { checkedOptions, refuseUnknownKeys, requireNumber } from "@lightcone/simulation/parts";
+import { checkedOptions, requireNumber } from "@lightcone/simulation/parts";
 import { anomaliesIn } from "./anomalies/anomalies.ts";
 import type { Anomaly, AnomalyName } from "./anomalies/anomaly.ts";
 import { splitBrain } from "./anomalies/split-brain.ts";
@@ -86,7 +86,6 @@ export function shrink<State>(
       "shrink needs a run: give the result of simulate. An execution, such as a finding's shows.data, is only a picture of a run. testService shrinks its own failures, and judgmentText tells them.",
     );
   const rules = { limit: "any", onProgress: "function", claims: "function", keep: "any" } as const;
-  refuseUnknownKeys(options, Object.keys(rules), "shrink");
   checkedOptions("shrink", options, rules);
   const { limit = 2_000, onProgress, claims, keep } = options;
   requireNumber(limit, "shrink({ limit })", 1);

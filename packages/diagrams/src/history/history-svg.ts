@@ -1,5 +1,6 @@
 import type { Verdict } from "@lightcone/histories";
 import type { HistoryEvent } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { tenth } from "../space-time/frame.ts";
 import { element, type SvgElement } from "../svg/element.ts";
 import { renderSvg } from "../svg/render-svg.ts";
@@ -89,6 +90,14 @@ export function standaloneHistorySvg(
   verdict: Verdict | null,
   options: HistoryDiagramOptions = {},
 ): string {
+  checkedOptions("standaloneHistorySvg", options, {
+    width: "number",
+    isNarrow: "flag",
+    most: "number",
+    describe: "function",
+    partOf: "function",
+    explains: "flag",
+  });
   const drawing = historyDiagram(history, verdict, options);
   const { attributes, children } = historySvg(drawing);
   return renderSvg(

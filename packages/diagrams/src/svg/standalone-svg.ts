@@ -1,4 +1,5 @@
 import type { Execution } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { layOut, type LayoutOptions } from "../space-time/layout.ts";
 import { draw } from "../space-time/space-time.ts";
 import { wrap } from "../space-time/type-size.ts";
@@ -19,6 +20,13 @@ export function standaloneSvg(
   options: LayoutOptions = { orientation: "horizontal", width: 960 },
   stateAt?: number | null,
 ): string {
+  checkedOptions("standaloneSvg", options, {
+    orientation: ["horizontal", "vertical"],
+    width: "number",
+    zoom: "number",
+    hidden: "object",
+    slideHeight: "number",
+  });
   const layout = layOut(execution, options);
   const drawing = draw(layout);
   const { width } = drawing;

@@ -4,7 +4,7 @@ import { type Operation, operationsOf } from "../history/operation.ts";
 import { Allowance, type Limit } from "../linearizability/allowance.ts";
 import { checkOperations } from "../linearizability/check-linearizability.ts";
 import { modelNames, modelOf, models } from "../specifications/models.ts";
-import type { AnySpecification } from "../specifications/specification.ts";
+import { type AnySpecification, checkSpecification } from "../specifications/specification.ts";
 import { type Accesses, accessesOf, sourcesOf } from "./accesses.ts";
 import { checkCausal } from "./causal.ts";
 import { checkConvergence } from "./convergence.ts";
@@ -69,6 +69,7 @@ export function classify(
     specification: "object",
     limit: { configurations: "any", megabytes: "any" },
   });
+  checkSpecification(specification);
   const operations = operationsOf(history);
   const linearizable = linearizability(specification, operations, limit, meter);
   const accesses = accessesOf(specification, operations);

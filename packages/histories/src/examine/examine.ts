@@ -2,7 +2,7 @@ import { counted, groupDigits } from "@lightcone/base";
 import { type HistoryEvent, Mistake } from "@lightcone/simulation";
 import { checkedOptions } from "@lightcone/simulation/parts";
 import { readHistory, readRecords } from "../history/read-history.ts";
-import type { Reading, ReadOption } from "../history/reading.ts";
+import type { Reading, ReadOption, ReadOptions } from "../history/reading.ts";
 import { isCutOffNote } from "../history/syntax/entries.ts";
 import { assumptionsOf, failureNotes } from "./assumptions.ts";
 import { checkEvents } from "./check-events.ts";
@@ -44,6 +44,7 @@ export function examine(text: string, options: ExamineOptions, hooks: ExamineHoo
   const file = options?.file;
   try {
     checkedOptions("examine", options, rules);
+    checkedOptions("examine", hooks, { onProgress: "function", onPartial: "function" });
     requireKnown("model", options.model, dataTypes);
     for (const level of [options.level, ...(options.consistencyModels ?? [])])
       requireKnown("level", level, consistencyModelNames);
@@ -58,7 +59,9 @@ export function examine(text: string, options: ExamineOptions, hooks: ExamineHoo
       if (requests.kind === "unreadable") return unreadable(requests);
       return examineWorkload(options.workload, requests, options, (other) => examine(text, other, hooks));
     }
-    const reading = readHistory(text, { ...options, onProgress });
+    const { failMeans, nilMeans, mapping, independent, run } = options;
+    const readOptions = { file, failMeans, nilMeans, mapping, independent, run, onProgress } as ReadOptions;
+    const reading = readHistory(text, readOptions);
     if (reading.kind !== "history") return unreadable(reading);
     const report = examineReading(
       text,

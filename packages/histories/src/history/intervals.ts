@@ -1,5 +1,5 @@
 import { type HistoryEvent, Mistake, type Value } from "@lightcone/simulation";
-import { checkedOptions } from "@lightcone/simulation/parts";
+import { checkedOptions, refuseExtraOptions } from "@lightcone/simulation/parts";
 
 /** An operation as drawn in a diagram: a bar over time, or an arrow without an end. */
 export type Interval = {
@@ -26,6 +26,8 @@ export type Interval = {
  * ]);
  */
 export function historyOf(intervals: readonly Interval[]): readonly HistoryEvent[] {
+  // eslint-disable-next-line prefer-rest-params -- a parameter would become part of the public signature
+  refuseExtraOptions("historyOf", arguments[1]);
   return intervals
     .flatMap((interval, i): HistoryEvent[] => {
       const {

@@ -2,7 +2,7 @@ import type { HistoryEvent, Meter } from "@lightcone/simulation";
 import { checkedOptions } from "@lightcone/simulation/parts";
 import { withConflict } from "../explanation/conflict.ts";
 import { type Operation, operationsOf } from "../history/operation.ts";
-import type { AnySpecification } from "../specifications/specification.ts";
+import { type AnySpecification, checkSpecification } from "../specifications/specification.ts";
 import { Allowance, type Limit } from "./allowance.ts";
 import { evidenceOf } from "./evidence.ts";
 import { type Part, partsOf } from "./parts.ts";
@@ -40,6 +40,7 @@ export function checkLinearizability(
   const { limit = {} } = checkedOptions("checkLinearizability", options, {
     limit: { configurations: "any", megabytes: "any" },
   });
+  checkSpecification(specification);
   const operations = operationsOf(history);
   const verdict = checkOperations(specification, operations, limit, meter);
   return withConflict(verdict, specification, operations, history);

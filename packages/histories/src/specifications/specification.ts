@@ -1,4 +1,5 @@
 import type { Value } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import type { Operation as Occurrence } from "../history/operation.ts";
 
 /**
@@ -108,3 +109,17 @@ export const brief = (value: Value): string => shortened(JSON.stringify(value));
 
 /** A text, cut to at most 60 characters. */
 export const shortened = (text: string): string => (text.length <= 60 ? text : `${text.slice(0, 59)}…`);
+
+/** Refuses an unknown part of a specification. A misspelled `partition`, for example, would change the verdict. */
+export function checkSpecification(specification: AnySpecification): void {
+  checkedOptions<AnySpecification & { operations?: object }>("A specification", specification, {
+    initial: "any",
+    step: "function",
+    describe: "function",
+    partition: "function",
+    isRead: "function",
+    access: "function",
+    revealed: "function",
+    operations: "object",
+  });
+}

@@ -1,5 +1,5 @@
 import { type HistoryEvent, type Meter, Mistake } from "@lightcone/simulation";
-import { isRecord, orInfinity, refuseUnknownKeys, requireRanges, whole } from "@lightcone/simulation/parts";
+import { checkedOptions, isRecord, orInfinity, requireRanges, whole } from "@lightcone/simulation/parts";
 import { isTooDeep } from "./reading/steps.ts";
 import { checkSteps } from "./check-steps.ts";
 import { transactionLimits, type TransactionOptions } from "./options.ts";
@@ -86,13 +86,13 @@ function checkOptions(options: TransactionOptions): void {
     throw new Mistake(
       `checkTransactions was called with the options ${shown(options)}: give a record such as { initial: 0 }.`,
     );
-  refuseUnknownKeys(options, Object.keys(expected), "The options record of checkTransactions");
+  checkedOptions("The options record of checkTransactions", options, Object.keys(expected));
   for (const [name, [isAllowed, advice]] of Object.entries(expected)) {
     const value = options[name as keyof TransactionOptions];
     if (value !== undefined && !isAllowed(value))
       throw new Mistake(`checkTransactions was called with ${name} = ${shown(value)}: give ${advice}.`);
   }
-  refuseUnknownKeys(options.limit ?? {}, ["steps"], "The limit of checkTransactions");
+  checkedOptions("The limit of checkTransactions", options.limit ?? {}, ["steps"]);
   const steps = orInfinity(whole(0, Number.MAX_SAFE_INTEGER), "for no limit");
   requireRanges("checkTransactions", { "limit.steps": [options.limit?.steps ?? 0, steps] });
 }

@@ -23,8 +23,9 @@ type Drawn = PaxosCommitOptions & {
 };
 
 const protocols: Readonly<Record<Drawn["protocol"], (options: Drawn) => Protocol<State, Message, Timer>>> = {
-  "two-phase commit": (options) => twoPhaseCommit(options) as unknown as Protocol<State, Message, Timer>,
-  "Paxos Commit": paxosCommit,
+  "two-phase commit": ({ votes, patienceMs }) =>
+    twoPhaseCommit({ votes, patienceMs }) as unknown as Protocol<State, Message, Timer>,
+  "Paxos Commit": ({ protocol: _, inquiries: __, ...options }) => paxosCommit(options),
 };
 
 export const trials: Declaration<Drawn, State, Message, Timer> = {

@@ -79,7 +79,11 @@ const lyingTrials = (hasSignatures: boolean): Declaration<Lying, State, Message,
     (hasSignatures ? algorithm2(options) : algorithm3(options)) as unknown as Made,
   liars: {
     signatures: hasSignatures,
-    draw(draws, { nodes }, { roundMs = 100, ...options }) {
+    draw(
+      draws,
+      { nodes },
+      { roundMs = 100, byClock: _clock, gstMs: _gst, hasSignatures: _signs, ...options },
+    ) {
       const seed = draws.whole(1, 1_000_000);
       const face = draws.chance(0.5) ? fickle(seed) : twoFaced(draws.someOf(nodes));
       const timed = { roundMs, byClock: true };

@@ -142,7 +142,10 @@ describe("flexible quorums (Howard, Malkhi and Spiegelman 2016)", () => {
     () => {
       let states = 0;
       for (const pair of pairs) {
-        const { verdict, distinct } = explore(votes(pair.nodes, 2, pair), {});
+        const { verdict, distinct } = explore(
+          votes(pair.nodes, 2, { toPrepare: pair.toPrepare, toAccept: pair.toAccept }),
+          {},
+        );
         states += distinct;
         const steps = verdict.kind === "illegal" ? verdict.counterexample.steps.length - 1 : null;
         // Two quorums promise, two quorums accept, and each of the two ballots proposes once.

@@ -9,6 +9,7 @@ import {
   simulate,
   systemModel,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import type { Manager } from "./state.ts";
 import { paxosCommit } from "./paxos-commit.ts";
 import { twoPhaseCommit } from "./two-phase-commit.ts";
@@ -42,8 +43,17 @@ const protocols = {
  */
 export function coordinatorCrashes(
   name: keyof typeof protocols,
-  { untilMs = 1_000, restartsAtMs = Infinity, seed = 1 } = {},
+  options: { readonly untilMs?: number; readonly restartsAtMs?: number; readonly seed?: number } = {},
 ) {
+  const {
+    untilMs = 1_000,
+    restartsAtMs = Infinity,
+    seed = 1,
+  } = checkedOptions("coordinatorCrashes", options, {
+    untilMs: "number",
+    restartsAtMs: "number",
+    seed: "number",
+  });
   const { nodes, protocol } = protocols[name];
   const coordinator = coordinators[name];
   return simulate(protocol as ReturnType<typeof twoPhaseCommit>, {

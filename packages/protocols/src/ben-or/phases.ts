@@ -3,7 +3,7 @@
  * crashes it does the same as `ben-or.ts`, a thousand times as fast, and it counts the phases until a node decides.
  */
 import { draw, Mistake, type Stream, stream } from "@lightcone/simulation";
-import { requireRanges, whole } from "@lightcone/simulation/parts";
+import { checkedOptions, requireRanges, whole } from "@lightcone/simulation/parts";
 import type { Bit } from "./ben-or.ts";
 
 /** A value, or -1 for a proposal without a value. */
@@ -107,12 +107,15 @@ const mostVotes = 300_000_000;
  */
 export function firstDecision(
   size: Size,
-  {
-    scheduler,
-    coin,
-  }: { readonly scheduler: "sees everything" | "random"; readonly coin: "private" | "common" },
-  { seed, trial }: { readonly seed: number; readonly trial: number },
+  given: { readonly scheduler: "sees everything" | "random"; readonly coin: "private" | "common" },
+  chance: { readonly seed: number; readonly trial: number },
 ): number {
+  checkedOptions("firstDecision", size, ["n", "f"]);
+  const { scheduler, coin } = checkedOptions("firstDecision", given, {
+    scheduler: ["sees everything", "random"],
+    coin: ["private", "common"],
+  });
+  const { seed, trial } = checkedOptions("firstDecision", chance, ["seed", "trial"]);
   requireRanges("firstDecision", { n: [size.n, whole(1, 10_000)], f: [size.f, whole(0)] });
   if (2 * size.f >= size.n)
     throw new Mistake(

@@ -13,6 +13,7 @@ import {
   simulate,
   systemModel,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { benOr, type Bit, type Options, type State } from "./ben-or.ts";
 
 const model = systemModel({ timing: asynchronous({ medianMs: 5 }) });
@@ -59,12 +60,13 @@ function delaysOf(reports: readonly Report[], phase: number): Fault[] {
  */
 export function keepUndecided(
   options: Options,
-  {
+  setting: { readonly nodes: number | readonly NodeId[]; readonly seed: number; readonly phases?: number },
+): Run<State> {
+  const {
     nodes,
     seed,
     phases = 1_000,
-  }: { readonly nodes: number | readonly NodeId[]; readonly seed: number; readonly phases?: number },
-): Run<State> {
+  } = checkedOptions("keepUndecided", setting, { nodes: "any", seed: "number", phases: "number" });
   const protocol = benOr(options);
   let faults: readonly Fault[] = [];
   for (let phase = 1; ; phase++) {

@@ -1,6 +1,13 @@
 /** The cost of message delay: forks, a slower chain, and an attacker that needs less hash power. */
 import { draw, exp, log, Mistake, stream } from "@lightcone/simulation";
-import { positive, requireRanges, share, whole, zeroOrMore } from "@lightcone/simulation/parts";
+import {
+  checkedOptions,
+  positive,
+  requireRanges,
+  share,
+  whole,
+  zeroOrMore,
+} from "@lightcone/simulation/parts";
 import { Mean, shareOf } from "../shared/estimate.ts";
 
 /**
@@ -41,11 +48,8 @@ export function tightThreshold(spacing: number, delay: number): number {
  * Honest miners find blocks at `rate`, and each reaches all miners after `delay`. Returns the growth of the chain and
  * the share of lost blocks.
  */
-export function mineWithDelay(
-  rate: number,
-  delay: number,
-  { trials, seed }: { trials: number; seed: number },
-) {
+export function mineWithDelay(rate: number, delay: number, options: { trials: number; seed: number }) {
+  const { trials, seed } = checkedOptions("mineWithDelay", options, ["trials", "seed"]);
   requireRanges("mineWithDelay", {
     rate: [rate, positive],
     delay: [delay, zeroOrMore],
@@ -86,15 +90,16 @@ const mostBlocks = 50_000_000;
  * has `depth` blocks, or gets ahead before that chain has `giveUpAt`. The attacker loses no blocks to delay.
  */
 export function outruns(
-  {
-    alpha,
-    spacing,
-    delay,
-    depth,
-    giveUpAt,
-  }: Readonly<Record<"alpha" | "spacing" | "delay" | "depth" | "giveUpAt", number>>,
+  options: Readonly<Record<"alpha" | "spacing" | "delay" | "depth" | "giveUpAt", number>>,
   seed: number,
 ): boolean {
+  const { alpha, spacing, delay, depth, giveUpAt } = checkedOptions("outruns", options, [
+    "alpha",
+    "spacing",
+    "delay",
+    "depth",
+    "giveUpAt",
+  ]);
   requireRanges("outruns", {
     alpha: [alpha, share],
     spacing: [spacing, positive],

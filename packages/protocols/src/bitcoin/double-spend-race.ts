@@ -3,7 +3,7 @@
  * share q of the hash power, and the honest miners have p = 1 - q. It wins as soon as it draws level.
  */
 import { draw, exp, log, Mistake, pow, stream } from "@lightcone/simulation";
-import { requireRanges, share, whole, zeroOrMore } from "@lightcone/simulation/parts";
+import { checkedOptions, requireRanges, share, whole, zeroOrMore } from "@lightcone/simulation/parts";
 import { type Estimate, Mean } from "../shared/estimate.ts";
 
 /** The formulas add one term per block. */
@@ -94,7 +94,8 @@ export function blocksToWait(chance: (q: number, z: number) => number, q: number
  * @example
  * race(0.3, 2, { trials: 2_000, seed: 1 });
  */
-export function race(q: number, z: number, { trials, seed }: { trials: number; seed: number }): Estimate {
+export function race(q: number, z: number, options: { trials: number; seed: number }): Estimate {
+  const { trials, seed } = checkedOptions("race", options, ["trials", "seed"]);
   requireRanges("race", { q: [q, share], z: [z, blocks], trials: [trials, whole(2)] });
   if (2 * q >= 1) return { value: 1, standardError: 0 }; // it always draws level in the end
   const chance = stream(seed, "double-spend");

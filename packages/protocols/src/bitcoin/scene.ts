@@ -10,6 +10,7 @@ import {
   perfectClocks,
   systemModel,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { type Handlers, withHandlers } from "../shared/changed-handlers.ts";
 import { bitcoin, standardRules } from "./bitcoin.ts";
 import type { Options, Rules, State } from "./state.ts";
@@ -33,10 +34,21 @@ export type Scene = {
  * explore(protocol, options);
  */
 export function stage(
-  { blocks, pays, options = {}, clockReadingsMs = [0] }: Scene,
+  scene: Scene,
   rules: Partial<Rules> = {},
   handlers: Handlers<ReturnType<typeof bitcoin>> = {},
 ) {
+  const {
+    blocks,
+    pays,
+    options = {},
+    clockReadingsMs = [0],
+  } = checkedOptions("stage", scene, {
+    blocks: "object",
+    pays: "number",
+    options: "object",
+    clockReadingsMs: "list",
+  });
   const workload = closedLoop({
     clients: 1,
     operations: 1,

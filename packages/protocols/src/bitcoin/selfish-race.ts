@@ -1,6 +1,6 @@
 /** The revenue of a selfish miner — Eyal and Sirer, "Majority is not enough: Bitcoin mining is vulnerable", FC 2014, §4. */
 import { draw, stream } from "@lightcone/simulation";
-import { requireRanges, share, whole } from "@lightcone/simulation/parts";
+import { checkedOptions, requireRanges, share, whole } from "@lightcone/simulation/parts";
 import { type Estimate, Mean } from "../shared/estimate.ts";
 
 /** With more than half of the hash power, the miner finds every block of the chain, and the formula does not hold. */
@@ -36,8 +36,9 @@ const batch = 10_000;
 export function mineSelfishly(
   alpha: number,
   gamma: number,
-  { trials, seed }: { trials: number; seed: number },
+  options: { trials: number; seed: number },
 ): Estimate {
+  const { trials, seed } = checkedOptions("mineSelfishly", options, ["trials", "seed"]);
   requireRanges("mineSelfishly", {
     alpha: [alpha, share],
     gamma: [gamma, share],

@@ -16,6 +16,7 @@ import {
   systemModel,
   trueTime,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { type Mode, modes, nodes, type Played, replicas } from "./stores.ts";
 
 export type Row = {
@@ -146,7 +147,11 @@ function sidesFor(isolated: NodeId, leader: NodeId | null): Sides {
  * @example
  * rowOf(modes[0]!, { cutForMs: 500 }).minority;
  */
-export function rowOf(mode: Mode, { cutForMs = 0, cutOff = "a follower" }: Scene = {}): Row {
+export function rowOf(mode: Mode, scene: Scene = {}): Row {
+  const { cutForMs = 0, cutOff = "a follower" } = checkedOptions("rowOf", scene, {
+    cutForMs: "number",
+    cutOff: ["a follower", "the leader"],
+  });
   const baseline = baselines.get(mode) ?? baselineOf(mode);
   baselines.set(mode, baseline);
   const { leader, follower, readMs, writeMs } = baseline;

@@ -85,6 +85,7 @@ export type Adding = { readonly clients: number; readonly adds: number; readonly
  * }).history;
  */
 export function adders(way: Way, options: Adding): Workload {
+  checkedOptions("adders", way, { read: "any", write: "function", isIn: "function", all: "any" });
   const { clients, adds, lookAtMs } = checkedOptions(
     "adders",
     options,

@@ -8,6 +8,7 @@ import {
   perfectClocks,
   systemModel,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { type Handlers, withHandlers } from "../shared/changed-handlers.ts";
 import type { Ballot } from "../paxos/index.ts";
 import { cassandra, standardRules } from "./cassandra.ts";
@@ -28,10 +29,21 @@ export type Scene = {
  * three nodes, all of them replicas.
  */
 export function stage(
-  { asks, options = {}, ballots = 0, crashes = 0 }: Scene,
+  scene: Scene,
   rules: Partial<Rules> = {},
   handlers: Handlers<ReturnType<typeof cassandra>> = {},
 ) {
+  const {
+    asks,
+    options = {},
+    ballots = 0,
+    crashes = 0,
+  } = checkedOptions("stage", scene, {
+    asks: "object",
+    options: "object",
+    ballots: "number",
+    crashes: "number",
+  });
   const nothing: Operation = { f: "read", key: "nothing", consistency: "ONE" };
   const model = systemModel({
     timing: asynchronous(),

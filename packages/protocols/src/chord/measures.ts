@@ -1,6 +1,6 @@
 /** Experiments with Chord: the length of paths, and lookups under churn. */
 import { crash, crashStop, simulate, synchronous, systemModel } from "@lightcone/simulation";
-import { requireRanges, whole } from "@lightcone/simulation/parts";
+import { checkedOptions, requireRanges, whole } from "@lightcone/simulation/parts";
 import { randomIds } from "../shared/random-ids.ts";
 import { chord } from "./chord.ts";
 import { closestPreceding, nameOf, ownerOf, stableTable } from "./routing.ts";
@@ -31,15 +31,12 @@ export function meanHops(nodes: number, seed = 1): number {
  * @example
  * missedUnderChurn({ replaced: 10, stabilizeMs: 1_000 });
  */
-export function missedUnderChurn({
-  replaced,
-  stabilizeMs,
-  seed = 1,
-}: {
-  replaced: number;
-  stabilizeMs: number;
-  seed?: number;
-}): number {
+export function missedUnderChurn(options: { replaced: number; stabilizeMs: number; seed?: number }): number {
+  const {
+    replaced,
+    stabilizeMs,
+    seed = 1,
+  } = checkedOptions("missedUnderChurn", options, ["replaced", "stabilizeMs", "seed"]);
   requireRanges("missedUnderChurn", {
     replaced: [replaced, whole(0, 100)],
     stabilizeMs: [stabilizeMs, whole(100)],

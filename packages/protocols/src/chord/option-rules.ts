@@ -1,4 +1,5 @@
 /** The values that each option takes, for `checkedOptions`. */
+import { eachItem, eachValue } from "@lightcone/simulation/parts";
 
 export const chordOptions = {
   bits: "number",
@@ -6,6 +7,6 @@ export const chordOptions = {
   stabilizeMs: "number",
   fixFingersMs: "number",
   timeoutMs: "number",
-  joins: "object",
-  lookups: "list",
+  joins: eachValue({ atMs: "number", via: "text" }),
+  lookups: eachItem({ atMs: "number", from: "text", key: "number" }),
 } as const;

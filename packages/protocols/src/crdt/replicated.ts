@@ -74,6 +74,15 @@ export const kept = "what was heard of stays, as long as the node runs";
  * });
  */
 export function replicated<Copy>(type: Replicated<Copy>, options: Partial<Options> = {}) {
+  checkedOptions("replicated", type, {
+    name: "text",
+    empty: "object",
+    add: "function",
+    remove: "function",
+    merge: "function",
+    isWithin: "function",
+    elements: "function",
+  });
   const { everyMs = 50, exchanges = 20 } = checkedOptions("replicated", options, {
     everyMs: "number",
     exchanges: "number",

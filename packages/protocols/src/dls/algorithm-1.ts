@@ -7,9 +7,11 @@
  * phases.
  */
 import type { RoundAlgorithm } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { noLiars, resilience } from "../shared/assumptions.ts";
 import type { Value } from "./consensus.ts";
 import { acceptable, type Lock, locked, proposable, released } from "./locks.ts";
+import { dlsRoundsOptions } from "./option-rules.ts";
 import {
   type Attached,
   type Exchange,
@@ -78,6 +80,7 @@ const exchanges = ({ toPropose, toDecide }: Quorums): readonly Exchange<State, C
 
 /** The algorithm alone, without a clock: for `inRounds` or `playRounds`. */
 export const algorithm1Rounds = (options: Options): RoundAlgorithm<State, Attached<Content>> => {
+  checkedOptions("algorithm1Rounds", options, dlsRoundsOptions);
   const counts = { ...quorums(options), ...options.quorums };
   return inPhases("Algorithm 1", options, counts, initialState, exchanges(counts));
 };

@@ -6,9 +6,11 @@
  * proper if 2t + 1 nodes begin with values of which no t + 1 are equal.
  */
 import type { NodeId, RoundAlgorithm, Signature } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { resilience, signatures } from "../shared/assumptions.ts";
 import type { Value } from "./consensus.ts";
 import { acceptable, type Lock, locked, proposable, released } from "./locks.ts";
+import { dlsRoundsOptions } from "./option-rules.ts";
 import {
   type Attached,
   type Exchange,
@@ -125,6 +127,7 @@ export const algorithm2Rounds = (
   options: Options,
   isBelieved: typeof isValid = isValid,
 ): RoundAlgorithm<State<ProvenLock>, Attached<Content>> => {
+  checkedOptions("algorithm2Rounds", options, dlsRoundsOptions);
   const counts = { ...quorums(options), ...options.quorums };
   return inPhases("Algorithm 2", options, counts, initialState, exchanges(counts, isBelieved));
 };

@@ -6,11 +6,13 @@
  * Left out: the same as in Algorithm 2.
  */
 import type { NodeId, RoundAlgorithm } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { resilience } from "../shared/assumptions.ts";
 import { type Echoes, inTwoRounds, type Spoken, type Statement } from "./broadcast.ts";
 import type { Value } from "./consensus.ts";
 import { acceptable, type Lock, locked, proposable, released } from "./locks.ts";
 import { quorums } from "./algorithm-2.ts";
+import { dlsRoundsOptions } from "./option-rules.ts";
 import {
   type Attached,
   type Exchange,
@@ -91,6 +93,7 @@ export const algorithm3Rounds = (
   options: Options,
   locksIn: typeof validLocks = validLocks,
 ): RoundAlgorithm<State, Attached<Content>> => {
+  checkedOptions("algorithm3Rounds", options, dlsRoundsOptions);
   const counts = { ...quorums(options), ...options.quorums };
   const begin = (initial: Value): State => ({ ...initialState(initial), echoes: {} });
   return inPhases("Algorithm 3", options, counts, begin, exchanges(options.t, counts, locksIn));

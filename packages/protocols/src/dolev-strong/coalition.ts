@@ -60,6 +60,13 @@ export const plotting =
  */
 export function conspirator(given: Options, plot: Plot, coalition: readonly NodeId[]) {
   const options = checkedOptions("conspirator", given, dolevStrongOptions);
+  for (const move of plot)
+    checkedOptions("A move of conspirator", move, {
+      phase: "number",
+      to: "text",
+      value: "number",
+      isShort: "flag",
+    });
   const correct = dolevStrongRounds(options);
   const send: typeof correct.send = (_state, phase) => sendsOf(plot, coalition, phase);
   return inRounds(
@@ -74,8 +81,13 @@ export function conspirator(given: Options, plot: Plot, coalition: readonly Node
  */
 export function allPlots(
   victims: readonly NodeId[],
-  { phases, values, short = true }: { phases: number; values: readonly number[]; short?: boolean },
+  options: { phases: number; values: readonly number[]; short?: boolean },
 ): readonly Plot[] {
+  const {
+    phases,
+    values,
+    short = true,
+  } = checkedOptions("allPlots", options, { phases: "number", values: "list", short: "flag" });
   const choices: readonly (readonly Plot[])[] = Array.from({ length: phases }, (_, i) => i + 1).flatMap(
     (phase) =>
       victims.flatMap((to) =>

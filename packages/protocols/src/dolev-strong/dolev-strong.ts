@@ -74,57 +74,65 @@ export const validity = "validity: if the transmitter is correct, every correct 
 
 /** The algorithm alone. To see why signatures matter, replace the rule `isCounted`. */
 export const dolevStrongRounds = (
-  { f, value, transmitter = "A", phases = f + 1 }: Options,
+  options: Options,
   isCounted: typeof isProper = isProper,
-): RoundAlgorithm<State, Chain> => ({
-  name: "Dolev-Strong",
-  view: ({ inner }) => ({ "accepted values": inner.extracted, decision: { decided: inner.decision } }),
-  label({ content }) {
-    const { value, signers } = opened(content);
-    return `${value} (${signers.join(", ")})`;
-  },
-  rounds: phases,
+): RoundAlgorithm<State, Chain> => {
+  const {
+    f,
+    value,
+    transmitter = "A",
+    phases = f + 1,
+  } = checkedOptions("dolevStrongRounds", options, dolevStrongOptions);
+  return {
+    name: "Dolev-Strong",
+    view: ({ inner }) => ({ "accepted values": inner.extracted, decision: { decided: inner.decision } }),
+    label({ content }) {
+      const { value, signers } = opened(content);
+      return `${value} (${signers.join(", ")})`;
+    },
+    rounds: phases,
 
-  init: ({ self }) => ({
-    extracted: self === transmitter ? [value] : [],
-    fresh: [],
-    decision: null,
-  }),
+    init: ({ self }) => ({
+      extracted: self === transmitter ? [value] : [],
+      fresh: [],
+      decision: null,
+    }),
 
-  send({ fresh }, phase, { self, peers, sign }) {
-    const chains = phase === 1 && self === transmitter ? [sign(value)] : fresh.map((chain) => sign(chain));
-    return chains.flatMap((chain) =>
-      peers.filter((to) => !opened(chain).signers.includes(to)).map((to) => ({ to, content: chain })),
-    );
-  },
+    send({ fresh }, phase, { self, peers, sign }) {
+      const chains = phase === 1 && self === transmitter ? [sign(value)] : fresh.map((chain) => sign(chain));
+      return chains.flatMap((chain) =>
+        peers.filter((to) => !opened(chain).signers.includes(to)).map((to) => ({ to, content: chain })),
+      );
+    },
 
-  receive(state, inbox, phase, { self }) {
-    const next = extract(state, inbox, (chain) => isCounted(chain, phase, transmitter, self));
-    if (phase < phases) return next;
-    const [only, other] = next.extracted;
-    return { ...next, decision: only === undefined || other !== undefined ? senderFault : only };
-  },
+    receive(state, inbox, phase, { self }) {
+      const next = extract(state, inbox, (chain) => isCounted(chain, phase, transmitter, self));
+      if (phase < phases) return next;
+      const [only, other] = next.extracted;
+      return { ...next, decision: only === undefined || other !== undefined ? senderFault : only };
+    },
 
-  always: {
-    [agreement]: (nodes) => new Set(decisionsOf(nodes)).size <= 1,
-    [validity]: (nodes) =>
-      !nodes.some(({ id, up }) => id === transmitter && up) ||
-      decisionsOf(nodes).every((decision) => decision === value),
-  },
+    always: {
+      [agreement]: (nodes) => new Set(decisionsOf(nodes)).size <= 1,
+      [validity]: (nodes) =>
+        !nodes.some(({ id, up }) => id === transmitter && up) ||
+        decisionsOf(nodes).every((decision) => decision === value),
+    },
 
-  onStep: {
-    "what was extracted stays so": (before, { kind }, after) =>
-      kind === "restart" ||
-      before.inner.extracted.every((value, place) => value === after.inner.extracted[place]),
-  },
+    onStep: {
+      "what was extracted stays so": (before, { kind }, after) =>
+        kind === "restart" ||
+        before.inner.extracted.every((value, place) => value === after.inner.extracted[place]),
+    },
 
-  sometimes: {
-    "a node has caught the transmitter saying two things": (nodes) =>
-      nodes.some(({ state }) => state.inner.extracted.length === 2),
-    "a node knows a value that another does not": (nodes) =>
-      new Set(nodes.map(({ state }) => state.inner.extracted.length)).size > 1,
-  },
-});
+    sometimes: {
+      "a node has caught the transmitter saying two things": (nodes) =>
+        nodes.some(({ state }) => state.inner.extracted.length === 2),
+      "a node knows a value that another does not": (nodes) =>
+        new Set(nodes.map(({ state }) => state.inner.extracted.length)).size > 1,
+    },
+  };
+};
 
 const decisionsOf = (nodes: readonly NodeView<{ readonly inner: State }>[]): readonly number[] =>
   nodes.map(({ state }) => state.inner.decision).filter((decision) => decision !== null);

@@ -11,6 +11,7 @@ import {
   type NodeView,
   systemModel,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { type Handlers, withHandlers } from "../shared/changed-handlers.ts";
 import { dynamo, standardRules } from "./dynamo.ts";
 import type { Operation, Options, Rules, State, Timer } from "./state.ts";
@@ -37,6 +38,15 @@ export function stage(
   rules: Partial<Rules> = {},
   handlers: Handlers<ReturnType<typeof dynamo>> = {},
 ) {
+  checkedOptions("stage", scene, {
+    asks: "object",
+    at: "text",
+    options: "object",
+    timers: "list",
+    timeouts: "number",
+    crashes: "number",
+    losses: "number",
+  });
   const { asks, at = "each", options = {}, timers = [], timeouts = 0, crashes = 0, losses = 0 } = scene;
   const clients = Object.keys(asks);
   // Without crashes it does not matter when a write reaches the disk.

@@ -13,7 +13,7 @@ import {
   type Request,
   type Workload,
 } from "@lightcone/simulation";
-import { checkedOptions } from "@lightcone/simulation/parts";
+import { checkedOptions, eachItem, eachValue } from "@lightcone/simulation/parts";
 import { andThen } from "../shared/and-then.ts";
 import type { Found, Operation } from "./state.ts";
 import type { Past } from "./versions.ts";
@@ -73,6 +73,15 @@ export function shoppers(
   errands: Readonly<Record<NodeId, readonly Errand[]>>,
   options: { readonly patienceMs?: number } = {},
 ): Workload {
+  checkedOptions(
+    "shoppers",
+    { errands },
+    {
+      errands: eachValue(
+        eachItem({ atMs: "number", at: "text", f: ["add", "remove", "look"], item: "text" }),
+      ),
+    },
+  );
   const { patienceMs = 300 } = checkedOptions("shoppers", options, { patienceMs: "number" });
   const errandOf = ({ errand }: Shopper, { self }: Context) => errands[self]![errand - 1]!;
 

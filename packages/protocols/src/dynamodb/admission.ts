@@ -2,10 +2,17 @@
  * The cost of requests, and the token buckets that admit them — Elhemali et al. (2022); the capacity units follow
  * DynamoDB's developer guide, "Read/write capacity mode". Pure functions.
  */
-import { orInfinity, positive, requireRanges, zeroOrMore } from "@lightcone/simulation/parts";
+import { checkedOptions, orInfinity, positive, requireRanges, zeroOrMore } from "@lightcone/simulation/parts";
 
 /** The capacity units for an item of `sizeKb` KB. Reads count every started 4 KB, and writes every started KB. */
-export function unitsOf(f: string, { strong = false, sizeKb = 1 } = {}): number {
+export function unitsOf(
+  f: string,
+  options: { readonly strong?: boolean; readonly sizeKb?: number } = {},
+): number {
+  const { strong = false, sizeKb = 1 } = checkedOptions("unitsOf", options, {
+    strong: "flag",
+    sizeKb: "any",
+  });
   requireRanges("unitsOf", { sizeKb: [sizeKb, zeroOrMore] });
   const reads = Math.ceil(sizeKb / 4);
   const writes = Math.ceil(sizeKb);
@@ -37,18 +44,24 @@ const limits = orInfinity(zeroOrMore, "for no limit");
  */
 export function admitted(
   asked: readonly (readonly number[])[],
-  {
-    unitsPerSecond,
-    control,
-    burstSeconds = 0,
-    partitionLimit = Infinity,
-  }: {
+  options: {
     readonly unitsPerSecond: number;
     readonly control: "a share each" | "global";
     readonly burstSeconds?: number;
     readonly partitionLimit?: number;
   },
 ): readonly (readonly number[])[] {
+  const {
+    unitsPerSecond,
+    control,
+    burstSeconds = 0,
+    partitionLimit = Infinity,
+  } = checkedOptions("admitted", options, {
+    unitsPerSecond: "any",
+    control: ["a share each", "global"],
+    burstSeconds: "any",
+    partitionLimit: "any",
+  });
   requireRanges("admitted", {
     unitsPerSecond: [unitsPerSecond, positive],
     burstSeconds: [burstSeconds, zeroOrMore],

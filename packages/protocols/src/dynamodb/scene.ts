@@ -11,6 +11,7 @@ import {
   perfectClocks,
   systemModel,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { type Handlers, withHandlers } from "../shared/changed-handlers.ts";
 import { standardRules as paxosRules } from "../multi-paxos/index.ts";
 import { dynamodb, standardRules } from "./dynamodb.ts";
@@ -47,33 +48,37 @@ function withoutLeases(rules: Rules, handlers: Handlers<DynamoDB>) {
  * The protocol in that scene, with changed rules or handlers, and the options for `explore(protocol, options)`. There
  * are three nodes.
  */
-export const stage = (
-  { asks, at = "each", ballots, timeouts }: Scene,
-  rules: Partial<Rules> = {},
-  handlers: Handlers<DynamoDB> = {},
-) => ({
-  protocol: withoutLeases({ ...standardRules, ...rules }, handlers),
-  options: {
-    nodes: 3,
-    model: systemModel({ timing: asynchronous(), clocks: perfectClocks }),
-    workload: closedLoop({
-      clients: Object.keys(asks),
-      operations: 1,
-      think: { afterMs: 0 },
-      at,
-      mix: [{ operation: (_: number, client: NodeId) => asks[client] }],
-    }),
-    bounds: {
-      timeouts,
-      clockReadingsMs: [0],
-      within: {
-        [`ballots: ${ballots.join(", ")}`]: (nodes: readonly NodeView<Server>[]) =>
-          nodes.every(({ state }) =>
-            Object.values(state.replicas).every(
-              ({ paxos }) => paxos.promised === 0 || ballots.includes(paxos.promised),
+export const stage = (scene: Scene, rules: Partial<Rules> = {}, handlers: Handlers<DynamoDB> = {}) => {
+  const {
+    asks,
+    at = "each",
+    ballots,
+    timeouts,
+  } = checkedOptions("stage", scene, { asks: "object", at: "text", ballots: "list", timeouts: "number" });
+  return {
+    protocol: withoutLeases({ ...standardRules, ...rules }, handlers),
+    options: {
+      nodes: 3,
+      model: systemModel({ timing: asynchronous(), clocks: perfectClocks }),
+      workload: closedLoop({
+        clients: Object.keys(asks),
+        operations: 1,
+        think: { afterMs: 0 },
+        at,
+        mix: [{ operation: (_: number, client: NodeId) => asks[client] }],
+      }),
+      bounds: {
+        timeouts,
+        clockReadingsMs: [0],
+        within: {
+          [`ballots: ${ballots.join(", ")}`]: (nodes: readonly NodeView<Server>[]) =>
+            nodes.every(({ state }) =>
+              Object.values(state.replicas).every(
+                ({ paxos }) => paxos.promised === 0 || ballots.includes(paxos.promised),
+              ),
             ),
-          ),
+        },
       },
     },
-  },
-});
+  };
+};

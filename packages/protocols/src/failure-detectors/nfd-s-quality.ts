@@ -4,7 +4,14 @@
  * form, and by simulating millions of heartbeats and nothing else. All times are in the same unit, which you choose.
  */
 import { draw, exp, log, Mistake, stream } from "@lightcone/simulation";
-import { positive, requireRanges, shareBelowOne, whole, zeroOrMore } from "@lightcone/simulation/parts";
+import {
+  checkedOptions,
+  positive,
+  requireRanges,
+  shareBelowOne,
+  whole,
+  zeroOrMore,
+} from "@lightcone/simulation/parts";
 import { type Estimate, Mean } from "../shared/estimate.ts";
 
 /**
@@ -33,7 +40,13 @@ export type Quality = {
 /** At most this many heartbeats can be fresh at the same time; each freshness point examines them all. */
 const mostFresh = 1_000;
 
-function requireSetting(where: string, { eta, delta, loss, meanDelay }: Setting): void {
+function requireSetting(where: string, setting: Setting): void {
+  const { eta, delta, loss, meanDelay } = checkedOptions(where, setting, [
+    "eta",
+    "delta",
+    "loss",
+    "meanDelay",
+  ]);
   requireRanges(where, {
     eta: [eta, positive],
     delta: [
@@ -137,8 +150,9 @@ export function mistakesOfNfdS(
  */
 export function estimateQuality(
   setting: Setting,
-  { heartbeats, seed }: { heartbeats: number; seed: number },
+  options: { heartbeats: number; seed: number },
 ): { readonly mistakes: number; readonly recurrence: Estimate; readonly duration: Estimate } {
+  const { heartbeats, seed } = checkedOptions("estimateQuality", options, ["heartbeats", "seed"]);
   requireSetting("estimateQuality", setting);
   const { eta, loss, meanDelay } = setting;
   const losses = stream(seed, "NFD-S", "loss");

@@ -4,7 +4,7 @@
  * tends to 1 / e, no member pings the crashed one.
  */
 import { draw, exp, pow, stream } from "@lightcone/simulation";
-import { requireRanges, whole } from "@lightcone/simulation/parts";
+import { checkedOptions, requireRanges, whole } from "@lightcone/simulation/parts";
 import { type Estimate, Mean } from "../shared/estimate.ts";
 
 /** One member crashes, and at least one other must be there to ping it. */
@@ -20,10 +20,8 @@ export function periodsToDetection(nodes: number): number {
 export const periodsToDetectionInLargeGroups = exp(1) / (exp(1) - 1);
 
 /** The same mean, estimated by simulating `crashes` crashes. */
-export function estimatePeriods(
-  nodes: number,
-  { crashes, seed }: { crashes: number; seed: number },
-): Estimate {
+export function estimatePeriods(nodes: number, options: { crashes: number; seed: number }): Estimate {
+  const { crashes, seed } = checkedOptions("estimatePeriods", options, ["crashes", "seed"]);
   requireRanges("estimatePeriods", { nodes: [nodes, sizes], crashes: [crashes, whole(2)] });
   const periods = new Mean();
   for (let crash = 0; crash < crashes; crash++) periods.add(periodsUntilPinged(nodes, `${seed} ${crash}`));

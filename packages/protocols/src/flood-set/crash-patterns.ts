@@ -4,7 +4,7 @@
  * message sending step).
  */
 import { Mistake, type NodeId } from "@lightcone/simulation";
-import { requireRanges, whole } from "@lightcone/simulation/parts";
+import { checkedOptions, requireRanges, whole } from "@lightcone/simulation/parts";
 import type { Adversary } from "../shared/lock-step.ts";
 
 /** The node crashes in this round. Of its messages in this round, only those to `reaches` are sent. */
@@ -43,8 +43,9 @@ function countOfPatterns(n: number, f: number, rounds: number): number {
  */
 export function crashPatterns(
   cluster: readonly NodeId[],
-  { f, rounds }: { readonly f: number; readonly rounds: number },
+  options: { readonly f: number; readonly rounds: number },
 ): readonly CrashPattern[] {
+  const { f, rounds } = checkedOptions("crashPatterns", options, ["f", "rounds"]);
   requireRanges("crashPatterns", { f: [f, whole(0, 1_000)], rounds: [rounds, whole(0, 1_000)] });
   refuseMany(countOfPatterns(cluster.length, f, rounds), "patterns of crashes");
   const crashesOf = (node: NodeId): readonly Crash[] =>

@@ -32,69 +32,68 @@ export const isEarly = "early stopping: with f' crashes, all have decided after 
  * @example
  * runPattern(earlyStoppingRounds({ inputs: [0, 1, 1], f: 2 }), ["A", "B", "C"], []);
  */
-export const earlyStoppingRounds = ({
-  inputs,
-  f,
-  rounds = f + 1,
-}: Options): RoundAlgorithm<EarlyState, EarlyContent> => ({
-  name: "early stopping",
-  rounds,
-  view: ({ round, inner: { estimate, decision, decidedIn } }) => ({
-    term: decision === null ? `round ${round}` : null,
-    role: decision === null ? null : "decided",
-    estimate,
-    decision: { decided: decision },
-    "after round": decidedIn,
-  }),
-  label: ({ content: { estimate, isLast } }) => `${isLast ? "last" : "vote"} ${estimate}`,
-
-  init: ({ self, cluster }) => ({
-    estimate: inputOf(inputs, self, cluster),
-    heardFrom: cluster.length,
-    isLast: false,
-    decision: null,
-    decidedIn: null,
-  }),
-
-  send: ({ estimate, isLast, decision }, _round, { peers }) =>
-    decision === null ? peers.map((to) => ({ to, content: { estimate, isLast } })) : [],
-
-  receive(state, inbox, round) {
-    if (state.decision !== null) return state;
-    if (state.isLast) return { ...state, decision: state.estimate, decidedIn: round };
-    const heardFrom = new Set(inbox.map(({ from }) => from)).size + 1; // a set, because a message may arrive twice
-    const estimate = Math.min(state.estimate, ...inbox.map(({ content }) => content.estimate));
-    const isLast = heardFrom === state.heardFrom || inbox.some(({ content }) => content.isLast);
-    const isOver = round === rounds;
-    return {
+export const earlyStoppingRounds = (options: Options): RoundAlgorithm<EarlyState, EarlyContent> => {
+  const { inputs, f, rounds = f + 1 } = checkedOptions("earlyStoppingRounds", options, floodSetOptions);
+  return {
+    name: "early stopping",
+    rounds,
+    view: ({ round, inner: { estimate, decision, decidedIn } }) => ({
+      term: decision === null ? `round ${round}` : null,
+      role: decision === null ? null : "decided",
       estimate,
-      heardFrom,
-      isLast,
-      decision: isOver ? estimate : null,
-      decidedIn: isOver ? round : null,
-    };
-  },
+      decision: { decided: decision },
+      "after round": decidedIn,
+    }),
+    label: ({ content: { estimate, isLast } }) => `${isLast ? "last" : "vote"} ${estimate}`,
 
-  always: {
-    ...alwaysOf(inputs),
-    [isEarly]: (nodes) => {
-      const crashes = nodes.filter(({ up }) => !up).length;
-      const last = Math.min(crashes + 2, f + 1);
-      return nodes.every(({ up, state }) => !up || state.round <= last || state.inner.decision !== null);
+    init: ({ self, cluster }) => ({
+      estimate: inputOf(inputs, self, cluster),
+      heardFrom: cluster.length,
+      isLast: false,
+      decision: null,
+      decidedIn: null,
+    }),
+
+    send: ({ estimate, isLast, decision }, _round, { peers }) =>
+      decision === null ? peers.map((to) => ({ to, content: { estimate, isLast } })) : [],
+
+    receive(state, inbox, round) {
+      if (state.decision !== null) return state;
+      if (state.isLast) return { ...state, decision: state.estimate, decidedIn: round };
+      const heardFrom = new Set(inbox.map(({ from }) => from)).size + 1; // a set, because a message may arrive twice
+      const estimate = Math.min(state.estimate, ...inbox.map(({ content }) => content.estimate));
+      const isLast = heardFrom === state.heardFrom || inbox.some(({ content }) => content.isLast);
+      const isOver = round === rounds;
+      return {
+        estimate,
+        heardFrom,
+        isLast,
+        decision: isOver ? estimate : null,
+        decidedIn: isOver ? round : null,
+      };
     },
-  },
 
-  onStep: {
-    "a decision is for ever": ({ inner: before }, _event, { inner: after }) =>
-      before.decision === null || before.decision === after.decision,
-  },
+    always: {
+      ...alwaysOf(inputs),
+      [isEarly]: (nodes) => {
+        const crashes = nodes.filter(({ up }) => !up).length;
+        const last = Math.min(crashes + 2, f + 1);
+        return nodes.every(({ up, state }) => !up || state.round <= last || state.inner.decision !== null);
+      },
+    },
 
-  sometimes: {
-    ...sometimesOf(inputs),
-    "some decide a round before others": (nodes) =>
-      new Set(nodes.filter(({ up }) => up).map(({ state }) => state.inner.decision !== null)).size > 1,
-  },
-});
+    onStep: {
+      "a decision is for ever": ({ inner: before }, _event, { inner: after }) =>
+        before.decision === null || before.decision === after.decision,
+    },
+
+    sometimes: {
+      ...sometimesOf(inputs),
+      "some decide a round before others": (nodes) =>
+        new Set(nodes.filter(({ up }) => up).map(({ state }) => state.inner.decision !== null)).size > 1,
+    },
+  };
+};
 
 export const earlyStopping = (given: Options) => {
   const { roundMs = 100, ...options } = checkedOptions("earlyStopping", given, floodSetOptions, [

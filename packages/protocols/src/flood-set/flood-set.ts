@@ -59,46 +59,52 @@ const outcomeOf = (node: string, { W, decision }: State): string =>
  * @example
  * playRounds(floodSetRounds({ inputs: [0, 1, 1], f: 1 }), ["A", "B", "C"], nobodyFails);
  */
-export const floodSetRounds = ({ inputs, f, rounds = f + 1 }: Options): RoundAlgorithm<State, Content> => ({
-  name: "FloodSet",
-  rounds,
-  view: ({ inner: { W, decision } }) => ({ role: `knows ${W.join(", ")}`, decision: { decided: decision } }),
-  label: ({ content }) => `{${content.join(", ")}}`,
+export const floodSetRounds = (options: Options): RoundAlgorithm<State, Content> => {
+  const { inputs, f, rounds = f + 1 } = checkedOptions("floodSetRounds", options, floodSetOptions);
+  return {
+    name: "FloodSet",
+    rounds,
+    view: ({ inner: { W, decision } }) => ({
+      role: `knows ${W.join(", ")}`,
+      decision: { decided: decision },
+    }),
+    label: ({ content }) => `{${content.join(", ")}}`,
 
-  init: ({ self, cluster }) => ({ W: [inputOf(inputs, self, cluster)], decision: null }),
+    init: ({ self, cluster }) => ({ W: [inputOf(inputs, self, cluster)], decision: null }),
 
-  send: ({ W }, _round, { peers }) => peers.map((to) => ({ to, content: W })),
+    send: ({ W }, _round, { peers }) => peers.map((to) => ({ to, content: W })),
 
-  receive(state, inbox, round) {
-    const W = inbox.reduce((known, { content }) => union(known, content), state.W);
-    return { W, decision: round === rounds ? decide(W) : null };
-  },
-
-  always: alwaysOf(inputs),
-
-  explain: {
-    [agreement](nodes, { node, state: { inner } }) {
-      const other = nodes.find(({ state }) => ![null, inner.decision].includes(state.inner.decision))!;
-      return `The nodes disagree after round ${rounds}: ${outcomeOf(other.id, other.state.inner)}, but ${outcomeOf(node, inner)}.`;
+    receive(state, inbox, round) {
+      const W = inbox.reduce((known, { content }) => union(known, content), state.W);
+      return { W, decision: round === rounds ? decide(W) : null };
     },
-    [validity]: (_, { node, state }) =>
-      `Every node started with ${inputs[0]}, but ${outcomeOf(node, state.inner)}.`,
-  },
 
-  onStep: {
-    "a node forgets no value": (before, _event, after) =>
-      before.inner.W.every((value) => after.inner.W.includes(value)),
-  },
+    always: alwaysOf(inputs),
 
-  sometimes: {
-    ...sometimesOf(inputs),
-    "a crash leaves nodes that know different values": (nodes) => {
-      if (!nodes.some(({ up, state }) => !up && state.round > 0)) return false;
-      const known = nodes.filter(({ up }) => up).map(({ state }) => state.inner.W);
-      return known.some((W) => !areIdentical(W, known[0]!));
+    explain: {
+      [agreement](nodes, { node, state: { inner } }) {
+        const other = nodes.find(({ state }) => ![null, inner.decision].includes(state.inner.decision))!;
+        return `The nodes disagree after round ${rounds}: ${outcomeOf(other.id, other.state.inner)}, but ${outcomeOf(node, inner)}.`;
+      },
+      [validity]: (_, { node, state }) =>
+        `Every node started with ${inputs[0]}, but ${outcomeOf(node, state.inner)}.`,
     },
-  },
-});
+
+    onStep: {
+      "a node forgets no value": (before, _event, after) =>
+        before.inner.W.every((value) => after.inner.W.includes(value)),
+    },
+
+    sometimes: {
+      ...sometimesOf(inputs),
+      "a crash leaves nodes that know different values": (nodes) => {
+        if (!nodes.some(({ up, state }) => !up && state.round > 0)) return false;
+        const known = nodes.filter(({ up }) => up).map(({ state }) => state.inner.W);
+        return known.some((W) => !areIdentical(W, known[0]!));
+      },
+    },
+  };
+};
 
 /**
  * FloodSet as a protocol, with rounds of `roundMs`.

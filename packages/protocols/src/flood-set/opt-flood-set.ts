@@ -22,38 +22,38 @@ export type OptState = {
 const news = ({ W, told }: OptState): number | undefined =>
   told.length < 2 ? W.find((value) => !told.includes(value)) : undefined;
 
-export const optFloodSetRounds = ({
-  inputs,
-  f,
-  rounds = f + 1,
-}: Options): RoundAlgorithm<OptState, Content> => ({
-  name: "OptFloodSet",
-  rounds,
+export const optFloodSetRounds = (options: Options): RoundAlgorithm<OptState, Content> => {
+  const { inputs, f, rounds = f + 1 } = checkedOptions("optFloodSetRounds", options, floodSetOptions);
+  return {
+    name: "OptFloodSet",
+    rounds,
 
-  init: ({ self, cluster }) => ({ W: [inputOf(inputs, self, cluster)], told: [], decision: null }),
+    init: ({ self, cluster }) => ({ W: [inputOf(inputs, self, cluster)], told: [], decision: null }),
 
-  send(state, _round, { peers }) {
-    const value = news(state);
-    return value === undefined ? [] : peers.map((to) => ({ to, content: [value] }));
-  },
+    send(state, _round, { peers }) {
+      const value = news(state);
+      return value === undefined ? [] : peers.map((to) => ({ to, content: [value] }));
+    },
 
-  receive(state, inbox, round) {
-    const value = news(state);
-    const told = value === undefined ? state.told : union(state.told, [value]);
-    const W = inbox.reduce((known, { content }) => union(known, content), state.W);
-    return { W, told, decision: round === rounds ? decide(W) : null };
-  },
+    receive(state, inbox, round) {
+      const value = news(state);
+      const told = value === undefined ? state.told : union(state.told, [value]);
+      const W = inbox.reduce((known, { content }) => union(known, content), state.W);
+      return { W, told, decision: round === rounds ? decide(W) : null };
+    },
 
-  always: {
-    ...alwaysOf(inputs),
-    "no node sends more than two values": (nodes) => nodes.every(({ state }) => state.inner.told.length <= 2),
-  },
+    always: {
+      ...alwaysOf(inputs),
+      "no node sends more than two values": (nodes) =>
+        nodes.every(({ state }) => state.inner.told.length <= 2),
+    },
 
-  sometimes: {
-    ...sometimesOf(inputs),
-    "a node knows three values": (nodes) => nodes.some(({ state }) => state.inner.W.length > 2),
-  },
-});
+    sometimes: {
+      ...sometimesOf(inputs),
+      "a node knows three values": (nodes) => nodes.some(({ state }) => state.inner.W.length > 2),
+    },
+  };
+};
 
 export const optFloodSet = (given: Options) => {
   const { roundMs = 100, ...options } = checkedOptions("optFloodSet", given, floodSetOptions, [

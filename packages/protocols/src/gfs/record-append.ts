@@ -6,7 +6,7 @@
  * a failed write by a timeout. A secondary applies writes as they arrive, because appends never overlap.
  */
 import { defineProtocol, effects, Mistake, type NodeId, type Step } from "@lightcone/simulation";
-import { checkedOptions } from "@lightcone/simulation/parts";
+import { checkedOptions, eachValue } from "@lightcone/simulation/parts";
 import { crashesOnly } from "../shared/assumptions.ts";
 
 export type Message =
@@ -62,6 +62,7 @@ const awaiting = (state: State, client: NodeId, offset: number, secondaries: rea
  * });
  */
 export function recordAppend(appends: Appends, options: { readonly retryMs?: number } = {}) {
+  checkedOptions("recordAppend", { appends }, { appends: eachValue({ record: "text", atMs: "number" }) });
   const { retryMs = 150 } = checkedOptions("recordAppend", options, { retryMs: "number" });
   const isServer = (node: NodeId) => node !== "Master" && !(node in appends);
 

@@ -3,8 +3,9 @@
  * sites in a millisecond. All random choices come from two functions, so a test can replay the choices of a real run.
  */
 import { draw, stream } from "@lightcone/simulation";
-import { orInfinity, type Range, requireRanges, whole } from "@lightcone/simulation/parts";
+import { checkedOptions, orInfinity, type Range, requireRanges, whole } from "@lightcone/simulation/parts";
 import { afterCycle, type Variant } from "./interest.ts";
+import { variantOptions } from "./option-rules.ts";
 
 export type Chances = {
   /** The site that `site` contacts in a cycle, never `site` itself. Both are indexes. */
@@ -59,6 +60,7 @@ export function chancesOf(sites: number, seed: number): Chances {
  * spread(simpleEpidemic("push"), 1_000, chancesOf(1_000, 1)).last;
  */
 export function spread(variant: Variant, sites: number, chances: Chances): Epidemic {
+  checkedOptions("spread", variant, variantOptions);
   requireRanges("spread", { sites: [sites, sizes], "variant.k": [variant.k, patience] });
   const learnedIn = new Int32Array(sites).fill(-1);
   const counters = new Int32Array(sites);
@@ -120,6 +122,7 @@ export function spread(variant: Variant, sites: number, chances: Chances): Epide
  * ends when all know the rumor. Returns the residue.
  */
 export function spreadOneByOne(variant: Variant, sites: number, seed: number): number {
+  checkedOptions("spreadOneByOne", variant, variantOptions);
   requireRanges("spreadOneByOne", { sites: [sites, sizes], "variant.k": [variant.k, patience] });
   const who = stream(seed, "gossip", "who");
   const { partner, coin } = chancesOf(sites, seed);

@@ -1,6 +1,6 @@
 /** The isolation levels of the database, each as a combination of mechanisms. */
 import { Mistake } from "@lightcone/simulation";
-import { nearest, refuseUnknownKeys } from "@lightcone/simulation/parts";
+import { checkedOptions, nearest } from "@lightcone/simulation/parts";
 
 const views = ["newest write", "newest commit", "snapshot"] as const;
 
@@ -59,7 +59,7 @@ export function rulesOf(level: LevelName | Rules, where: string): Rules {
     const advice = meant ? `did you mean "${meant}"?` : `use one of ${quoted(names)}.`;
     throw new Mistake(`${where} has no level "${String(level)}": ${advice}`);
   }
-  refuseUnknownKeys(level, Object.keys(none), `The level of ${where}`);
+  checkedOptions(`The level of ${where}`, level, Object.keys(none));
   for (const rule of Object.keys(none) as (keyof Rules)[]) {
     const allowed: readonly unknown[] = rule === "reads" ? views : [true, false];
     if (!allowed.includes(level[rule]))

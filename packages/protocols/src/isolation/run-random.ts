@@ -1,6 +1,6 @@
 /** Runs random transactions on the database, in a random order of their statements. */
 import { draw, type HistoryEvent, Mistake, stream } from "@lightcone/simulation";
-import { refuseUnknownKeys, requireRanges, whole } from "@lightcone/simulation/parts";
+import { checkedOptions, requireRanges, whole } from "@lightcone/simulation/parts";
 import { Database, type Statement } from "./isolation.ts";
 import { type LevelName, type Rules, rulesOf } from "./levels.ts";
 import { historyOfTransactions, type Transaction } from "./transaction.ts";
@@ -111,7 +111,7 @@ function withDefaults(options: RandomOptions): Required<RandomOptions> {
     reorders = false,
   } = options;
   const complete = { level, seed, transactions, clients, keys, replicas, reorders };
-  refuseUnknownKeys(options, Object.keys(complete), "runRandom");
+  checkedOptions("runRandom", options, Object.keys(complete));
   requireRanges("runRandom", {
     seed: [seed, whole(0, Number.MAX_SAFE_INTEGER)],
     transactions: [transactions, whole(1, 100_000)],

@@ -1,6 +1,6 @@
 /** Runs the lines of a schedule on the database, and describes what each of them did. */
 import { type HistoryEvent, Mistake, type VersionsView } from "@lightcone/simulation";
-import { refuseUnknownKeys } from "@lightcone/simulation/parts";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { Database, type Statement } from "./isolation.ts";
 import { type LevelName, type Rules, rulesOf } from "./levels.ts";
 import { type Line, mistakeIn, readSchedule, start } from "./read-schedule.ts";
@@ -66,7 +66,7 @@ type Client = {
 export function runSchedule(schedule: string, options: { readonly level: LevelName | Rules }): ScheduleRun {
   if (typeof options !== "object" || options === null)
     throw new Mistake('runSchedule needs a level: write runSchedule(schedule, { level: "read committed" }).');
-  refuseUnknownKeys(options, ["level"], "runSchedule");
+  checkedOptions("runSchedule", options, ["level"]);
   const lines = readSchedule(schedule);
   const run = new Runner(new Database(rulesOf(options.level, "runSchedule")));
   for (const line of lines) run.submit(line);

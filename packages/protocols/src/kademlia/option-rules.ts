@@ -1,4 +1,5 @@
 /** The values that each option takes, for `checkedOptions`. */
+import { eachItem, eachValue } from "@lightcone/simulation/parts";
 
 export const kademliaOptions = {
   bits: "number",
@@ -6,6 +7,6 @@ export const kademliaOptions = {
   alpha: "number",
   timeoutMs: "number",
   holders: "object",
-  joins: "object",
-  lookups: "list",
+  joins: eachValue({ atMs: "number", via: "text" }),
+  lookups: eachItem({ atMs: "number", from: "text", key: "number" }),
 } as const;

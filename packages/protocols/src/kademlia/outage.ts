@@ -1,5 +1,5 @@
 import { crash, crashStop, simulate, synchronous, systemModel } from "@lightcone/simulation";
-import { requireRanges, whole } from "@lightcone/simulation/parts";
+import { checkedOptions, requireRanges, whole } from "@lightcone/simulation/parts";
 import { randomIds } from "../shared/random-ids.ts";
 import { binary, closest, kademlia } from "./kademlia.ts";
 
@@ -9,7 +9,8 @@ import { binary, closest, kademlia } from "./kademlia.ts";
  * @example
  * foundAfterOutage({ k: 4, down: 60 });
  */
-export function foundAfterOutage({ k, down, seed = 1 }: { k: number; down: number; seed?: number }): number {
+export function foundAfterOutage(options: { k: number; down: number; seed?: number }): number {
+  const { k, down, seed = 1 } = checkedOptions("foundAfterOutage", options, ["k", "down", "seed"]);
   requireRanges("foundAfterOutage", { down: [down, whole(0, 99)] });
   const bits = 12;
   const nameOf = (id: number) => `N${binary(id, bits)}`;

@@ -35,6 +35,12 @@ export type Options = {
 };
 
 export const stampedEvents = <Time>(clock: Clock<Time>, options: Partial<Options> = {}) => {
+  checkedOptions("stampedEvents", clock, {
+    name: "text",
+    first: "function",
+    next: "function",
+    receipt: "function",
+  });
   const {
     acts = 5,
     everyMs = 40,

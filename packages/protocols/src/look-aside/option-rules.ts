@@ -1,7 +1,8 @@
 /** The values that each option takes, for `checkedOptions`. */
+import { eachItem } from "@lightcone/simulation/parts";
 
 export const lookAsideOptions = {
-  script: "list",
+  script: eachItem({ at: "text", atMs: "number", write: "number" }),
   isWarm: "flag",
   onWrite: ["update, then delete", "delete, then update", "update, then replace"],
   leases: ["none", "for every miss", "one at a time"],

@@ -80,6 +80,13 @@ const inWords = (pairs: readonly Pair[]) => pairs.map(([key, value]) => `${key} 
  * );
  */
 export function mapReduce(job: Job, options: Options = {}) {
+  checkedOptions("mapReduce", job, {
+    splits: "list",
+    map: "function",
+    reduce: "function",
+    reducers: "any",
+    partition: "function",
+  });
   const {
     taskMs = () => 30,
     pingMs = 200,

@@ -7,6 +7,7 @@ import {
   type NodeView,
   systemModel,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { type Handlers, withHandlers } from "../shared/changed-handlers.ts";
 import type { Ballot } from "../paxos/index.ts";
 import { standardRules, multiPaxos } from "./multi-paxos.ts";
@@ -35,6 +36,14 @@ export function stage(
   rules: Partial<Rules> = {},
   handlers: Handlers<ReturnType<typeof multiPaxos>> = {},
 ) {
+  checkedOptions("stage", scene, {
+    ballots: "list",
+    asks: "object",
+    at: "text",
+    retries: "number",
+    crashes: "number",
+    heartbeatsFrom: "number",
+  });
   const { ballots, asks = {}, at = "each", retries = 0, crashes = 0, heartbeatsFrom = Infinity } = scene;
   const workload = closedLoop({
     clients: Object.keys(asks),

@@ -86,48 +86,47 @@ function listen(state: State, inbox: Inbox<Content>, round: number, self: NodeId
 export const ic1 = "IC1: all loyal lieutenants obey the same order";
 export const ic2 = "IC2: if the commander is loyal, every loyal lieutenant obeys the order he sends";
 
-export const oralMessagesRounds = ({
-  m,
-  order,
-  commander = "A",
-}: Options): RoundAlgorithm<State, Content> => ({
-  name: `OM(${m})`,
-  view: ({ inner: { heard, decision } }, { self }) =>
-    self === commander
-      ? { role: "commander", order }
-      : { heard: Object.values(heard), decision: { decided: decision } },
-  label: ({ content: { path, value } }) => [...path.toReversed(), value].join(" said "),
-  rounds: m + 1,
+export const oralMessagesRounds = (options: Options): RoundAlgorithm<State, Content> => {
+  const { m, order, commander = "A" } = checkedOptions("oralMessagesRounds", options, oralMessagesOptions);
+  return {
+    name: `OM(${m})`,
+    view: ({ inner: { heard, decision } }, { self }) =>
+      self === commander
+        ? { role: "commander", order }
+        : { heard: Object.values(heard), decision: { decided: decision } },
+    label: ({ content: { path, value } }) => [...path.toReversed(), value].join(" said "),
+    rounds: m + 1,
 
-  init: ({ self }) => ({ heard: {}, decision: self === commander ? order : null }),
+    init: ({ self }) => ({ heard: {}, decision: self === commander ? order : null }),
 
-  send({ heard }, round, { self, cluster, peers }) {
-    if ((self === commander) !== (round === 1)) return [];
-    return pathsTo(self, commander, cluster, round - 1).flatMap((path) => {
-      const value = round === 1 ? order : (heard[keyOf(path)] ?? silence);
-      return peers.filter((to) => !path.includes(to)).map((to) => ({ to, content: { path, value } }));
-    });
-  },
+    send({ heard }, round, { self, cluster, peers }) {
+      if ((self === commander) !== (round === 1)) return [];
+      return pathsTo(self, commander, cluster, round - 1).flatMap((path) => {
+        const value = round === 1 ? order : (heard[keyOf(path)] ?? silence);
+        return peers.filter((to) => !path.includes(to)).map((to) => ({ to, content: { path, value } }));
+      });
+    },
 
-  receive(state, inbox, round, { self, peers }) {
-    if (self === commander) return state;
-    const next = listen(state, inbox, round, self, commander);
-    return round > m ? { ...next, decision: valueOn([commander], next, m, peers) } : next;
-  },
+    receive(state, inbox, round, { self, peers }) {
+      if (self === commander) return state;
+      const next = listen(state, inbox, round, self, commander);
+      return round > m ? { ...next, decision: valueOn([commander], next, m, peers) } : next;
+    },
 
-  always: {
-    [ic1]: (nodes) => new Set(decisionsOf(nodes, commander)).size <= 1,
-    [ic2]: (nodes) =>
-      !nodes.some(({ id, up }) => id === commander && up) ||
-      decisionsOf(nodes, commander).every((decision) => decision === order),
-  },
+    always: {
+      [ic1]: (nodes) => new Set(decisionsOf(nodes, commander)).size <= 1,
+      [ic2]: (nodes) =>
+        !nodes.some(({ id, up }) => id === commander && up) ||
+        decisionsOf(nodes, commander).every((decision) => decision === order),
+    },
 
-  sometimes: {
-    "a loyal lieutenant hears both orders": (nodes) =>
-      nodes.some(({ state }) => new Set(Object.values(state.inner.heard)).size > 1),
-    "all loyal lieutenants decide": (nodes) => nodes.every(({ state }) => state.inner.decision !== null),
-  },
-});
+    sometimes: {
+      "a loyal lieutenant hears both orders": (nodes) =>
+        nodes.some(({ state }) => new Set(Object.values(state.inner.heard)).size > 1),
+      "all loyal lieutenants decide": (nodes) => nodes.every(({ state }) => state.inner.decision !== null),
+    },
+  };
+};
 
 const decisionsOf = (
   nodes: readonly NodeView<{ readonly inner: State }>[],

@@ -3,6 +3,7 @@
  * & Spiegelman, "Flexible Paxos: quorum intersection revisited", OPODIS 2016).
  */
 import type { NodeId, Step } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import {
   standardRules,
   type Message,
@@ -24,10 +25,16 @@ export type Sizes = { readonly toPrepare: number; readonly toAccept: number };
  *   model: systemModel({ timing: partiallySynchronous({ gstMs: 0, deltaMs: 10 }) }),
  * });
  */
-export const flexible = ({ toPrepare, toAccept }: Sizes) => ({
-  toPrepare: ({ length }: readonly NodeId[]) => length >= toPrepare,
-  toAccept: ({ length }: readonly NodeId[]) => length >= toAccept,
-});
+export const flexible = (sizes: Sizes) => {
+  const { toPrepare, toAccept } = checkedOptions("flexible", sizes, {
+    toPrepare: "number",
+    toAccept: "number",
+  });
+  return {
+    toPrepare: ({ length }: readonly NodeId[]) => length >= toPrepare,
+    toAccept: ({ length }: readonly NodeId[]) => length >= toAccept,
+  };
+};
 
 /**
  * A version of Paxos with fewer states, for explorations without crashes: the disk takes no time, proposers do not

@@ -1,8 +1,9 @@
 /** The values that each option takes, for `checkedOptions`. */
+import { delayRules } from "@lightcone/simulation/parts";
 
 export const singleDecreeOptions = {
   values: "object",
   headStartMs: "number",
-  patience: "object",
-  pause: "object",
+  patience: delayRules,
+  pause: delayRules,
 } as const;

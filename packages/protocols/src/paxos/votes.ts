@@ -4,6 +4,7 @@
  * All acceptors are interchangeable, so the model is small enough to try all quorum sizes. The rules are those of
  * `single-decree.ts`.
  */
+import { checkedOptions } from "@lightcone/simulation/parts";
 import type { Ballot } from "./ballot.ts";
 import type { Sizes } from "./flexible.ts";
 import { standardRules, type Promised, type Proposal, type Value } from "./single-decree.ts";
@@ -63,52 +64,55 @@ const after = (state: Votes, place: number, acceptor: Acceptor): Votes => {
 };
 
 /** The model for `explore`, with these numbers of acceptors and ballots. Each ballot has its own value. */
-export const votes = (acceptors: number, ballots: number, { toPrepare, toAccept }: Sizes) => ({
-  initial: [
-    {
-      acceptors: Array.from({ length: acceptors }, () => ({
-        promised: 0,
-        accepted: null,
-        promises: {},
-        acceptances: [],
-      })),
-      proposed: {},
-    } satisfies Votes,
-  ] as readonly Votes[],
+export const votes = (acceptors: number, ballots: number, sizes: Sizes) => {
+  const { toPrepare, toAccept } = checkedOptions("votes", sizes, { toPrepare: "number", toAccept: "number" });
+  return {
+    initial: [
+      {
+        acceptors: Array.from({ length: acceptors }, () => ({
+          promised: 0,
+          accepted: null,
+          promises: {},
+          acceptances: [],
+        })),
+        proposed: {},
+      } satisfies Votes,
+    ] as readonly Votes[],
 
-  *next(state: Votes): Iterable<Transition> {
-    for (let ballot = 1; ballot <= ballots; ballot++) {
-      const value = state.proposed[ballot];
-      if (value === undefined)
-        for (const one of valuesFor(state, ballot, toPrepare))
-          yield {
-            label: `${ballot} proposes ${one}`,
-            state: { ...state, proposed: { ...state.proposed, [ballot]: one } },
-          };
-      for (const [place, acceptor] of state.acceptors.entries()) {
-        if (mayPromise(ballot, acceptor.promised))
-          yield { label: `one promises ${ballot}`, state: after(state, place, promise(acceptor, ballot)) };
-        const isNew = value !== undefined && !acceptor.acceptances.includes(ballot);
-        if (isNew && mayAccept(ballot, acceptor.promised))
-          yield {
-            label: `one accepts ${value} in ${ballot}`,
-            state: after(state, place, accept(acceptor, { ballot, value })),
-          };
+    *next(state: Votes): Iterable<Transition> {
+      for (let ballot = 1; ballot <= ballots; ballot++) {
+        const value = state.proposed[ballot];
+        if (value === undefined)
+          for (const one of valuesFor(state, ballot, toPrepare))
+            yield {
+              label: `${ballot} proposes ${one}`,
+              state: { ...state, proposed: { ...state.proposed, [ballot]: one } },
+            };
+        for (const [place, acceptor] of state.acceptors.entries()) {
+          if (mayPromise(ballot, acceptor.promised))
+            yield { label: `one promises ${ballot}`, state: after(state, place, promise(acceptor, ballot)) };
+          const isNew = value !== undefined && !acceptor.acceptances.includes(ballot);
+          if (isNew && mayAccept(ballot, acceptor.promised))
+            yield {
+              label: `one accepts ${value} in ${ballot}`,
+              state: after(state, place, accept(acceptor, { ballot, value })),
+            };
+        }
       }
-    }
-  },
-
-  always: {
-    "only a single value is chosen": ({ acceptors: all, proposed }: Votes) => {
-      const isChosen = (ballot: string) =>
-        all.filter(({ acceptances }) => acceptances.includes(Number(ballot))).length >= toAccept;
-      return (
-        new Set(
-          Object.keys(proposed)
-            .filter(isChosen)
-            .map((ballot) => proposed[Number(ballot)]),
-        ).size <= 1
-      );
     },
-  },
-});
+
+    always: {
+      "only a single value is chosen": ({ acceptors: all, proposed }: Votes) => {
+        const isChosen = (ballot: string) =>
+          all.filter(({ acceptances }) => acceptances.includes(Number(ballot))).length >= toAccept;
+        return (
+          new Set(
+            Object.keys(proposed)
+              .filter(isChosen)
+              .map((ballot) => proposed[Number(ballot)]),
+          ).size <= 1
+        );
+      },
+    },
+  };
+};

@@ -1,11 +1,12 @@
 /** The values that each option takes, for `checkedOptions`. */
+import { delayRules } from "@lightcone/simulation/parts";
 
 export const pbftClientsOptions = {
   clients: "any",
   operations: "number",
   operation: "function",
   f: "number",
-  think: "object",
+  think: delayRules,
   patienceMs: "number",
 } as const;
 

@@ -15,6 +15,7 @@ import {
   type Protocol,
   systemModel,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { digestOfRequest } from "./certificates.ts";
 import { standardRules, pbft } from "./pbft.ts";
 import type {
@@ -122,10 +123,12 @@ export type Equivocation = {
  * const _scene = equivocation({ replicas: 3, traitors: ["A"], votesFor: ["x", "y"] });
  * explore(_scene.protocol, { ..._scene.options, limits: { states: 300 } }); // a complete search needs more
  */
-export function equivocation(
-  { replicas, traitors, votesFor = [] }: Equivocation,
-  rules: Rules = standardRules,
-) {
+export function equivocation(scene: Equivocation, rules: Rules = standardRules) {
+  const {
+    replicas,
+    traitors,
+    votesFor = [],
+  } = checkedOptions("equivocation", scene, { replicas: "number", traitors: "list", votesFor: "list" });
   const votes = (by: NodeId) =>
     votesFor.flatMap((value) => [
       ...(by === "A" ? [] : [prepares(by, 0, requests[value])]),
@@ -181,7 +184,8 @@ export function deposed(rules: Rules = standardRules) {
  * const _scene = takeover();
  * explore(_scene.protocol, { ..._scene.options, limits: { states: 300 } }); // a complete search needs more
  */
-export function takeover(rules: Rules = standardRules, { hasCommitted = false } = {}) {
+export function takeover(rules: Rules = standardRules, options: { readonly hasCommitted?: boolean } = {}) {
+  const { hasCommitted = false } = checkedOptions("takeover", options, { hasCommitted: "flag" });
   const changes = ["B", "C", "D"].map((by) => wants(by, 1));
   const second: Message = {
     type: "NewView",

@@ -3,6 +3,7 @@
  * forge the signatures of others.
  */
 import { type Context, defineProtocol, type MessageContext, type NodeId } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { digestOfRequest } from "./certificates.ts";
 import { pbft } from "./pbft.ts";
 import {
@@ -190,7 +191,11 @@ function signerOf(message: Message): NodeId | null {
  *   byzantine: { A: traitor(strategies["proposes different requests with one number"]) },
  * }).history;
  */
-export function traitor({ says, hears = () => [] }: Strategy, options: Partial<Options> = {}) {
+export function traitor(strategy: Strategy, options: Partial<Options> = {}) {
+  const { says, hears = () => [] } = checkedOptions("traitor", strategy, {
+    says: "function",
+    hears: "function",
+  });
   const correct = pbft({ ...options, writesFirst: false }); // it never restarts
   type Step = readonly [State, ...AnEffect[]];
   const distorted = ([state, ...effects]: Step, context: Context) =>

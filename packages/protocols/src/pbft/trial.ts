@@ -8,7 +8,7 @@ import {
   type SimulateOptions,
   systemModel,
 } from "@lightcone/simulation";
-import { nameNodes } from "@lightcone/simulation/parts";
+import { checkedOptions, nameNodes } from "@lightcone/simulation/parts";
 import { pbftClients } from "./client.ts";
 import type { Options } from "./state.ts";
 import { strategies, traitor } from "./traitors.ts";
@@ -47,15 +47,24 @@ const workload = (f: number) =>
  * @example
  * simulate(pbft(), trial({ attack: "has two faces", seed: 1 })).violations;
  */
-export function trial({
-  attack,
-  seed,
-  nodes: cluster = 4,
-  faulty: chosen,
-  deltaMs = 20,
-  gstMs = 1_000,
-  options = {},
-}: Trial): SimulateOptions {
+export function trial(given: Trial): SimulateOptions {
+  const {
+    attack,
+    seed,
+    nodes: cluster = 4,
+    faulty: chosen,
+    deltaMs = 20,
+    gstMs = 1_000,
+    options = {},
+  } = checkedOptions("trial", given, {
+    attack: attacks,
+    seed: "number",
+    nodes: "any",
+    faulty: "list",
+    deltaMs: "number",
+    gstMs: "number",
+    options: "object",
+  });
   const nodes = nameNodes(cluster, "trial");
   const faulty = chosen ?? [nodes[seed % nodes.length]!];
   const correct = nodes.filter((node) => !faulty.includes(node));

@@ -9,6 +9,7 @@ import {
   type NodeId,
   type TimerContext,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { pbft } from "./pbft.ts";
 import type { AnEffect, Message, Options, State, Timer } from "./state.ts";
 
@@ -23,7 +24,8 @@ type Faces = readonly [State, State];
 /** Messages between conspirators say which face sent them. */
 type Marked = Message & { readonly face?: Face };
 
-export function twoFaced({ conspirators, second }: Plot, options: Partial<Options> = {}) {
+export function twoFaced(plot: Plot, options: Partial<Options> = {}) {
+  const { conspirators, second } = checkedOptions("twoFaced", plot, { conspirators: "list", second: "list" });
   const correct = pbft({ ...options, writesFirst: false }); // it never restarts
   const seenBy = (node: NodeId): Face => (second.includes(node) ? 1 : 0);
 

@@ -1,3 +1,5 @@
+import { checkedOptions } from "@lightcone/simulation/parts";
+
 /**
  * A circuit breaker: after too many failures it stops all calls for a while, and then lets one call through as a test
  * (Michael Nygard, "Release It!", Pragmatic Bookshelf, 2007). It has no clock; its owner calls `cooled` when the time
@@ -37,7 +39,12 @@ export const calledOff = (breaker: Breaker): Breaker =>
  * const limits = { failures: 2, window: 5, coolMs: 1_000 };
  * [true, false, false].reduce((breaker, isSuccess) => ended(breaker, isSuccess, limits), closed);
  */
-export function ended(breaker: Breaker, isSuccess: boolean, { failures, window }: BreakerOptions): Breaker {
+export function ended(breaker: Breaker, isSuccess: boolean, options: BreakerOptions): Breaker {
+  const { failures, window } = checkedOptions("ended", options, {
+    failures: "number",
+    window: "number",
+    coolMs: "number",
+  });
   if (breaker.kind === "open") return breaker;
   if (breaker.kind === "half-open") return isSuccess ? closed : { kind: "open" };
   const recent = [...breaker.recent, isSuccess].slice(-window);

@@ -4,7 +4,7 @@
  * still the same. Otherwise it backs off and tries again. Each message takes |N(10, 2)| ms.
  */
 import { draw, normalQuantile, stream } from "@lightcone/simulation";
-import { requireRanges, whole } from "@lightcone/simulation/parts";
+import { checkedOptions, requireRanges, whole } from "@lightcone/simulation/parts";
 import { type Backoff, backoffMs } from "./backoff.ts";
 
 export type Contention = {
@@ -21,6 +21,11 @@ export type Contention = {
  * backoffPolicies.map((policy) => ({ policy, ...contend({ policy, baseMs: 5, capMs: 2_000 }, 20, 1) }));
  */
 export function contend(backoff: Backoff, clients: number, seed: number): Contention {
+  checkedOptions("contend", backoff, {
+    policy: ["none", "exponential", "equal jitter", "full jitter", "decorrelated"],
+    baseMs: "any",
+    capMs: "any",
+  });
   requireRanges("contend", { clients: [clients, whole(1, 1_000)] });
   const everyone = Array.from({ length: clients }, (_, client) => {
     const chance = stream(seed, "contention", `client ${client}`);

@@ -5,6 +5,7 @@
  */
 import { draw, exp, log, Mistake, pow, stream } from "@lightcone/simulation";
 import {
+  checkedOptions,
   positive,
   requireRanges,
   share,
@@ -29,7 +30,13 @@ export function anySlow(slow: number, leaves: number): number {
   return 1 - pow(1 - slow, leaves);
 }
 
-function requireLeaf(where: string, { fastMs, straggleMs, stragglers }: Leaf, hedge: Hedge): void {
+function requireLeaf(where: string, leaf: Leaf, hedge: Hedge): void {
+  const { fastMs, straggleMs, stragglers } = checkedOptions(where, leaf, [
+    "fastMs",
+    "straggleMs",
+    "stragglers",
+  ]);
+  if (hedge) checkedOptions(`The hedge of ${where}`, hedge, ["afterMs"]);
   requireRanges(where, {
     fastMs: [fastMs, positive],
     straggleMs: [straggleMs, positive],

@@ -6,7 +6,7 @@
  * request will be served.
  */
 import { draw, log, Mistake, stream } from "@lightcone/simulation";
-import { orInfinity, requireRanges, whole, zeroOrMore } from "@lightcone/simulation/parts";
+import { checkedOptions, orInfinity, requireRanges, whole, zeroOrMore } from "@lightcone/simulation/parts";
 import { earn, type RetryBudget, spend } from "./retry-budget.ts";
 
 /** A period of time with a constant load, as a share of the server's capacity, and whether the server is up. */
@@ -42,6 +42,13 @@ const tries = orInfinity(whole(1), "to try forever");
  * goodput(outage, { tries: 3, budget: null, dropsExpired: false }, 1);
  */
 export function goodput(phases: readonly Phase[], remedies: Remedies, seed: number): readonly number[] {
+  for (const phase of phases)
+    checkedOptions("A phase of goodput", phase, { seconds: "any", load: "any", isUp: "flag" });
+  checkedOptions("goodput", remedies, {
+    tries: "any",
+    budget: { earned: "any", saved: "any" },
+    dropsExpired: "flag",
+  });
   for (const { seconds, load } of phases)
     requireRanges("goodput", { seconds: [seconds, durations], load: [load, loads] });
   requireRanges("goodput", {

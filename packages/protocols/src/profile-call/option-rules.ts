@@ -1,4 +1,5 @@
 /** The values that each option takes, for `checkedOptions`. */
+import { delayRules, eachItem } from "@lightcone/simulation/parts";
 
 export const profileCallOptions = {
   services: "list",
@@ -17,7 +18,7 @@ export const profileCallOptions = {
   throttle: "number",
   breaker: { failures: "number", window: "number", coolMs: "number" },
   capacity: "number",
-  work: "list",
+  work: eachItem({ weight: "number", takes: delayRules, isOk: "flag" }),
   carriesRemainingTime: "flag",
   hasDisks: "flag",
 } as const;

@@ -13,6 +13,8 @@ import {
   systemModel,
   uniform,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
+import { profileCallOptions } from "./option-rules.ts";
 import { nodesOf, type Options, shop } from "./options.ts";
 import { profileCall } from "./profile-call.ts";
 
@@ -31,24 +33,37 @@ export type Load = {
  * @example
  * simulate(profileCall(), underLoad({}, { pages: 5, everyMs: 100, seed: 1 })).history;
  */
-export const underLoad = (
-  options: Partial<Options>,
-  { pages, everyMs, seed, latency = uniform({ betweenMs: [1, 3] }), faults = [] }: Load,
-): SimulateOptions => ({
-  nodes: nodesOf({ ...shop, ...options }),
-  model: systemModel({ timing: asynchronous(), clocks: perfectClocks, links: links({ latency }) }),
-  workload: openLoop({
-    clients: 1,
-    operations: pages,
-    every: { exponentialMs: everyMs },
-    mix: [{ operation: { f: "profile" } }],
-    timeoutMs: 60_000,
-    at: "front",
-  }),
-  faults,
-  seed,
-  until: { timeMs: 600_000 },
-});
+export const underLoad = (options: Partial<Options>, load: Load): SimulateOptions => {
+  checkedOptions("underLoad", options, profileCallOptions);
+  const {
+    pages,
+    everyMs,
+    seed,
+    latency = uniform({ betweenMs: [1, 3] }),
+    faults = [],
+  } = checkedOptions("underLoad", load, {
+    pages: "number",
+    everyMs: "number",
+    seed: "number",
+    latency: "any",
+    faults: "list",
+  });
+  return {
+    nodes: nodesOf({ ...shop, ...options }),
+    model: systemModel({ timing: asynchronous(), clocks: perfectClocks, links: links({ latency }) }),
+    workload: openLoop({
+      clients: 1,
+      operations: pages,
+      every: { exponentialMs: everyMs },
+      mix: [{ operation: { f: "profile" } }],
+      timeoutMs: 60_000,
+      at: "front",
+    }),
+    faults,
+    seed,
+    until: { timeMs: 600_000 },
+  };
+};
 
 /**
  * Runs the protocol with these options, or a mutant of it.

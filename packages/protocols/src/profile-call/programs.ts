@@ -4,7 +4,14 @@
  * success rate is the same; only fallbacks improve it.
  */
 import { draw, type Latency, Mistake, sampler, stream } from "@lightcone/simulation";
-import { orInfinity, requireRanges, share, whole, zeroOrMore } from "@lightcone/simulation/parts";
+import {
+  checkedOptions,
+  orInfinity,
+  requireRanges,
+  share,
+  whole,
+  zeroOrMore,
+} from "@lightcone/simulation/parts";
 
 export type Program = {
   readonly order: "sequential" | "parallel";
@@ -30,6 +37,12 @@ const timeouts = orInfinity(zeroOrMore, "to wait forever");
  * ).successes;
  */
 export function playProgram(program: Program, calls: Calls, trials: number, seed: number) {
+  checkedOptions("playProgram", program, {
+    order: ["sequential", "parallel"],
+    timeoutMs: "any",
+    hasFallbacks: "flag",
+  });
+  checkedOptions("playProgram", calls, ["latency", "failure"]);
   requireRanges("playProgram", {
     timeoutMs: [program.timeoutMs, timeouts],
     failure: [calls.failure, share],

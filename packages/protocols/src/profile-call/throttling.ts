@@ -4,7 +4,7 @@
  * refuses about as many requests as it accepts, however many the clients want to send.
  */
 import { draw, Mistake, stream } from "@lightcone/simulation";
-import { positive, requireRanges, whole, zeroOrMore } from "@lightcone/simulation/parts";
+import { checkedOptions, positive, requireRanges, whole, zeroOrMore } from "@lightcone/simulation/parts";
 
 /** A client's recent requests, and how many were accepted. */
 export type Counted = { readonly requests: number; readonly accepts: number };
@@ -34,8 +34,13 @@ const mostRequests = 1_000_000_000;
 export function sentForEachAccepted(
   load: number,
   k: number,
-  { capacity, seconds, seed }: { readonly capacity: number; readonly seconds: number; readonly seed: number },
+  options: { readonly capacity: number; readonly seconds: number; readonly seed: number },
 ): number {
+  const { capacity, seconds, seed } = checkedOptions("sentForEachAccepted", options, [
+    "capacity",
+    "seconds",
+    "seed",
+  ]);
   requireRanges("sentForEachAccepted", {
     load: [load, positive],
     k: [k, zeroOrMore],

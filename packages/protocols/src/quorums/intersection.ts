@@ -5,6 +5,7 @@
  * different kinds, one that elects and one that decides (Howard, Malkhi & Spiegelman, "Flexible Paxos", OPODIS 2016).
  */
 import type { NodeId } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import type { QuorumSystem } from "./quorum-system.ts";
 
 export type Meeting = {
@@ -56,8 +57,12 @@ export function tolerates({ nodes, quorums }: QuorumSystem): number {
  */
 export function hybridQuorum(
   n: number,
-  { crashes, byzantine }: { readonly crashes: number; readonly byzantine: number },
+  faults: { readonly crashes: number; readonly byzantine: number },
 ): number | null {
+  const { crashes, byzantine } = checkedOptions("hybridQuorum", faults, {
+    crashes: "number",
+    byzantine: "number",
+  });
   const answering = n - crashes - byzantine; // waiting for more answers could take forever
   return 2 * answering - n > byzantine ? answering : null;
 }

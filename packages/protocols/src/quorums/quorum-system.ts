@@ -6,7 +6,7 @@
  * failures.
  */
 import { Mistake, type NodeId } from "@lightcone/simulation";
-import { nameNodes } from "@lightcone/simulation/parts";
+import { checkedOptions, nameNodes } from "@lightcone/simulation/parts";
 import { choices } from "./availability.ts";
 
 /** The maximum number of quorums. Each one is a list, and more would not fit into memory. */
@@ -56,8 +56,9 @@ export const singleton = (node: NodeId): QuorumSystem => ({ nodes: [node], quoru
  */
 export function grid(
   rows: readonly (readonly NodeId[])[],
-  { crossing }: { readonly crossing: "every row" | "column" },
+  options: { readonly crossing: "every row" | "column" },
 ): QuorumSystem {
+  const { crossing } = checkedOptions("grid", options, { crossing: ["every row", "column"] });
   const [first = []] = rows;
   if (first.length === 0 || rows.some((row) => row.length !== first.length))
     throw new Mistake("A grid needs rows of equal length, with at least one node each.");

@@ -5,7 +5,7 @@
  * that both agree.
  */
 import { draw, stream } from "@lightcone/simulation";
-import { requireRanges, whole, zeroOrMore } from "@lightcone/simulation/parts";
+import { checkedOptions, requireRanges, whole, zeroOrMore } from "@lightcone/simulation/parts";
 
 /** A time is drawn uniformly between these two. */
 export type Between = readonly [number, number];
@@ -80,6 +80,15 @@ const sizes = whole(1, 100);
  * );
  */
 export function elect(cluster: Cluster, next: Chance): Election {
+  checkedOptions("elect", cluster, {
+    servers: "any",
+    failed: "any",
+    timeoutMs: "list",
+    latencyMs: "list",
+    candidateWriteMs: "list",
+    voterWriteMs: "list",
+    logsDiffer: "flag",
+  });
   const { servers, failed, timeoutMs, latencyMs, candidateWriteMs, voterWriteMs, logsDiffer } = cluster;
   requireRanges("elect", { servers: [servers, sizes], failed: [failed, whole(0, servers - 1)] });
   for (const [name, [low, high]] of Object.entries({ timeoutMs, latencyMs, candidateWriteMs, voterWriteMs }))

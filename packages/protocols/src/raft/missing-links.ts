@@ -3,6 +3,7 @@
  * "Raft does not guarantee liveness in the face of network faults", Decentralized Thoughts, 2020.
  */
 import { clog, constant, links, partiallySynchronous, simulate, systemModel } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { raft } from "./raft.ts";
 import type { Options } from "./state.ts";
 
@@ -36,7 +37,12 @@ export type Watched = { readonly seed: number; readonly fromMs: number; readonly
  * @example
  * leaderChanges(howardAndAbraham, {}, { seed: 1, fromMs: 1_000, forMs: 2_000 });
  */
-export function leaderChanges(graph: Graph, options: Partial<Options>, { seed, fromMs, forMs }: Watched) {
+export function leaderChanges(graph: Graph, options: Partial<Options>, watched: Watched) {
+  const { seed, fromMs, forMs } = checkedOptions("leaderChanges", watched, {
+    seed: "number",
+    fromMs: "number",
+    forMs: "number",
+  });
   const isCut = (a: string, b: string) => a !== b && !graph.includes(a < b ? a + b : b + a);
   const { trace } = simulate(raft({ noop: false, ...options }), {
     nodes: servers,

@@ -12,6 +12,7 @@ import {
   systemModel,
   type Workload,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { type Handlers, withHandlers } from "../shared/changed-handlers.ts";
 import { emptyLog } from "./log.ts";
 import type { Message, Timer } from "./messages.ts";
@@ -48,6 +49,15 @@ type Raft = Protocol<State, Message, Timer>;
  * explore(protocol, options);
  */
 export function stage(scene: Scene, rules: Partial<Rules> = {}, handlers: Handlers<Raft> = {}) {
+  checkedOptions("stage", scene, {
+    terms: "list",
+    nodes: "any",
+    options: "object",
+    workload: "object",
+    crashes: "number",
+    heartbeats: "number",
+    logs: "object",
+  });
   const { nodes = ["A", "B", "C"], terms, crashes = 0, heartbeats = 0, workload } = scene;
   const changed = withHandlers(raft(scene.options, { ...standardRules, ...rules }), handlers);
   const failures = crashes > 0 ? { failures: crashRecovery({ f: 1 }) } : {};

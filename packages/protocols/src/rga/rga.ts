@@ -6,7 +6,7 @@
  * and retransmission.
  */
 import { defineProtocol, effects, type NodeId } from "@lightcone/simulation";
-import { checkedOptions, checkRules } from "@lightcone/simulation/parts";
+import { checkedOptions, checkRules, eachItem } from "@lightcone/simulation/parts";
 import { noCrashes, noLiars, noLoss } from "../shared/assumptions.ts";
 import { type Change, type Items, type Operation, operationsFor, standardRules } from "./sequence.ts";
 import { label, view } from "./view.ts";
@@ -42,7 +42,10 @@ export const keepsIds = "a replica keeps every id that an edit may refer to";
  */
 export function rga(options: Options = {}, rules = standardRules) {
   checkRules("rga", rules, standardRules);
-  const { text = "", script = [] } = checkedOptions("rga", options, { text: "text", script: "list" });
+  const { text = "", script = [] } = checkedOptions("rga", options, {
+    text: "text",
+    script: eachItem({ at: "text", atMs: "number", position: "number", remove: "number", insert: "text" }),
+  });
   function apply(state: State, operations: readonly Operation[]): State {
     let { items } = state;
     const waiting: Operation[] = [];

@@ -5,6 +5,7 @@
  * failure pattern.
  */
 import type { Context, Inbox, NodeId, NodeView, RoundAlgorithm, RoundState } from "@lightcone/simulation";
+import { algorithmParts, checkedOptions } from "@lightcone/simulation/parts";
 
 export type Sends<Content> = readonly { readonly to: NodeId; readonly content: Content }[];
 
@@ -52,6 +53,7 @@ export function playRounds<Inner, Content>(
   adversary: Adversary<Content> = nobodyFails,
   traitors: readonly NodeId[] = [],
 ): RoundsPlayed<Inner, Content> {
+  checkedOptions("The algorithm of playRounds", algorithm, algorithmParts);
   const contexts = new Map(cluster.map((self) => [self, contextOf(self, cluster)]));
   let nodes = beginning(algorithm, cluster);
   const violated = new Set<string>();

@@ -11,6 +11,7 @@ import {
   systemModel,
   uniform,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { type Browser, type Message, nodes, type Options, type State } from "./messages.ts";
 import { chargesIn, shop } from "./shop.ts";
 
@@ -31,11 +32,21 @@ export type Network = {
  * @example
  * open({ ...careful, visits: 2 }, { latencyMs: 20, loss: 0.1 });
  */
-export const open = (
-  options: Partial<Options>,
-  { latencyMs = 10, loss = 0, bytesPerMs, faults = [], seed = 1 }: Network = {},
-): Run<State> =>
-  simulate(shop(options), {
+export const open = (options: Partial<Options>, network: Network = {}): Run<State> => {
+  const {
+    latencyMs = 10,
+    loss = 0,
+    bytesPerMs,
+    faults = [],
+    seed = 1,
+  } = checkedOptions("open", network, {
+    latencyMs: "number",
+    loss: "number",
+    bytesPerMs: "number",
+    faults: "list",
+    seed: "number",
+  });
+  return simulate(shop(options), {
     nodes,
     model: systemModel({
       timing: asynchronous(),
@@ -52,6 +63,7 @@ export const open = (
     seed,
     until: { timeMs: 600_000 },
   });
+};
 
 /**
  * The results of a run. The times cover only orders that got a receipt.

@@ -15,9 +15,10 @@ import {
   stream,
   systemModel,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import type { Bit } from "./proofs.ts";
 import { phaseMs, type Rules, rules as sound, slowNodes, type State } from "./slow-nodes.ts";
-import { type Attack, traitor } from "./traitors.ts";
+import { type Attack, attacks, traitor } from "./traitors.ts";
 
 export type Trial = {
   readonly seed: number;
@@ -55,7 +56,20 @@ function crashes(node: NodeId, place: number, seed: number): readonly Fault[] {
   return draw(chance, 1) < 0.3 ? [crash(node, { atMs: draw(chance, 2) * gstMs })] : [];
 }
 
-export function trial({ seed, nodes: count, attack, t = 0, rules = sound }: Trial): Run<State> {
+export function trial(given: Trial): Run<State> {
+  const {
+    seed,
+    nodes: count,
+    attack,
+    t = 0,
+    rules = sound,
+  } = checkedOptions("trial", given, {
+    seed: "number",
+    nodes: "number",
+    attack: attacks,
+    t: "number",
+    rules: "object",
+  });
   const nodes = ["A", "B", "C", "D", "E"].slice(0, count);
   const inputs = nodes.map((_, place): Bit => ((seed + (seed % 5 === 0 ? 0 : place)) % 2 === 0 ? 0 : 1));
   const options = { inputs, t, deltaMs, rules };

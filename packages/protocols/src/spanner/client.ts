@@ -14,7 +14,7 @@ import {
 } from "@lightcone/simulation";
 import { checkedOptions } from "@lightcone/simulation/parts";
 import { groupAt, replicasOf } from "./group.ts";
-import { transactionsOptions } from "./option-rules.ts";
+import { spannerOptions, transactionsOptions } from "./option-rules.ts";
 import {
   type Group,
   type Key,
@@ -99,8 +99,9 @@ const pick = (values: Values, keys: readonly Key[]): Values =>
  */
 export function transactions(
   options: Clients,
-  { groups, groupOf }: Pick<Options, "groups" | "groupOf"> = standard,
+  layout: Pick<Options, "groups" | "groupOf"> = standard,
 ): Workload {
+  const { groups, groupOf } = checkedOptions("transactions", layout, spannerOptions);
   const {
     clients,
     operations,

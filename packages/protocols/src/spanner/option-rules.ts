@@ -1,10 +1,11 @@
 /** The values that each option takes, for `checkedOptions`. */
+import { delayRules } from "@lightcone/simulation/parts";
 
 export const transactionsOptions = {
   clients: "any",
   operations: "number",
   mix: "list",
-  think: "object",
+  think: delayRules,
   patienceMs: "number",
 } as const;
 

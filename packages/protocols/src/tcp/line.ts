@@ -10,7 +10,7 @@ import {
   systemModel,
   type SystemModel,
 } from "@lightcone/simulation";
-import { positive, requireRanges, shareBelowOne, whole } from "@lightcone/simulation/parts";
+import { checkedOptions, positive, requireRanges, shareBelowOne, whole } from "@lightcone/simulation/parts";
 import { deliveredBytes } from "./receive.ts";
 import type { State } from "./state.ts";
 import { tcp } from "./tcp.ts";
@@ -35,8 +35,14 @@ const describedBytes = 95;
  *   until: { timeMs: 1_000 },
  * });
  */
-export const lineModel = ({ megabits, roundTripMs, mss, queued }: Line): SystemModel =>
-  systemModel({
+export const lineModel = (line: Line): SystemModel => {
+  const { megabits, roundTripMs, mss, queued } = checkedOptions("lineModel", line, {
+    megabits: "number",
+    roundTripMs: "number",
+    mss: "number",
+    queued: "number",
+  });
+  return systemModel({
     timing: synchronous({ deltaMs: 60_000 }),
     links: links({
       latency: constant({ ms: roundTripMs / 2 }),
@@ -46,6 +52,7 @@ export const lineModel = ({ megabits, roundTripMs, mss, queued }: Line): SystemM
       },
     }),
   });
+};
 
 /**
  * The time at which B's user had this many bytes from A; null if it never had.
@@ -80,9 +87,16 @@ export type Path = {
  * megabitsOver({ line: 10, window: 64_000, roundTripMs: 100, loss: 0.01 }, { segments: 200 });
  */
 export function megabitsOver(
-  { line, window, roundTripMs, loss }: Path,
-  { mss = 1_000, segments = 1_000 } = {},
+  given: Path,
+  options: { readonly mss?: number; readonly segments?: number } = {},
 ): number {
+  const { line, window, roundTripMs, loss } = checkedOptions("megabitsOver", given, [
+    "line",
+    "window",
+    "roundTripMs",
+    "loss",
+  ]);
+  const { mss = 1_000, segments = 1_000 } = checkedOptions("megabitsOver", options, ["mss", "segments"]);
   requireRanges("megabitsOver", {
     line: [line, positive],
     window: [window, positive],

@@ -13,6 +13,7 @@ import {
   synchronous,
   systemModel,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import type { Options, Rules, State } from "./state.ts";
 import { standard, tcp } from "./tcp.ts";
 
@@ -83,7 +84,8 @@ export const halfOpen = (): Run<State> =>
  * @example
  * goodbye(3);
  */
-export function goodbye(arrive: number, { comesBack = false } = {}): Run<State> {
+export function goodbye(arrive: number, options: { readonly comesBack?: boolean } = {}): Run<State> {
+  const { comesBack = false } = checkedOptions("goodbye", options, { comesBack: "flag" });
   const senders = ["A", "B", "B", "A"];
   const sentBy = (node: string) =>
     (node === "A" ? 2 : 1) + senders.slice(0, arrive).filter((sender) => sender === node).length;

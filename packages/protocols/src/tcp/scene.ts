@@ -7,6 +7,7 @@ import {
   perfectClocks,
   systemModel,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { type Handlers, withHandlers } from "../shared/changed-handlers.ts";
 import type { Rules, User } from "./state.ts";
 import { standard, tcp } from "./tcp.ts";
@@ -32,6 +33,14 @@ export function stage(
   rules: Partial<Rules> = {},
   handlers: Handlers<ReturnType<typeof tcp>> = {},
 ) {
+  checkedOptions("stage", scene, {
+    users: "object",
+    bufferBytes: "number",
+    timeouts: "number",
+    losses: "number",
+    duplicates: "number",
+    crashes: "number",
+  });
   const { users = {}, bufferBytes = 4, timeouts = 1, losses = 0, duplicates = 0, crashes = 0 } = scene;
   const initialSequenceNumber: Rules["initialSequenceNumber"] = (_, connection) => 1_000 * connection;
   return {

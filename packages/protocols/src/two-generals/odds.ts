@@ -9,7 +9,7 @@ import {
   synchronous,
   systemModel,
 } from "@lightcone/simulation";
-import { requireRanges, share, whole } from "@lightcone/simulation/parts";
+import { checkedOptions, requireRanges, share, whole } from "@lightcone/simulation/parts";
 import { type Options, twoGenerals } from "./two-generals.ts";
 
 /** The number of letters, and of messengers for each letter. */
@@ -40,6 +40,7 @@ const messengersOf = ({ letters, messengers }: Plan) =>
  * [1, 2, 4].map((letters) => oddsOf({ letters, messengers: 1 }, 0.2));
  */
 export function oddsOf(plan: Plan, caught: number): Odds {
+  checkedOptions("oddsOf", plan, ["letters", "messengers"]);
   requireRanges("oddsOf", {
     letters: [plan.letters, whole(0, 1_000)],
     messengers: [plan.messengers, whole(0, 1_000)],

@@ -3,14 +3,15 @@
  * that a read's R replicas miss the W replicas of each of the last k writes. Bailis et al. (2012), §3.1.
  */
 import { draw, stream } from "@lightcone/simulation";
-import { requireRanges, whole } from "@lightcone/simulation/parts";
+import { checkedOptions, requireRanges, whole } from "@lightcone/simulation/parts";
 import { choices } from "../quorums/index.ts";
 import { checkReplication, type Replication, type Trials } from "./wars.ts";
 
 const versions = whole(0, 1_000_000);
 
 /** The chance that a read returns one of the last k versions: 1 - (C(N - W, R) / C(N, R))^k. */
-export function freshWithin({ n, r, w }: Replication, k: number): number {
+export function freshWithin(replication: Replication, k: number): number {
+  const { n, r, w } = checkedOptions("freshWithin", replication, ["n", "r", "w"]);
   checkReplication({ n, r, w });
   requireRanges("freshWithin", { k: [k, versions] });
   const misses = (choices(n - w)[r] ?? 0) / choices(n)[r]!;
@@ -18,7 +19,9 @@ export function freshWithin({ n, r, w }: Replication, k: number): number {
 }
 
 /** The same by simulation: the number of trials in which the read's random quorum overlaps one of the last k writes. */
-export function countFreshWithin({ n, r, w }: Replication, k: number, { trials, seed }: Trials): number {
+export function countFreshWithin(replication: Replication, k: number, options: Trials): number {
+  const { n, r, w } = checkedOptions("countFreshWithin", replication, ["n", "r", "w"]);
+  const { trials, seed } = checkedOptions("countFreshWithin", options, ["trials", "seed"]);
   checkReplication({ n, r, w });
   requireRanges("countFreshWithin", { n: [n, whole(1, 32)], k: [k, versions], trials: [trials, whole(0)] });
   const chance = stream(seed, "k-staleness");

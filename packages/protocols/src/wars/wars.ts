@@ -7,7 +7,7 @@
  * protocol for the simulator.
  */
 import { draw, Mistake, sampler, type Stream, stream } from "@lightcone/simulation";
-import { requireRanges, share, whole } from "@lightcone/simulation/parts";
+import { checkedOptions, requireRanges, share, whole } from "@lightcone/simulation/parts";
 import type { Profile } from "./profiles.ts";
 
 export type Replication = { readonly n: number; readonly r: number; readonly w: number };
@@ -30,7 +30,9 @@ export type Legs = {
  * const _legs = drawLegs(profiles["lnkd-disk"], 3, { trials: 2_000, seed: 1 });
  * [1, 2, 3].map((r) => freshAfter(outcomesOf(_legs, { r, w: 1 }), 0));
  */
-export function drawLegs(profile: Profile, n: number, { trials, seed }: Trials): Legs {
+export function drawLegs(profile: Profile, n: number, options: Trials): Legs {
+  checkedOptions("drawLegs", profile, ["W", "A", "R", "S", "awayMs"]);
+  const { trials, seed } = checkedOptions("drawLegs", options, ["trials", "seed"]);
   requireRanges("drawLegs", { n: [n, whole(1, 1_000)], trials: [trials, whole(1, 100_000_000)] });
   const { writesAt, readsAt } = sites(seed);
   const away = Math.round(profile.awayMs * 1000);
@@ -76,7 +78,8 @@ export type Outcomes = {
  * const { reads, writes } = outcomesOf(_legs, { r: 1, w: 3 });
  * ({ readMs: quantileMs(reads, 0.5), writeMs: quantileMs(writes, 0.5) });
  */
-export function outcomesOf(legs: Legs, { r, w }: Omit<Replication, "n">): Outcomes {
+export function outcomesOf(legs: Legs, quorums: Omit<Replication, "n">): Outcomes {
+  const { r, w } = checkedOptions("outcomesOf", quorums, ["r", "w"]);
   const { n } = legs;
   checkReplication({ n, r, w });
   const trials = legs.W.length / n;

@@ -11,6 +11,7 @@ import {
   type NodeView,
   systemModel,
 } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { type Handlers, withHandlers } from "../shared/changed-handlers.ts";
 import { follow, lead } from "./discovery.ts";
 import type { Rules, State } from "./state.ts";
@@ -48,10 +49,21 @@ export const oneAfterTheOther = (...leaders: readonly NodeId[]): Scene["leaders"
 
 /** The protocol in that scene, with changed rules or handlers, and the options for `explore(protocol, options)`. */
 export function stage(
-  { leaders, clients = 0, crashes = 0, logLength = 100 }: Scene,
+  scene: Scene,
   rules: Partial<Rules> = {},
   handlers: Handlers<ReturnType<typeof zab>> = {},
 ) {
+  const {
+    leaders,
+    clients = 0,
+    crashes = 0,
+    logLength = 100,
+  } = checkedOptions("stage", scene, {
+    leaders: "object",
+    clients: "number",
+    crashes: "number",
+    logLength: "number",
+  });
   const workload = closedLoop({
     clients,
     operations: 1,

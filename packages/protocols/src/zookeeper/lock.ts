@@ -4,6 +4,7 @@
  * writes a while later.
  */
 import type { Delay } from "@lightcone/simulation";
+import { checkedOptions, delayRules } from "@lightcone/simulation/parts";
 import type { Program, Wish } from "./client.ts";
 import { detailOf, type Operation, type Result } from "./operations.ts";
 
@@ -43,17 +44,25 @@ type Memory = {
  *   until: { timeMs: 2_000 },
  * }).history;
  */
-export function locking({
-  times = 1,
-  holdMs = 20,
-  waitFor = theOneBefore,
-  think = { afterMs: 10 },
-}: {
-  readonly times?: number;
-  readonly holdMs?: number;
-  readonly waitFor?: WaitFor;
-  readonly think?: Delay;
-} = {}): Program<never> {
+export function locking(
+  options: {
+    readonly times?: number;
+    readonly holdMs?: number;
+    readonly waitFor?: WaitFor;
+    readonly think?: Delay;
+  } = {},
+): Program<never> {
+  const {
+    times = 1,
+    holdMs = 20,
+    waitFor = theOneBefore,
+    think = { afterMs: 10 },
+  } = checkedOptions("locking", options, {
+    times: "number",
+    holdMs: "number",
+    waitFor: "function",
+    think: delayRules,
+  });
   const queue: Wish = { ask: { f: "children", path: "/lock" } };
   const enter: Wish = {
     ask: { f: "create", path: "/lock/n-", ephemeral: true, sequential: true },

@@ -2,7 +2,7 @@
 
 export const sessionsOptions = {
   clients: "any",
-  program: "object",
+  program: { initial: "any", on: "function" },
   at: "object",
   knows: "object",
   timeoutMs: "number",

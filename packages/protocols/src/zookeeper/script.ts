@@ -1,5 +1,6 @@
 /** A program that runs one operation after another, with a pause before each. */
 import type { Delay, NodeId } from "@lightcone/simulation";
+import { checkedOptions, delayRules } from "@lightcone/simulation/parts";
 import type { Program, Wish } from "./client.ts";
 import type { Operation } from "./operations.ts";
 
@@ -17,16 +18,17 @@ type Asked = Operation | readonly Operation[];
  *   until: { timeMs: 2_000 },
  * }).history;
  */
-export const script = ({
-  operations,
-  operation,
-  think = { afterMs: 10 },
-}: {
+export const script = (options: {
   readonly operations: number;
   /** The nth operation, starting at 1, or several that are requested at once. */
   readonly operation: (n: number, client: NodeId) => Asked;
   readonly think?: Delay;
 }): Program<never> => {
+  const {
+    operations,
+    operation,
+    think = { afterMs: 10 },
+  } = checkedOptions("script", options, { operations: "number", operation: "function", think: delayRules });
   const program: Program<number> = {
     initial: 0,
     on(begun, heard, self) {

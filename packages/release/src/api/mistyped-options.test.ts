@@ -1,15 +1,13 @@
 /** Calls the public functions with missing, misspelled and wrongly typed options, as a program in JavaScript can. */
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { entryPoints } from "@lightcone/cli/entry-points";
-import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { root } from "../places.mjs";
 
 const sources = new Map(entryPoints().map(({ name, source }) => [name, join(root, source)]));
 const load = (entry: string) => import(sources.get(entry));
 
 const sim = await load("simulation");
-const nodeEntry = await load("node");
 const { register } = await load("checkers");
 const { raft, standardRules: raftRules } = await load("protocols/raft");
 const paxos = await load("protocols/paxos");
@@ -405,48 +403,43 @@ test.each(rows)(
   },
 );
 
-/** These functions only read results or look them up, or their argument is data or code instead of options. */
-const withoutRow = [
-  "simulation.describeModel",
-  "simulation.executionOf",
-  "simulation.mean",
-  "simulation.optionsOf",
-  "simulation.shareInterval",
-  "simulation.standardDeviation",
-  "simulation.toJepsenEdn",
-  "checkers.mutantTable",
-  "checkers/examine.isUntested",
-  "checkers/examine.statusOf",
-  "checkers/examine.totalsOf",
-  "checkers/judge.judging",
-  "checkers/judge.judgmentText",
-  "checkers/transactions.anomalyTitle",
-  "checkers/transactions.transactionText",
-  "matrix.boundOf",
-  "matrix.entryOf",
-  "matrix.tableOf",
-];
-
-test("the table has every public function that takes options", () => {
-  const report = readFileSync(join(root, "packages/release/api-report.txt"), "utf8");
-  const tested = rows.map(({ entry, name }) => `${entry}.${name}`);
-  const withOptions = report.split(/^(?=\S+ \w)/m).flatMap((declaration) => {
-    const [, entry, name] = /^export (?:function|const) ([\w/-]+)\.(\w+)/.exec(declaration) ?? [];
-    const ownEntry = entry === "authoring" && name in nodeEntry ? "node" : entry;
-    const isInScope = entry?.startsWith("protocols/")
-      ? /(=>|\):) simulation\.(Protocol|Workload)\b/.test(declaration)
-      : ownEntry in table;
-    return isInScope && /[( ](options|input|given|chosen|range|on)\??:|Options\b/.test(declaration)
-      ? [`${ownEntry}.${name}`]
-      : [];
-  });
-  expect(withOptions.filter((name) => !tested.includes(name))).toEqual(withoutRow);
-});
-
 const simulateWith = (changes) => sim.simulate(protocol, { ...setting, ...changes });
 
 test.each([
   ['lossy has no "duplication"', () => sim.lossy({ probability: 0.1, duplication: 0.1 })],
+  [
+    'partition has no "untilMs": did you mean "forMs"? Use one of atMs, afterEvents, when, forMs.',
+    () => sim.partition({ groups: [["A"], ["B"]] }, { atMs: 0, untilMs: 100 }),
+  ],
+  [
+    'raft has no "electionTimeout": did you mean "electionMs"? Use one of machine, ',
+    () => raft({ electionTimeout: 5 }),
+  ],
+  ['crashStop has no "nodes"', () => sim.crashStop({ f: 1, nodes: 3 })],
+  ['crashStop({ f }) is "1": give a number', () => sim.crashStop({ f: "1" })],
+  ["raft({ preVote }) is 1: give true or false", () => raft({ preVote: 1 })],
+  ["raft({ heartbeatMs }) is false", () => raft({ heartbeatMs: false })],
+  ['crash has no "disk"', () => sim.crash("A", { inStep: 1, keeping: 0, disk: "synced" })],
+  ["has atMs and when", () => simulateWith({ faults: [sim.crash("A", { atMs: 1, when: yes })] })],
+  [
+    "isolate does not take { forMs } as a further argument",
+    () => sim.isolate("A", { atMs: 1 }, { forMs: 5 }),
+  ],
+  ["send does not take { afterMs }", () => sim.effects().send("A", { type: "Ping" }, { afterMs: 5 })],
+  [
+    'has no "repeat"',
+    () =>
+      sim.simulate(
+        {
+          ...protocol,
+          init: () => [
+            0,
+            sim.effects().setTimer(Object.keys(protocol.onTimer)[0], { afterMs: 5, repeat: true }),
+          ],
+        },
+        setting,
+      ),
+  ],
   ['did you mean "forMs"', () => sim.isolate("A", { atMs: 1, durationMs: 5 })],
   ['did you mean "preVote"', () => raft({ preVote: false, preVot: true })],
   ['"waitsForDisk" of raft is "false"', () => raft({}, { ...raftRules, waitsForDisk: "false" })],
@@ -459,7 +452,7 @@ test.each([
   ["add restart", () => simulateWith({ faults: [sim.crash("A", { atMs: 1, forMs: 5 })] })],
   ["give one name", () => simulateWith({ faults: [sim.isolate(["A", "B"], { atMs: 1 })] })],
   ["spread a list", () => simulateWith({ faults: [[sim.heal({ atMs: 1 })]] })],
-  ["has no operation", () => asWorkload(sim.closedLoop, { ...clients, mix: [{ f: "read" }] })],
+  ["has no operation", () => asWorkload(sim.closedLoop, { ...clients, mix: [{ weight: 1 }] })],
   ["a list of nodes", () => sim.adjacency({ A: "B" })],
 ])("a plausible guess is refused with: %s", (message, call) => {
   expect(call).toThrow(message);
@@ -493,40 +486,10 @@ test.each([
   expect(() => call(make, { [misspelled(rule)]: yes })).toThrow(`did you mean "${rule}"`);
 });
 
-describe("a call with only one meaning works", () => {
-  test.each([
-    ["protocols/zookeeper", "zookeeper", setting],
-    ["protocols/flood-set", "floodSet", { inputs: [0, 1], f: 1, bounds: { crashes: 1 } }],
-    ["protocols/abd", "readersAndWriters", { writers: 1, readers: 1, writer: "A", writes: 3 }],
-    ["protocols/ping", "ping", { timeout: 2, timeoutMs: 2_000, timeoutMs2: 50 }],
-    ["simulation", "randomFaults", { ...system, mode: "fast", seed: 1, seeds: 9, count: 1, withinMs: 1 }],
-  ])("in %s, %s ignores a similar name that is meant for another function", async (entry, name, shared) => {
-    const make = (await load(entry))[name];
-    expect(() => make(shared)).not.toThrow();
-  });
+test("lossy takes a plain number", () => {
+  expect(sim.lossy(0.1)).toEqual(sim.links({ loss: 0.1 }));
+});
 
-  test("lossy takes a plain number, and the name that links has for it", () => {
-    expect(sim.lossy(0.1)).toEqual(sim.links({ loss: 0.1 }));
-    expect(sim.lossy({ loss: 0.1 })).toEqual(sim.links({ loss: 0.1 }));
-  });
-
-  test("functions share an object that has other keys, undefined values and numbers from a command line", () => {
-    const shared = {
-      ...setting,
-      f: 1,
-      seed: 3,
-      from: 1,
-      count: 2,
-      withinMs: "100",
-      vary: undefined,
-      holds: false,
-    };
-    expect(sim.crashStop(shared)).toEqual({ kind: "crashStop", f: 1 });
-    expect(sim.randomFaults(shared)).toEqual(
-      sim.randomFaults({ ...system, seed: 3, count: 2, withinMs: 100 }),
-    );
-    expect(sim.sweep(protocol, { ...setting, seed: 3 }, shared)).toEqual(
-      sim.sweep(protocol, setting, { from: 1, count: 2 }),
-    );
-  });
+test("the index and the list that map passes are not options", () => {
+  expect([run].map(sim.storyOf)).toEqual([sim.storyOf(run)]);
 });

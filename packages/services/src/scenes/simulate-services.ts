@@ -14,7 +14,7 @@ import {
   simulate,
   systemModel,
 } from "@lightcone/simulation";
-import { checkedOptions, refuseUnknownKeys, requireNumber } from "@lightcone/simulation/parts";
+import { checkedOptions, requireNumber } from "@lightcone/simulation/parts";
 import type { Answer, Call } from "../calls.ts";
 import { placeInStack } from "../compile/place-in-stack.ts";
 import { hasRealNetwork, protocolOf } from "../define-services.ts";
@@ -96,7 +96,6 @@ export function simulateServices(
 ): Run<ServiceState, Call | Answer> {
   const started = servicesIn(services);
   const nodes = Object.keys(started);
-  refuseUnknownKeys(options, Object.keys(rules), "simulateServices");
   const checked = checkedOptions("simulateServices", options, rules);
   const { latencyMs = 20, bytesPerMs, faults = [], patienceMs = 30_000, seed = 1, view } = checked;
   for (const name of ["latencyMs", "untilMs"] as const) requireIfGiven(checked, name, 0);
@@ -153,7 +152,7 @@ function servicesIn(given: unknown): Record<string, Service> {
 
 function lineOf(request: ClientRequest, place: number, firstNode: string): ScriptLine {
   const where = `Request ${place + 1} of simulateServices`;
-  refuseUnknownKeys(request, ["client", "at", "operation", "atMs"], where);
+  checkedOptions(where, request, ["client", "at", "operation", "atMs"]);
   const { client, at = firstNode, operation, atMs = 0 } = request;
   if (typeof client !== "string" || operation === undefined)
     throw new Mistake(

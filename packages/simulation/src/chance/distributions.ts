@@ -4,7 +4,8 @@ import { log } from "../arithmetic/logarithm.ts";
 import { normalQuantile } from "../arithmetic/normal.ts";
 import { pow } from "../arithmetic/power.ts";
 import { between, microseconds } from "../protocol/delay.ts";
-import { Mistake, refuseUnknownKeys, requireNumber } from "../values/mistake.ts";
+import { Mistake, requireNumber } from "../values/mistake.ts";
+import { checkedOptions } from "../values/options.ts";
 import type { Latency, LatencyOf } from "./latency.ts";
 
 /**
@@ -38,7 +39,7 @@ export function checkParts<Kind extends Latency["kind"]>(
   at: (key: string) => string,
 ): void {
   const { keys, check } = distributions[latency.kind as Kind];
-  refuseUnknownKeys(latency, ["kind", ...keys], where);
+  checkedOptions(where, latency, ["kind", ...keys]);
   check(latency, at);
 }
 
@@ -132,7 +133,7 @@ const distributions: { readonly [Kind in Latency["kind"]]: Distribution<Kind> } 
           throw new Mistake(
             `${where}[${i}] is ${String(part)}: give { weight: 1, latency: constant({ ms: 5 }) }.`,
           );
-        refuseUnknownKeys(part, ["weight", "latency"], `${where}[${i}]`);
+        checkedOptions(`${where}[${i}]`, part, ["weight", "latency"]);
         requireNumber(part.weight, `${where}[${i}].weight`, 0);
         checkLatency(part.latency, `${where}[${i}].latency`);
       });

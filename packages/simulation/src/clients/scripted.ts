@@ -1,7 +1,7 @@
 import { defineProtocol } from "../protocol/define-protocol.ts";
 import { effects } from "../protocol/effects.ts";
 import type { AnyProtocol, NodeId } from "../protocol/protocol.ts";
-import { Mistake, refuseUnknownKeys, requireNumber } from "../values/mistake.ts";
+import { Mistake, requireNumber } from "../values/mistake.ts";
 import { checkedOptions } from "../values/options.ts";
 import type { Reply, Request } from "./client.ts";
 import { follow, isRedirect, type Route } from "./redirect.ts";
@@ -69,7 +69,7 @@ export function scripted(lines: readonly ScriptLine[], given: ScriptOptions = {}
   });
   const { patienceMs = 1_000, retries = 0, inTurn = false } = options;
   const script: Script = { lines, patienceMs, retries, inTurn };
-  checkScript(script, options);
+  checkScript(script);
   const protocol = clientOf(script);
   scripts.set(protocol, script);
   return cleverClients({ clients: [...new Set(lines.map(({ client }) => client))], protocol });
@@ -145,8 +145,7 @@ function clientOf({ lines, patienceMs, retries, inTurn }: Script): AnyProtocol {
   }) as unknown as AnyProtocol;
 }
 
-function checkScript({ lines, patienceMs, retries }: Script, options: ScriptOptions): void {
-  refuseUnknownKeys(options, ["patienceMs", "retries", "inTurn"], "scripted");
+function checkScript({ lines, patienceMs, retries }: Script): void {
   requireNumber(patienceMs, "scripted({ patienceMs })", 0.001);
   requireNumber(retries, "scripted({ retries })", 0);
   if (!Array.isArray(lines))

@@ -1,7 +1,7 @@
-import { checkDelay, type Delay } from "../protocol/delay.ts";
+import { checkDelay, type Delay, delayRules } from "../protocol/delay.ts";
 import type { AnyProtocol, NodeId } from "../protocol/protocol.ts";
-import { Mistake, refuseUnknownKeys, requireNumber } from "../values/mistake.ts";
-import { checkedOptions } from "../values/options.ts";
+import { Mistake, requireNumber } from "../values/mistake.ts";
+import { checkedOptions, eachItem } from "../values/options.ts";
 import type { ScriptLine } from "./scripted.ts";
 
 /**
@@ -52,7 +52,7 @@ const required = ["clients", "operations", "mix"];
 const rules = {
   clients: "any",
   operations: "number",
-  mix: "list",
+  mix: eachItem({ operation: "any", weight: "any" }),
   timeoutMs: "number",
   retries: "number",
   at: "text",
@@ -80,7 +80,7 @@ export function closedLoop(
   const { think = { afterMs: 10 }, ...rest } = checkedOptions(
     "closedLoop",
     options,
-    { ...rules, think: "any" },
+    { ...rules, think: delayRules },
     required,
   );
   return { ...standard, ...rest, loop: { kind: "closed", think } };
@@ -90,7 +90,7 @@ export function closedLoop(
 export function openLoop(
   options: Needed & { readonly every: Delay } & Partial<Pick<Workload, "timeoutMs" | "retries" | "at">>,
 ): Workload {
-  const { every, ...rest } = checkedOptions("openLoop", options, { ...rules, every: "any" }, [
+  const { every, ...rest } = checkedOptions("openLoop", options, { ...rules, every: delayRules }, [
     ...required,
     "every",
   ]);
@@ -132,11 +132,17 @@ export function clientNames({ clients }: Workload, nodes: readonly NodeId[]): re
 }
 
 export function checkWorkload(workload: Workload, nodes: readonly NodeId[]): void {
-  refuseUnknownKeys(
-    workload,
-    ["clients", "operations", "mix", "loop", "timeoutMs", "retries", "at", "client", "guests"],
-    "A workload",
-  );
+  checkedOptions("A workload", workload, [
+    "clients",
+    "operations",
+    "mix",
+    "loop",
+    "timeoutMs",
+    "retries",
+    "at",
+    "client",
+    "guests",
+  ]);
   const { clients, operations, mix, loop, timeoutMs, retries, at, client } = workload;
   if (!Array.isArray(clients)) requireNumber(clients, "The workload's clients", 1);
   requireNumber(operations, "The workload's operations", 0);

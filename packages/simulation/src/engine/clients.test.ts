@@ -224,7 +224,7 @@ describe("clients", () => {
         "scripted takes a list of requests: [{ client: "Ann", atMs: 10, at: "A", operation: { f: "read" } }].",
         "Line 2 of the script needs the names of a client and of the node that it asks, such as client: "Ann", at: "A".",
         "Line 1 of the script: atMs is -1: give a finite number, zero or more.",
-        "scripted has no "retires": did you mean "retries"?",
+        "scripted has no "retires": did you mean "retries"? Use one of patienceMs, retries, inTurn.",
         "scripted({ patienceMs }) is 0: give a finite number, at least 0.001.",
       ]
     `);

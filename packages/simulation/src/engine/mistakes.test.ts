@@ -41,7 +41,11 @@ const withInit = (...result: unknown[]) => simulate({ ...base, init: () => resul
 
 /** Each mistake, with the complete error message. */
 const mistakes: [string, () => unknown, string][] = [
-  ["a misspelled option", () => run({ sed: 4 }), 'simulate has no "sed": did you mean "seed"?'],
+  [
+    "a misspelled option",
+    () => run({ sed: 4 }),
+    'simulate has no "sed": did you mean "seed"? Use one of nodes, model, faults, byzantine, versions, workload, requests, patienceMs, seed, choiceSeed, until, trace, onException.',
+  ],
   [
     "a misspelled limit",
     () => run({ until: { ms: 4 } }),
@@ -75,7 +79,7 @@ const mistakes: [string, () => unknown, string][] = [
   [
     "a misspelled part of the model",
     () => systemModel({ timing: asynchronous(), failure: 1 } as never),
-    'A system model has no "failure": did you mean "failures"?',
+    'A system model has no "failure": did you mean "failures"? Use one of timing, failures, links, clocks, storage, topology.',
   ],
   [
     "a probability above 1",
@@ -171,7 +175,7 @@ const mistakes: [string, () => unknown, string][] = [
   [
     "a misspelled part of a protocol",
     () => defineProtocol({ ...base, onMesage: {} } as never),
-    'A protocol has no "onMesage": did you mean "onMessage"?',
+    'A protocol has no "onMesage": did you mean "onMessage"? Use one of name, init, onRequest, durable, onRestart, view, label, onMessage, onTimer, onChoice, always, sometimes, onStep, assumes, explain, eventually, monitors, picture.',
   ],
   [
     "a handler that is not a function",

@@ -7,7 +7,7 @@ import { checkFaults } from "../faults/legality.ts";
 import { checkModel, type SystemModel } from "../model/system-model.ts";
 import { checkProtocol } from "../protocol/define-protocol.ts";
 import type { AnyProtocol, NodeId } from "../protocol/protocol.ts";
-import { Mistake, refuseUnknownKeys, requireNumber } from "../values/mistake.ts";
+import { Mistake, requireNumber } from "../values/mistake.ts";
 import { checkedOptions } from "../values/options.ts";
 import { isLoadedSeed } from "./live/loaded-dice.ts";
 import { readVersions, type Versions } from "./versions.ts";
@@ -91,14 +91,12 @@ const rules = {
   trace: "flag",
   onException: "any",
 } as const;
-const known = Object.keys(rules);
 
 /** Checks the options and fills in defaults. Every mistake is reported in one sentence before the run starts. */
 export function readOptions(options: SimulateOptions): ReadOptions {
-  refuseUnknownKeys(options, known, "simulate");
   checkedOptions("simulate", options, rules);
   const { model, faults = [], seed = DEFAULT_SEED, until = {}, trace = true, workload = null } = options;
-  refuseUnknownKeys(until, ["timeMs", "events"], "simulate({ until })");
+  checkedOptions("simulate({ until })", until, ["timeMs", "events"]);
   const { timeMs = 10_000, events = 100_000 } = until;
   requireNumber(timeMs, "simulate({ until: { timeMs } })", 0);
   requireNumber(events, "simulate({ until: { events } })", 1);

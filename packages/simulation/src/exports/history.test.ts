@@ -63,7 +63,7 @@ describe("a history as JSON", () => {
     [
       "a misspelled key",
       text.replace('"client"', '"clinet"'),
-      'history.events[0] has no "clinet": did you mean "client"?',
+      'history.events[0] has no "clinet": did you mean "client"? Use one of kind, client, id, operation, result, at.',
     ],
     [
       "an impossible history",

@@ -2,6 +2,7 @@ import { isRecord } from "../values/is-record.ts";
 import { Mistake } from "../values/mistake.ts";
 import type { Value } from "../trace/execution.ts";
 import type { HistoryEvent } from "../trace/history.ts";
+import { checkedOptions } from "../values/options.ts";
 import { checkHistory } from "./history.ts";
 
 /** The options of `toJepsenEdn`. */
@@ -36,6 +37,7 @@ export type JepsenOptions = {
  * Throws a `Mistake` if the history is invalid (`checkHistory`), or if no operation has the given `key`.
  */
 export function toJepsenEdn(history: readonly HistoryEvent[], options: JepsenOptions = {}): string {
+  checkedOptions("toJepsenEdn", options, { key: "any", checker: ["elle", "knossos"] });
   checkHistory(history);
   const events = options.key === undefined ? history : ofKey(history, options.key);
   const processes = processesOf(events);

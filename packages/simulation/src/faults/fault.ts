@@ -1,6 +1,9 @@
+/* eslint-disable prefer-rest-params -- a parameter would become part of the public signature */
 import type { NodeView } from "../protocol/property-types.ts";
 import type { NodeId } from "../protocol/protocol.ts";
-import { checkedOptions } from "../values/options.ts";
+import { isRecord } from "../values/is-record.ts";
+import { Mistake } from "../values/mistake.ts";
+import { checkedOptions, refuseExtraOptions } from "../values/options.ts";
 import { requireRanges, share } from "../values/ranges.ts";
 
 /** A function of the cluster's state, for conditions and selectors of faults. */
@@ -103,8 +106,11 @@ type Outside = { readonly outsideModel?: boolean };
 /** `checkFaults` checks times, durations and names, because a fault may also be written as plain data. */
 const timed = { atMs: "any", afterEvents: "any", when: "any" } as const;
 const lasting = { ...timed, forMs: "any" } as const;
+const oneObject = "put all options into one object";
 const rules = {
-  crash: { ...timed, disk: ["any", "synced", "latest"], inStep: "any", keeping: "any" },
+  crash: { ...timed, disk: ["any", "synced", "latest"] },
+  cutShort: { inStep: "any", keeping: "any" },
+  cut: ["groups", "from", "to", "isolate"],
   omit: { ...lasting, of: ["sends", "receives", "both"], probability: "number" },
   skew: { ...timed, byMs: "number", outsideModel: "flag" },
   corruptDisk: { ...timed, field: "text", outsideModel: "flag" },
@@ -128,9 +134,12 @@ export function crash(
   node: Target,
   on: (When & { readonly disk?: "any" | "synced" | "latest" }) | { inStep: number; keeping: number },
 ): Fault {
-  checkedOptions("crash", on, rules.crash);
-  if ("inStep" in on) return { kind: "cutShort", node: node as NodeId, ...on };
-  const { disk = "any", ...when } = on;
+  refuseExtraOptions("crash", arguments[2], oneObject);
+  if (isRecord(on) && "forMs" in on)
+    throw new Mistake('crash has no "forMs": add restart(node, { atMs }) to bring the node back.');
+  if (isRecord(on) && "inStep" in on)
+    return { kind: "cutShort", node: node as NodeId, ...checkedOptions("crash", on, rules.cutShort) };
+  const { disk = "any", ...when } = checkedOptions("crash", on, rules.crash);
   return { kind: "crash", node, on: when, disk };
 }
 
@@ -174,6 +183,7 @@ export function omit(
   node: Target,
   options: When & Lasting & { readonly of?: "sends" | "receives" | "both"; readonly probability?: number },
 ): Fault {
+  refuseExtraOptions("omit", arguments[2], oneObject);
   const { of = "both", probability = 1, forMs, ...on } = checkedOptions("omit", options, rules.omit);
   requireRanges("omit", { probability: [probability, share] });
   return { kind: "omit", node, on, of, probability, forMs: forMs ?? null };
@@ -211,6 +221,7 @@ export function corruptDisk(node: Target, options: When & Outside & { readonly f
  * to the last honest sync. The next honest sync makes it durable. No model allows this, so say `outsideModel: true`.
  */
 export function lieAboutSync(node: Target, options: When & Lasting & Outside): Fault {
+  refuseExtraOptions("lieAboutSync", arguments[2], oneObject);
   const { forMs, outsideModel = false, ...on } = checkedOptions("lieAboutSync", options, rules.lieAboutSync);
   return { kind: "lieAboutSync", node, on, forMs: forMs ?? null, outsideModel };
 }
@@ -223,7 +234,11 @@ export function lieAboutSync(node: Target, options: When & Lasting & Outside): F
  * const _faults = [partition({ groups: [["A", "B"], ["C"]] }, { atMs: 150, forMs: 200 })];
  * simulate(ping(), { nodes: 3, model: _model, faults: _faults, until: { timeMs: 500 } });
  */
-export const partition = (cut: Cut, on: When & Lasting): Fault => partitionBy("partition", cut, on);
+export function partition(cut: Cut, on: When & Lasting): Fault {
+  refuseExtraOptions("partition", arguments[2], oneObject);
+  if (isRecord(cut)) checkedOptions("The cut of partition", cut, rules.cut);
+  return partitionBy("partition", cut, on);
+}
 
 function partitionBy(caller: string, cut: Cut, options: When & Lasting): Fault {
   const { forMs, ...on } = checkedOptions(caller, options, lasting);
@@ -238,8 +253,10 @@ function partitionBy(caller: string, cut: Cut, options: When & Lasting): Fault {
  * const _faults = [isolate("C", { atMs: 150, forMs: 200 })];
  * simulate(ping(), { nodes: 3, model: _model, faults: _faults, until: { timeMs: 500 } });
  */
-export const isolate = (node: Target, on: When & Lasting): Fault =>
-  partitionBy("isolate", { isolate: node }, on);
+export function isolate(node: Target, on: When & Lasting): Fault {
+  refuseExtraOptions("isolate", arguments[2], oneObject);
+  return partitionBy("isolate", { isolate: node }, on);
+}
 
 /**
  * Blocks one link. Its messages wait or are lost.
@@ -249,8 +266,10 @@ export const isolate = (node: Target, on: When & Lasting): Fault =>
  * const _faults = [clog("B", "A", { atMs: 150, forMs: 200 })];
  * simulate(ping(), { nodes: 2, model: _model, faults: _faults, until: { timeMs: 500 } });
  */
-export const clog = (from: NodeId, to: NodeId, on: When & Lasting): Fault =>
-  partitionBy("clog", { from: [from], to: [to] }, on);
+export function clog(from: NodeId, to: NodeId, on: When & Lasting): Fault {
+  refuseExtraOptions("clog", arguments[3], oneObject);
+  return partitionBy("clog", { from: [from], to: [to] }, on);
+}
 
 /** Ends all partitions. With `between`, it repairs only the link between two nodes, in both directions. */
 export function heal(options: When & { readonly between?: readonly [NodeId, NodeId] }): Fault {
@@ -266,10 +285,11 @@ export function heal(options: When & { readonly between?: readonly [NodeId, Node
  * const _faults = [drop("A", "B", { nth: 2 })];
  * simulate(ping(), { nodes: 2, model: _model, faults: _faults, until: { timeMs: 400 } });
  */
-export const drop = (from: NodeId, to: NodeId, options: { nth: number }): Fault => {
+export function drop(from: NodeId, to: NodeId, options: { nth: number }): Fault {
+  refuseExtraOptions("drop", arguments[3], oneObject);
   const { nth } = checkedOptions("drop", options, { nth: "number" }, ["nth"]);
   return { kind: "drop", from, to, nth };
-};
+}
 
 /**
  * One message takes exactly this long.
@@ -295,11 +315,8 @@ export const delay = (from: NodeId, to: NodeId, options: { nth: number; forMs: n
  * const _faults = [duplicate("A", "B", { nth: 1, againAfterMs: 60 })];
  * simulate(ping(), { nodes: 2, model: _model, faults: _faults, until: { timeMs: 400 } });
  */
-export const duplicate = (
-  from: NodeId,
-  to: NodeId,
-  options: { nth: number; againAfterMs?: number },
-): Fault => {
+export function duplicate(from: NodeId, to: NodeId, options: { nth: number; againAfterMs?: number }): Fault {
+  refuseExtraOptions("duplicate", arguments[3], oneObject);
   const { nth, againAfterMs = 1 } = checkedOptions(
     "duplicate",
     options,
@@ -307,13 +324,14 @@ export const duplicate = (
     ["nth"],
   );
   return { kind: "duplicate", from, to, nth, againAfterMs };
-};
+}
 
 /** One message is changed on its way. */
-export const corrupt = (from: NodeId, to: NodeId, options: { nth: number }): Fault => {
+export function corrupt(from: NodeId, to: NodeId, options: { nth: number }): Fault {
+  refuseExtraOptions("corrupt", arguments[3], oneObject);
   const { nth } = checkedOptions("corrupt", options, { nth: "number" }, ["nth"]);
   return { kind: "corrupt", from, to, nth };
-};
+}
 
 export const isMessageFault = (fault: Fault): fault is MessageFault => "nth" in fault;
 export const isWorldFault = (fault: Fault): fault is WorldFault => "on" in fault;

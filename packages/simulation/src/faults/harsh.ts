@@ -6,7 +6,7 @@ import { links } from "../model/links.ts";
 import type { SystemModel } from "../model/system-model.ts";
 import { nameNodes } from "../protocol/node-names.ts";
 import type { NodeId } from "../protocol/protocol.ts";
-import { Mistake, refuseUnknownKeys, requireNumber } from "../values/mistake.ts";
+import { Mistake, requireNumber } from "../values/mistake.ts";
 import { checkedOptions } from "../values/options.ts";
 import { refuse } from "../values/shape.ts";
 import { crash, type Cut, type Fault, partition, pause, restart } from "./fault.ts";
@@ -55,7 +55,6 @@ const rules = {
  * simulate(ping(), { nodes: 3, ..._harsh, until: { timeMs: 1_000 } });
  */
 export function harshFaults(options: HarshOptions): { model: SystemModel; faults: Fault[] } {
-  refuseUnknownKeys(options, Object.keys(rules), "harshFaults");
   checkedOptions("harshFaults", options, rules, ["seed", "model"]);
   const nodes = nameNodes(options.nodes, "harshFaults");
   const { seed, model, calmAtMs, targets = nodes } = options;

@@ -28,12 +28,6 @@ export function checkFaults(
         'one fault, such as crash("A", { atMs: 100 }), and spread a list with ...',
       );
     checkShape(fault, nodes, clients);
-    if (
-      fault.kind === "crash" &&
-      (fault.on as { forMs?: number }).forMs &&
-      !faults.some(({ kind }) => kind === "restart")
-    )
-      throw new Mistake('crash has no "forMs": add restart(node, { atMs }) to bring the node back.');
     const refusal = assumptionAgainst(fault, model);
     if (refusal !== null) throw refusal;
   }
@@ -242,6 +236,9 @@ function checkShape(fault: Fault, nodes: readonly NodeId[], clients: readonly No
       `There is no fault "${String((fault as { kind?: unknown }).kind)}": build faults with crash, restart, pause, omit, skew, partition, isolate, clog, heal, drop, duplicate, delay, corrupt, corruptDisk or lieAboutSync.`,
     );
   }
+  const triggers = Object.keys(fault.on).filter((key) => ["atMs", "afterEvents", "when"].includes(key));
+  if (triggers.length > 1)
+    throw new Mistake(`${nameOf(fault)} has ${triggers.join(" and ")}: give only one of them.`);
   if ("atMs" in fault.on) requireNumber(fault.on.atMs, `${nameOf(fault)}: atMs`, 0);
   else if ("afterEvents" in fault.on) requireNumber(fault.on.afterEvents, `${nameOf(fault)}: afterEvents`, 0);
   else if (typeof fault.on.when !== "function")

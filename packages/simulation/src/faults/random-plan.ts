@@ -178,13 +178,15 @@ export function shuffled<Item>(items: readonly Item[], draws: Draws): Item[] {
 export function chaosThenCalm(
   options: Omit<PlanOptions, "withinMs"> & { readonly calmAtMs: number },
 ): Fault[] {
-  const { calmAtMs, model } = checkedOptions("chaosThenCalm", options, { ...rules, calmAtMs: "number" }, [
+  const { calmAtMs, ...plan } = checkedOptions("chaosThenCalm", options, { ...rules, calmAtMs: "number" }, [
     ...required,
     "calmAtMs",
   ]);
   const nodes = nameNodes(options.nodes, "chaosThenCalm");
-  const chaos = randomFaults({ ...options, withinMs: calmAtMs });
+  const chaos = randomFaults({ ...plan, withinMs: calmAtMs });
   const revived =
-    model.failures.kind === "crashRecovery" ? nodes.map((node) => restart(node, { atMs: calmAtMs })) : [];
+    plan.model.failures.kind === "crashRecovery"
+      ? nodes.map((node) => restart(node, { atMs: calmAtMs }))
+      : [];
   return [...chaos, heal({ atMs: calmAtMs }), ...revived];
 }

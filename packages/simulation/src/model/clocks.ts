@@ -1,6 +1,6 @@
 import { draw, stream } from "../chance/random.ts";
 import { microseconds } from "../protocol/delay.ts";
-import { Mistake, refuseUnknownKeys, requireNumber, requireOptions } from "../values/mistake.ts";
+import { Mistake, requireNumber, requireOptions } from "../values/mistake.ts";
 import { checkedOptions } from "../values/options.ts";
 
 /** How the nodes' clocks behave. Timers run at the rate of the node's own clock, but its jumps do not affect them. */
@@ -125,7 +125,7 @@ function numbers<Key extends string>(
   options: Partial<Record<Key, number>>,
   keys: Key[],
 ): Record<Key, number> {
-  refuseUnknownKeys(options, keys, verb);
+  checkedOptions(verb, options, keys);
   for (const key of keys) requireNumber(options[key], `${verb}({ ${key} })`, 0);
   return options as Record<Key, number>;
 }

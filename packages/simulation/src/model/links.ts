@@ -1,5 +1,5 @@
 import { checkLatency, describeLatency, type Latency } from "../chance/latency.ts";
-import { Mistake, refuseUnknownKeys, requireNumber } from "../values/mistake.ts";
+import { Mistake, requireNumber } from "../values/mistake.ts";
 import { checkedOptions } from "../values/options.ts";
 import { requireRanges, share } from "../values/ranges.ts";
 
@@ -47,7 +47,6 @@ export const linkRules = {
   stragglers: { share: "number", betweenMs: "any" },
   calmAtMs: "number",
 } as const;
-const known = Object.keys(linkRules);
 
 /** Every message arrives exactly once and unchanged. Messages can overtake each other. */
 export const reliable: Links = benign;
@@ -63,14 +62,8 @@ export const reliable: Links = benign;
  * });
  */
 export function lossy(options: { probability: number }): Links {
-  // Both guesses, `lossy(0.1)` and `lossy({ loss: 0.1 })`, have only one meaning.
   if (typeof options === "number") return links({ loss: options });
-  const ofLinks = options as Partial<Links>;
-  if (ofLinks?.loss != null && options.probability === undefined) return links(ofLinks);
   const { probability } = checkedOptions("lossy", options, { probability: "number" }, ["probability"]);
-  const ignored = (["duplication", "corruption", "stragglers"] as const).find((key) => ofLinks[key]);
-  if (ignored)
-    throw new Mistake(`lossy has no "${ignored}": write links({ loss: ${probability}, ${ignored}: ... }).`);
   return links({ loss: probability });
 }
 
@@ -85,7 +78,6 @@ export function lossy(options: { probability: number }): Links {
  * });
  */
 export function links(options: Partial<Links>): Links {
-  refuseUnknownKeys(options, known, "links");
   checkedOptions("links", options, linkRules);
   for (const key of ["loss", "duplication", "corruption"] as const) {
     const value = options[key];

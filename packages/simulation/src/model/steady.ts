@@ -1,5 +1,6 @@
 import { constant } from "../chance/latency.ts";
-import { refuseUnknownKeys, requireNumber } from "../values/mistake.ts";
+import { requireNumber } from "../values/mistake.ts";
+import { checkedOptions } from "../values/options.ts";
 import { links } from "./links.ts";
 import { type SystemModel, systemModel } from "./system-model.ts";
 import { asynchronous } from "./timing.ts";
@@ -37,7 +38,7 @@ export function steady(
     readonly fifo?: boolean;
   },
 ): SystemModel {
-  refuseUnknownKeys(options, known, "steady");
+  checkedOptions("steady", options, known);
   const {
     latencyMs,
     loss = null,

@@ -1,5 +1,6 @@
 import { checkDelay, type Delay } from "../protocol/delay.ts";
-import { Mistake, refuseUnknownKeys } from "../values/mistake.ts";
+import { Mistake } from "../values/mistake.ts";
+import { checkedOptions } from "../values/options.ts";
 
 /** How a disk behaves, apart from what a crash leaves on it. */
 type Disk = {
@@ -53,7 +54,7 @@ export const torn = (options: Partial<Disk> = {}): Storage => ({ kind: "torn", .
 export const amnesic: Storage = { kind: "amnesic" };
 
 function disk(verb: string, options: Partial<Disk>): Disk {
-  refuseUnknownKeys(options, ["write", "corruptible"], verb);
+  checkedOptions(verb, options, ["write", "corruptible"]);
   const { write = { afterMs: 0 }, corruptible = [] } = options;
   checkDelay(write, "The storage's write");
   if (!Array.isArray(corruptible) || corruptible.some((field) => typeof field !== "string"))

@@ -1,5 +1,5 @@
-import { isRecord, nearest } from "@lightcone/base";
-import { Mistake, refuseUnknownKeys } from "../values/mistake.ts";
+import { isRecord } from "@lightcone/base";
+import { Mistake } from "../values/mistake.ts";
 import { checkedOptions } from "../values/options.ts";
 import { refuse } from "../values/shape.ts";
 import { type Clocks, describeClocks, noClocks, perfectClocks } from "./clocks.ts";
@@ -54,7 +54,7 @@ const partsWithKinds: readonly (readonly [
  * describeModel(harsh);
  */
 export function systemModel(model: Partial<SystemModel> & Pick<SystemModel, "timing">): SystemModel {
-  refuseUnknownKeys(model, parts, "A system model");
+  checkedOptions("A system model", model, parts);
   if (!model.timing?.kind) {
     throw new Mistake(
       "A system model needs a timing: synchronous({ deltaMs: 50 }), asynchronous() or partiallySynchronous({ gstMs: 400, deltaMs: 50 }).",
@@ -69,18 +69,12 @@ export function systemModel(model: Partial<SystemModel> & Pick<SystemModel, "tim
     topology: model.topology ?? null,
   };
   checkModel(complete);
-  checkedOptions("links", complete.links, linkRules);
   return complete;
 }
 
 /** Refuses a part of the wrong kind, also in a model that was changed after `systemModel` built it. */
 export function checkModel(model: SystemModel): void {
-  for (const key in model) {
-    const meant = parts.includes(key) ? null : nearest(key, parts);
-    const value: unknown = model[key as keyof SystemModel];
-    if (meant && isRecord(value) && ("kind" in value || "loss" in value))
-      throw new Mistake(`A system model has no "${key}": did you mean "${meant}"?`);
-  }
+  checkedOptions("A system model", model, parts);
   for (const [part, example, kinds] of partsWithKinds) {
     const value = model[part];
     if (value && !kinds.includes(value.kind))
@@ -88,6 +82,7 @@ export function checkModel(model: SystemModel): void {
   }
   if (model.links && (!isRecord(model.links) || "kind" in model.links))
     refuse(model.links, `The model's part "links"`, "a value such as links({ loss: 0.1 })");
+  if (model.links) checkedOptions("links", model.links, linkRules);
 }
 
 /** Describes the model in words, for captions and messages. */

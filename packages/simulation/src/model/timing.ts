@@ -1,4 +1,4 @@
-import { Mistake, refuseUnknownKeys, requireNumber, requireOptions } from "../values/mistake.ts";
+import { Mistake, requireNumber, requireOptions } from "../values/mistake.ts";
 import { checkedOptions } from "../values/options.ts";
 import { requireRanges, zeroOrMore } from "../values/ranges.ts";
 
@@ -63,7 +63,7 @@ export function synchronous(options: { deltaMs: number; phiMs?: number }): Timin
  * });
  */
 export function asynchronous(options: { medianMs?: number; fairMs?: number } = {}): Timing {
-  refuseUnknownKeys(options, ["medianMs", "fairMs"], "asynchronous");
+  checkedOptions("asynchronous", options, ["medianMs", "fairMs"]);
   const { medianMs = 20, fairMs = 3_600_000 } = options;
   requireNumber(medianMs, "asynchronous({ medianMs })", 0.002);
   requireNumber(fairMs, "asynchronous({ fairMs })", medianMs);
@@ -119,7 +119,7 @@ export function partiallySynchronous(options: {
  * });
  */
 export function unknownBounds(options: { deltaMs: readonly [number, number]; phiMs?: number }): Timing {
-  refuseUnknownKeys(options, ["deltaMs", "phiMs"], "unknownBounds");
+  checkedOptions("unknownBounds", options, ["deltaMs", "phiMs"]);
   const { deltaMs, phiMs = 0 } = options;
   if (!Array.isArray(deltaMs) || deltaMs.length !== 2) {
     throw new Mistake(
@@ -137,7 +137,7 @@ function bounds(
   options: { deltaMs: number; phiMs?: number },
   more: string[] = [],
 ): { deltaMs: number; phiMs: number } {
-  refuseUnknownKeys(options, ["deltaMs", "phiMs", ...more], verb);
+  checkedOptions(verb, options, ["deltaMs", "phiMs", ...more]);
   const { deltaMs, phiMs = 0 } = options;
   requireNumber(deltaMs, `${verb}({ deltaMs })`, 0.001);
   requireNumber(phiMs, `${verb}({ phiMs })`, 0);

@@ -1,6 +1,7 @@
 import { markIdentity } from "../values/identity.ts";
-import { Mistake, refuseUnknownKeys, requireOptions } from "../values/mistake.ts";
+import { Mistake, requireOptions } from "../values/mistake.ts";
 import { checkedOptions } from "../values/options.ts";
+import { readPictureOptions } from "../views/picture-options.ts";
 import type { AnyProtocol, Protocol, Tagged } from "./protocol.ts";
 
 const functions = ["init", "onRequest", "durable", "onRestart", "view", "label"] as const;
@@ -47,6 +48,7 @@ export function defineProtocol<State, Message extends Tagged = never, Timer exte
 ): Protocol<State, Message, Timer> {
   const complete = withHandlers(protocol);
   checkProtocol(complete as AnyProtocol);
+  if (protocol.picture) readPictureOptions(protocol.picture, "picture");
   markIdentity(complete as AnyProtocol);
   return complete as Protocol<State, Message, Timer>;
 }
@@ -65,7 +67,7 @@ export function checkProtocol(protocol: AnyProtocol): void {
       `A protocol is an object with handlers, not ${String(protocol)}: build it with defineProtocol({ ... }).`,
     );
   }
-  refuseUnknownKeys(protocol, parts, "A protocol");
+  checkedOptions("A protocol", protocol, parts);
   if (typeof protocol.name !== "string" || protocol.name === "")
     throw new Mistake("A protocol needs a name.");
   for (const part of functions) {

@@ -1,6 +1,7 @@
 import { log } from "../arithmetic/logarithm.ts";
 import { isRecord } from "../values/is-record.ts";
 import { Mistake, requireNumber } from "../values/mistake.ts";
+import { checkedOptions } from "../values/options.ts";
 
 /**
  * A duration in milliseconds: an exact one, a uniform draw between two bounds (both included), or an exponential draw
@@ -26,6 +27,10 @@ export function sampleDelay(delay: Delay, u: number): number {
   return Math.max(1, between(microseconds(least), microseconds(most), u));
 }
 
+/** The rules for an option whose value is a delay. */
+export const delayRules = { afterMs: "number", betweenMs: "list", exponentialMs: "number" } as const;
+const delayNames = Object.keys(delayRules);
+
 const noDelay = (where: string) =>
   new Mistake(
     `${where} has no delay: write { afterMs: 100 }, { betweenMs: [150, 300] } or { exponentialMs: 200 }.`,
@@ -36,6 +41,7 @@ export function checkDelay(delay: Delay, where: string): void {
   if (typeof given === "number")
     throw new Mistake(`${where} has a plain number as its delay: write { afterMs: ${given} }.`);
   if (!isRecord(given)) throw noDelay(where);
+  checkedOptions(where, delay, delayNames);
   if ("afterMs" in delay) return requireNumber(delay.afterMs, `${where}.afterMs`, 0);
   if ("exponentialMs" in delay) return requireNumber(delay.exponentialMs, `${where}.exponentialMs`, 0);
   if (!Array.isArray(delay.betweenMs)) throw noDelay(where);

@@ -1,3 +1,4 @@
+import { refuseExtraOptions } from "../values/options.ts";
 import type { Delay } from "./delay.ts";
 import type { NodeId } from "./protocol.ts";
 
@@ -76,8 +77,14 @@ export type Effects<Message, Timer extends string> = {
  */
 export function effects<Message, Timer extends string = never>(): Effects<Message, Timer> {
   return {
-    send: (to, message) => ({ type: "send", to, message }),
-    broadcast: (to, message) => to.map((node) => ({ type: "send", to: node, message })),
+    send(to, message, extra?: unknown) {
+      if (extra !== undefined) refuseExtraOptions("send", extra, sendLater);
+      return { type: "send", to, message };
+    },
+    broadcast(to, message, extra?: unknown) {
+      if (extra !== undefined) refuseExtraOptions("broadcast", extra, sendLater);
+      return to.map((node) => ({ type: "send", to: node, message }));
+    },
     setTimer: (timer, delay, key = "") => ({ type: "setTimer", timer, delay, key }),
     cancelTimer: (timer, key = "") => ({ type: "cancelTimer", timer, key }),
     choose: (choice, values, weights) => ({ type: "choose", choice, values, weights: weights ?? null }),
@@ -89,3 +96,5 @@ export function effects<Message, Timer extends string = never>(): Effects<Messag
     complete: (id, outcome, result) => ({ type: "complete", id, outcome, result }),
   };
 }
+
+const sendLater = "the model decides when a message arrives, and a timer can send it later";

@@ -31,6 +31,24 @@ export type RoundAlgorithm<Inner, Content> = {
   label?(message: RoundMessage<Content>): string | undefined;
 } & Properties<RoundState<Inner, Content>>;
 
+/** The parts that a round algorithm may have. */
+export const algorithmParts = [
+  "name",
+  "init",
+  "send",
+  "receive",
+  "rounds",
+  "view",
+  "label",
+  "always",
+  "sometimes",
+  "eventually",
+  "onStep",
+  "monitors",
+  "assumes",
+  "explain",
+];
+
 /** The state of a node in a protocol that `inRounds` has made. `inner` is the algorithm's own state. */
 export type RoundState<Inner, Content> = {
   readonly inner: Inner;
@@ -85,7 +103,14 @@ export function inRounds<Inner, Content>(
   } = checkedOptions("inRounds", options, { roundMs: "number", lateMs: "object", byClock: "flag" }, [
     "roundMs",
   ]);
-  const { name, init, send: sends, receive, rounds, ...properties } = algorithm;
+  const {
+    name,
+    init,
+    send: sends,
+    receive,
+    rounds,
+    ...properties
+  } = checkedOptions("The algorithm of inRounds", algorithm, algorithmParts);
   const { send, setTimer } = effects<RoundMessage<Content>, "round">();
   type State = RoundState<Inner, Content>;
 

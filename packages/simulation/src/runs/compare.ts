@@ -1,4 +1,5 @@
 import { canonicalText } from "../values/canonical.ts";
+import { checkedOptions } from "../values/options.ts";
 import type { Run } from "./run.ts";
 
 /**
@@ -80,10 +81,12 @@ export const indistinguishable = (
   a: Run,
   b: Run,
   before: { readonly a?: number; readonly b?: number } = {},
-): string[] =>
-  a.names
+): string[] => {
+  checkedOptions("indistinguishable", before, { a: "number", b: "number" });
+  return a.names
     .filter((name) => b.names.includes(name))
     .filter((name) => {
       const view = (run: Run, end = Infinity) => canonicalText(run.viewOf(name, { before: end }));
       return view(a, before.a) === view(b, before.b);
     });
+};

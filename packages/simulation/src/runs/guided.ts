@@ -2,7 +2,8 @@ import type { NodeId } from "../protocol/protocol.ts";
 import { executionOf } from "../trace/execution-of.ts";
 import type { Execution, ExecutionCaption } from "../trace/execution.ts";
 import { readExecution } from "../trace/read-execution.ts";
-import { Mistake, refuseUnknownKeys } from "../values/mistake.ts";
+import { Mistake } from "../values/mistake.ts";
+import { checkedOptions } from "../values/options.ts";
 import { type CaptionEvent, described, type Fields, timeOrder } from "../views/caption-event.ts";
 import { Run } from "./run.ts";
 
@@ -46,7 +47,7 @@ function checkCaptions<State>(captions: readonly Caption<State>[]): void {
   if (!Array.isArray(captions)) throw new Mistake(`guided takes a list of captions: [${example}].`);
   for (const [place, caption] of captions.entries()) {
     const where = `Caption ${place + 1}`;
-    if (typeof caption === "object") refuseUnknownKeys(caption ?? {}, ["text", "when"], where);
+    if (typeof caption === "object") checkedOptions(where, caption ?? {}, ["text", "when"]);
     if (typeof caption?.when !== "function" || !["string", "function"].includes(typeof caption.text))
       throw new Mistake(`${where} needs a text and a condition, such as ${example}.`);
   }

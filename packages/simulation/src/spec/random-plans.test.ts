@@ -65,7 +65,8 @@ describe("W4 a random plan", () => {
   it("W4 is accepted by every run under its model", () => {
     fc.assert(
       fc.property(worlds(), fc.nat(30), ({ protocol, options }, count) => {
-        const faults = randomFaults({ ...options, count, withinMs: 400 });
+        const { nodes, model, seed } = options;
+        const faults = randomFaults({ nodes, model, seed, count, withinMs: 400 });
         expect(simulate(protocol, { ...options, faults }).options.faults).toEqual(faults);
       }),
       { numRuns },

@@ -167,7 +167,7 @@ describe("a summary as JSON", () => {
     [
       "a misspelled part",
       text.replace('"failed"', '"fialed"'),
-      'summary has no "fialed": did you mean "failed"?',
+      'summary has no "fialed": did you mean "failed"? Use one of runs, counts, failed, reached, measures, coverage.',
     ],
     [
       "a sum as a number",

@@ -12,6 +12,7 @@ import type {
 } from "./execution.ts";
 import type { Run } from "../runs/run.ts";
 import { describeModel } from "../model/system-model.ts";
+import { checkedOptions } from "../values/options.ts";
 import { envelopesIn, type Excerpt, excerptFrom } from "./excerpt.ts";
 import { faultsUpTo } from "./execution-faults.ts";
 import { heartbeat } from "./heartbeat.ts";
@@ -36,10 +37,12 @@ export type ExecutionLimits = {
  * const _options = { nodes: 2, model: systemModel({ timing: asynchronous() }), until: { timeMs: 300 } };
  * executionOf(simulate(ping(), _options)).events.map(({ node, kind }) => ({ node, kind }));
  */
-export function executionOf(
-  run: Run,
-  { limit = 2_000, size = Infinity, from = 0 }: ExecutionLimits = {},
-): Execution {
+export function executionOf(run: Run, limits: ExecutionLimits = {}): Execution {
+  const {
+    limit = 2_000,
+    size = Infinity,
+    from = 0,
+  } = checkedOptions("executionOf", limits, ["limit", "size", "from"]);
   const { trace, options, metrics } = run;
   const states = new Interned();
   const messages = new Interned();

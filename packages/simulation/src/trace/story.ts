@@ -1,5 +1,6 @@
 import { resumedAtIn } from "../protocol/live.ts";
 import type { Run } from "../runs/run.ts";
+import { refuseExtraOptions } from "../values/options.ts";
 import { hiddenTimerText, httpText, liveDeeds } from "./live-story.ts";
 import { fates, type Trace } from "./trace.ts";
 
@@ -13,6 +14,8 @@ import { fates, type Trace } from "./trace.ts";
  * console.log(storyOf(simulate(ping(), _options)));
  */
 export function storyOf(run: Run): string {
+  // eslint-disable-next-line prefer-rest-params -- a parameter would become part of the public signature
+  refuseExtraOptions("storyOf", arguments[1]);
   const { trace, names } = run;
   const { events } = trace;
   const isOfService = (event: number) => resumedAtIn(events.state[event]) !== undefined;

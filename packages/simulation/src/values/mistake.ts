@@ -1,4 +1,4 @@
-import { didYouMean, isRecord } from "@lightcone/base";
+import { isRecord } from "@lightcone/base";
 
 /** What a program may need to know about a mistake. Its message is only for people. */
 type MistakeDetail =
@@ -40,16 +40,6 @@ export function requireOptions(value: unknown, known: readonly string[], where: 
   if (isRecord(value) || value === false || (Array.isArray(value) && value.length === 0)) return;
   const given = value == null ? "nothing" : Array.isArray(value) ? "a list" : `a ${typeof value}`;
   throw new Mistake(`${where} takes an object, but got ${given}: write { ${known[0]}: ... }, for example.`);
-}
-
-/** Refuses keys that `where` does not know, and suggests the closest known one. */
-export function refuseUnknownKeys(value: object, known: readonly string[], where: string): void {
-  requireOptions(value, known, where);
-  for (const key of Object.keys(value)) {
-    if (known.includes(key)) continue;
-    const advice = didYouMean(key, known) ?? `use one of ${known.join(", ")}.`;
-    throw new Mistake(`${where} has no "${key}": ${advice}`);
-  }
 }
 
 /** Refuses everything except a finite number that is at least `least`. */

@@ -45,7 +45,11 @@ describe("a shape", () => {
     [ship, { name: 7, port: null }, "x.name is 7: give a string."],
     [ship, { name: "Argo", port: "C" }, 'x.port is "C": give "A" or "B".'],
     [ship, { name: "Argo", port: null, crew: -1 }, "x.crew is -1: give an integer, zero or more."],
-    [ship, { name: "Argo", port: null, craw: 1 }, 'x has no "craw": did you mean "crew"?'],
+    [
+      ship,
+      { name: "Argo", port: null, craw: 1 },
+      'x has no "craw": did you mean "crew"? Use one of name, crew, port.',
+    ],
     [ship, { name: "Argo", port: null, x: 1 }, 'x has no "x": use one of name, crew, port.'],
     [record({ toString: integer }), {}, "x.toString is missing: give an integer."],
     [integer, 1.5, "x is 1.5: give an integer."],

@@ -1,6 +1,6 @@
-import { didYouMean } from "@lightcone/base";
 import { isRecord } from "./is-record.ts";
 import { Mistake } from "./mistake.ts";
+import { refuseKey } from "./refuse-key.ts";
 
 /**
  * Checks part of a value that came from outside. Throws a `Mistake` that says where it is, what it is, and what it
@@ -86,11 +86,7 @@ export const record =
   (value, where) => {
     if (!isRecord(value)) return refuse(value, where, "an object");
     const keys = Object.keys(shapes);
-    for (const key of Object.keys(value)) {
-      if (keys.includes(key)) continue;
-      const advice = didYouMean(key, keys) ?? `use one of ${keys.join(", ")}.`;
-      throw new Mistake(`${where} has no ${JSON.stringify(key)}: ${advice}`);
-    }
+    for (const key of Object.keys(value)) if (!keys.includes(key)) refuseKey(key, keys, where);
     const parts = keys.map((key) => {
       const own = Object.hasOwn(value, key) ? value[key] : undefined;
       return [key, (shapes as Record<string, Shape<unknown>>)[key]!(own, `${where}.${key}`)] as const;

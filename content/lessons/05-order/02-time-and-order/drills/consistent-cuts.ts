@@ -46,7 +46,7 @@ function runOf(random: DrillRandom): Run {
 const draw = ({ events, messages }: Run, cut?: Cut) =>
   eventSketch({
     nodes,
-    events,
+    events: events.map(({ name, node }) => ({ name, node })),
     messages: messages.map(({ from, to }) => ({ from: from.name, to: to.name })),
     ...(cut && { cut: Object.fromEntries(nodes.map((node, place) => [node, cut[place]!])) }),
   });

@@ -103,11 +103,11 @@ export default defineDrill((random) => {
       (others.some(({ to }) => to === Infinity) ? "The dashed write never got an answer. " : "") +
       `Which values may ${read.client}'s read, marked “?”, return?`,
     picture: historySketch([
-      ...others.map((each) => ({
-        ...each,
-        label: each.f === "write" ? `write ${each.value}` : `read: ${each.value}`,
+      ...others.map(({ f, value, ...bar }) => ({
+        ...bar,
+        label: f === "write" ? `write ${value}` : `read: ${value}`,
       })),
-      { ...read, label: "read: ?", isMarked: true },
+      { client: read.client, from: read.from, to: read.to, label: "read: ?", isMarked: true },
     ]),
     fields: {
       values: field.choices({

@@ -1,7 +1,7 @@
 /** A small space-time diagram without times. Time runs to the right, and downward on a phone. */
 import { counted, listed } from "@lightcone/base";
 import { Mistake } from "@lightcone/simulation";
-import { refuseUnknownKeys } from "@lightcone/simulation/parts";
+import { checkedOptions, eachItem } from "@lightcone/simulation/parts";
 import type { Layout, Shape, Sketch, Spot } from "../data.ts";
 import { sketch } from "./sketch.ts";
 
@@ -36,7 +36,12 @@ type Events = {
  * });
  */
 export function eventSketch(given: Events): Sketch {
-  refuseUnknownKeys(given, ["nodes", "events", "messages", "cut"], "eventSketch");
+  checkedOptions("eventSketch", given, {
+    nodes: "list",
+    events: eachItem({ name: "text", node: "text", label: "text", hasField: "flag" }),
+    messages: eachItem({ from: "text", to: "text" }),
+    cut: "object",
+  });
   const steps = stepsOf(given);
   const count = Math.max(0, ...steps.values()) + 1;
   const hasLabels = given.events.some(({ label, hasField }) => label !== undefined || hasField);

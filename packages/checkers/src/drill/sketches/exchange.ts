@@ -1,5 +1,5 @@
 import { Mistake } from "@lightcone/simulation";
-import { refuseUnknownKeys } from "@lightcone/simulation/parts";
+import { checkedOptions, eachItem } from "@lightcone/simulation/parts";
 import type { Shape, Sketch } from "../data.ts";
 import { labeledBox, lineBetween } from "./shapes.ts";
 import { sketch } from "./sketch.ts";
@@ -24,7 +24,10 @@ const lanes = [66, 254] as const;
  * exchangeSketch({ nodes: ["A", "B"], messages: [{ from: "A", label: "Ping", sent: "0 ms", arrived: "20 ms" }] });
  */
 export function exchangeSketch(given: Exchange): Sketch {
-  refuseUnknownKeys(given, ["nodes", "messages"], "exchangeSketch");
+  checkedOptions("exchangeSketch", given, {
+    nodes: "list",
+    messages: eachItem({ from: "text", label: "text", sent: "text", arrived: "text" }),
+  });
   const { nodes, messages } = given;
   const height = 60 + 46 * messages.length;
   const lines = lanes.flatMap((x, tone) => [

@@ -1,4 +1,5 @@
 import { Mistake } from "@lightcone/simulation";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import type { Layout, Shape, Sketch } from "../data.ts";
 import { labeledBox, lineBetween } from "./shapes.ts";
 import { sketch } from "./sketch.ts";
@@ -23,6 +24,14 @@ type Bar = {
  * ]);
  */
 export function historySketch(bars: readonly Bar[]): Sketch {
+  for (const bar of bars)
+    checkedOptions("A bar of historySketch", bar, {
+      client: "text",
+      label: "text",
+      from: "number",
+      to: "number",
+      isMarked: "flag",
+    });
   const sentences = bars.map(({ client, label, from, to }) => {
     if (!(from < to))
       throw new Mistake(`"${label}" lasts from ${from} to ${to}: let it end after it begins.`);

@@ -1,6 +1,6 @@
 import { listed } from "@lightcone/base";
 import { Mistake } from "@lightcone/simulation";
-import { refuseUnknownKeys } from "@lightcone/simulation/parts";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import type { Sketch } from "../data.ts";
 import { labeledBox, lineBetween, onCircle } from "./shapes.ts";
 import { sketch } from "./sketch.ts";
@@ -19,7 +19,7 @@ type Network = {
  * networkSketch({ nodes: ["A", "B", "C"], links: [["A", "B"]], crashed: ["B"] });
  */
 export function networkSketch(given: Network): Sketch {
-  refuseUnknownKeys(given, ["nodes", "links", "crashed"], "networkSketch");
+  checkedOptions("networkSketch", given, ["nodes", "links", "crashed"]);
   const { nodes, links, crashed = [] } = given;
   const unknown = [...links.flat(), ...crashed].find((node) => !nodes.includes(node));
   if (unknown !== undefined)

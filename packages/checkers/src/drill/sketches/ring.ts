@@ -1,6 +1,6 @@
 import { listed } from "@lightcone/base";
 import { Mistake } from "@lightcone/simulation";
-import { refuseUnknownKeys } from "@lightcone/simulation/parts";
+import { checkedOptions, eachItem } from "@lightcone/simulation/parts";
 import type { Shape, Sketch } from "../data.ts";
 import { labeledBox, onCircle } from "./shapes.ts";
 import { sketch } from "./sketch.ts";
@@ -23,7 +23,11 @@ const radius = 116;
  * ringSketch({ positions: [{ node: "A", at: 10 }, { node: "B", at: 60 }], keys: [35, 80], dashed: "B" });
  */
 export function ringSketch(given: Ring): Sketch {
-  refuseUnknownKeys(given, ["positions", "keys", "dashed"], "ringSketch");
+  checkedOptions("ringSketch", given, {
+    positions: eachItem({ node: "text", at: "number" }),
+    keys: "list",
+    dashed: "text",
+  });
   const { positions, keys, dashed } = given;
   const nodes = [...new Set(positions.map(({ node }) => node))].sort();
   const bend = [88, 92, 96, 0, 4, 8, 12].map((at) => place(at, -70));

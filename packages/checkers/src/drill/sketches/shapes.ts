@@ -1,4 +1,5 @@
 /** The parts that most sketches need. */
+import { checkedOptions } from "@lightcone/simulation/parts";
 import type { Shape } from "../data.ts";
 
 type Point = { readonly x: number; readonly y: number };
@@ -12,6 +13,15 @@ type Style<Kind, Given extends string> = Partial<Omit<Extract<Shape, { kind: Kin
  * sketch({ description: "The cache takes 20 ms.", wide: { width: 120, height: 60, shapes: _shapes } });
  */
 export function labeledBox(label: string, box: Point & Style<"box", "x" | "y">): Shape[] {
+  checkedOptions("labeledBox", box, {
+    x: "number",
+    y: "number",
+    fill: ["solid", "light", "paper"],
+    tone: "any",
+    isDashed: "flag",
+    width: "number",
+    height: "number",
+  });
   const lines = label.split("\n");
   const texts = lines.map((text, line): Shape => ({
     kind: "text",
@@ -32,11 +42,19 @@ export function labeledBox(label: string, box: Point & Style<"box", "x" | "y">):
  * const _arrow = lineBetween({ x: 10, y: 20 }, { x: 110, y: 20 }, { hasArrow: true });
  * sketch({ description: "An arrow.", wide: { width: 120, height: 40, shapes: [_arrow] } });
  */
-export const lineBetween = (from: Point, to: Point, style: Style<"line", "points"> = {}): Shape => ({
-  kind: "line",
-  points: [from, to].map(({ x, y }) => [x, y] as const),
-  ...style,
-});
+export const lineBetween = (from: Point, to: Point, style: Style<"line", "points"> = {}): Shape => {
+  checkedOptions("lineBetween", style, {
+    fill: ["solid", "light", "paper"],
+    tone: "any",
+    isDashed: "flag",
+    hasArrow: "flag",
+  });
+  return {
+    kind: "line",
+    points: [from, to].map(({ x, y }) => [x, y] as const),
+    ...style,
+  };
+};
 
 // Engines differ in Math.sin and Math.cos, so a point turns by one degree at a time.
 const degree = { sin: 0.0174524064, cos: 0.9998476952 };

@@ -1,8 +1,15 @@
 import { Mistake } from "@lightcone/simulation";
-import { refuseUnknownKeys } from "@lightcone/simulation/parts";
+import { checkedOptions, eachItem } from "@lightcone/simulation/parts";
 import { isShape, isSketch, type Layout, type Sketch } from "../data.ts";
 
 const phoneWidth = 340;
+
+const layoutRules = {
+  width: "any",
+  height: "any",
+  shapes: "list",
+  spots: eachItem({ name: "text", x: "any", y: "any", width: "any", height: "any" }),
+} as const;
 
 /**
  * A drawing of your own for a drill, made of lines, circles, boxes and texts.
@@ -21,7 +28,7 @@ const phoneWidth = 340;
  * });
  */
 export function sketch(parts: Omit<Sketch, "format">): Sketch {
-  refuseUnknownKeys(parts, ["description", "wide", "narrow"], "sketch");
+  checkedOptions("sketch", parts, { description: "text", wide: layoutRules, narrow: layoutRules });
   const { description, wide, narrow = wide } = parts;
   if (!description)
     throw new Mistake("The sketch has no description: say what it shows, for readers who cannot see it.");

@@ -1,6 +1,6 @@
 import { counted, groupDigits } from "@lightcone/base";
 import { Mistake } from "@lightcone/simulation";
-import { refuseUnknownKeys, requireNumber } from "@lightcone/simulation/parts";
+import { checkedOptions, requireNumber } from "@lightcone/simulation/parts";
 
 /** When a search gives up. Its verdict is then "unknown", with the limit that was reached. */
 export type Limits = {
@@ -15,7 +15,7 @@ export type Limits = {
 export type ReadLimits = { readonly states: number; readonly bytes: number; readonly depth: number };
 
 export function readLimits(limits: Limits): ReadLimits {
-  refuseUnknownKeys(limits, ["states", "memoryMb", "depth"], "explore({ limits })");
+  checkedOptions("explore({ limits })", limits, ["states", "memoryMb", "depth"]);
   const { states = 5_000_000, memoryMb = 512, depth = Infinity } = limits;
   requireNumber(states, "explore({ limits: { states } })", 1);
   requireNumber(memoryMb, "explore({ limits: { memoryMb } })", 1);

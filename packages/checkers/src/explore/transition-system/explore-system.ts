@@ -1,6 +1,6 @@
 import { counted } from "@lightcone/base";
 import { type Meter } from "@lightcone/simulation";
-import { refuseUnknownKeys } from "@lightcone/simulation/parts";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import type { Subject, Task } from "../explore-space.ts";
 import type { LivenessProperty } from "../liveness/liveness.ts";
 import { type Conditions, readConditions, readSearchOptions, type SearchOptions } from "../options.ts";
@@ -25,8 +25,8 @@ export function systemTask<State>(
   checkSystem(given);
   const purity = new Purity();
   const system = watchedSystem(given, purity);
-  const { method, watch } = readSearchOptions(options, ["bounds"], meter);
-  refuseUnknownKeys(options.bounds ?? {}, ["within"], "explore({ bounds })");
+  const { method, watch } = readSearchOptions(options, { bounds: "any" }, meter);
+  checkedOptions("explore({ bounds })", options.bounds ?? {}, ["within"]);
   const within = readConditions(options.bounds?.within, "bounds.within");
   const isWithin = within && purity.watched("bounds.within", within.holds);
   const space = new SystemSpace(system, isWithin, method.strategy, purity);

@@ -1,5 +1,5 @@
 import { Mistake } from "@lightcone/simulation";
-import { checkedOptions, refuseUnknownKeys } from "@lightcone/simulation/parts";
+import { checkedOptions } from "@lightcone/simulation/parts";
 
 /** Properties of a state, by name. The name is a sentence. */
 export type Predicates<State> = Readonly<Record<string, (state: State) => boolean>>;
@@ -57,15 +57,14 @@ const parts = {
   eventually: "object",
   leadsTo: "object",
   fair: "function",
-  symmetry: "object",
+  symmetry: { individuals: "any", permute: "any" },
   encode: "function",
   decode: "function",
 } as const;
 
 /** Throws a `Mistake` that names the part that is missing, misspelled or of the wrong shape. */
 export function checkSystem<State>(system: TransitionSystem<State>): void {
-  refuseUnknownKeys(system, Object.keys(parts), "A transition system");
-  checkedOptions("explore", system, parts);
+  checkedOptions("A transition system", system, parts);
   if (!Array.isArray(system.initial) || system.initial.length === 0)
     throw new Mistake("A transition system needs initial: a list of at least one state.");
   if (typeof system.next !== "function")

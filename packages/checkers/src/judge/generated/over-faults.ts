@@ -1,6 +1,6 @@
 import { counted } from "@lightcone/base";
 import { executionOf, type Fault, type Meter, Mistake, Run } from "@lightcone/simulation";
-import { checkedOptions, refuseUnknownKeys, requireRanges, whole } from "@lightcone/simulation/parts";
+import { checkedOptions, requireRanges, whole } from "@lightcone/simulation/parts";
 import { minimize } from "../../shrink/minimize.ts";
 import { Failure, Passed, untested } from "../finding.ts";
 import { propertyCode } from "../property-code.ts";
@@ -79,7 +79,6 @@ export const overFaultsWith =
   };
 
 function readRange<State, Message>(options: FaultRange<State, Message>) {
-  refuseUnknownKeys(options, Object.keys(rules), "overFaults");
   const range = checkedOptions("overFaults", options, rules, ["kinds", "withinMs", "longestMs", "run"]);
   const makers = Object.values(range.kinds);
   if (makers.length === 0 || makers.some((maker) => typeof maker !== "function"))

@@ -1,13 +1,6 @@
 import { counted } from "@lightcone/base";
 import { type Meter, Mistake } from "@lightcone/simulation";
-import {
-  capturePrints,
-  checkedOptions,
-  refuseUnknownKeys,
-  requireRanges,
-  thrownOf,
-  whole,
-} from "@lightcone/simulation/parts";
+import { capturePrints, checkedOptions, requireRanges, thrownOf, whole } from "@lightcone/simulation/parts";
 import { Failure, Passed } from "../finding.ts";
 import { failureOf } from "./failure-of.ts";
 import { type Choose, givenChoices, type Picker, pickerOf, randomChoices } from "./picker.ts";
@@ -34,7 +27,6 @@ export const overInputsWith =
     generate: (pick: Picker) => InputCase<NoInfer<Args>, NoInfer<Result>>,
     options: { readonly count?: number } = {},
   ): Failure | Passed => {
-    refuseUnknownKeys(options, ["count"], "overInputs");
     const { count = 200 } = checkedOptions("overInputs", options, { count: "number" });
     requireRanges("overInputs", { count: [count, whole(1)] });
     if (typeof answer !== "function" || typeof generate !== "function")
@@ -74,7 +66,12 @@ function failureOfCase<Args extends readonly unknown[], Result>(
 ): Failure | null {
   if (!Array.isArray(given?.args) || !("expected" in given || "check" in given))
     throw new Mistake("A case of overInputs is incomplete: return { args, expected } or { args, check }.");
-  const { args, story } = given;
+  const { args, story } = checkedOptions("A case of overInputs", given, [
+    "args",
+    "story",
+    "expected",
+    "check",
+  ]);
   const subject = () => (story ? `${story} It` : `${answer.name || "f"}(${args.map(literalOf).join(", ")})`);
   let result: Result;
   try {

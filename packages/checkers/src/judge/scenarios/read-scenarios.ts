@@ -1,22 +1,22 @@
 import { Mistake } from "@lightcone/simulation";
 import {
   checkedOptions,
+  eachItem,
   isRecord,
   positive,
-  refuseUnknownKeys,
   requireRanges,
   type Surroundings,
   whole,
   zeroOrMore,
 } from "@lightcone/simulation/parts";
-import { checkSeedChoice, seedChoiceKeys } from "../seed-choice.ts";
+import { checkSeedChoice, seedChoiceRules } from "../seed-choice.ts";
 import { checkHarsh } from "./check-harsh.ts";
 import type { FullScenario, ServiceOptions } from "./options.ts";
 
 const settingRules = {
   specification: "any",
   nodes: "any",
-  mix: "list",
+  mix: eachItem({ operation: "any", weight: "any" }),
   workload: "object",
   model: "object",
   targets: "any",
@@ -38,7 +38,7 @@ const settingRules = {
   crashAfterMessages: "any",
   supplied: "any",
 } as const;
-const serviceRules = { ...settingRules, scenarios: "object" } as const;
+const serviceRules = { ...settingRules, ...seedChoiceRules, scenarios: "object" } as const;
 const scenarioRules = { ...settingRules, sentence: "text", faults: "list" } as const;
 
 const harshId = "harsh-faults";
@@ -52,22 +52,16 @@ export function readScenarios(
     throw new Mistake(
       "testService takes a protocol and options: testService(protocol, { specification: register }).",
     );
-  refuseUnknownKeys(options, [...Object.keys(serviceRules), ...seedChoiceKeys], "testService");
+  checkedOptions("testService", options, serviceRules);
   checkSeedChoice(options, "testService");
   const { scenarios = {}, seeds = 100, ...common } = options;
   requireRanges("testService", { seeds: [seeds, whole(0)] });
-  checkedOptions<Pick<typeof options, keyof typeof serviceRules>>(
-    "testService",
-    { ...common, scenarios, seeds },
-    serviceRules,
-  );
   const leastSeeds = (inTests?.crashes ?? crashes) === "both" ? 2 : 1;
   const all = Object.entries(scenarios).map(([id, scenario]): FullScenario => {
     if (!isRecord(scenario as unknown))
       throw new Mistake(`The scenario "${id}" must be an object, such as { faults: [...] }.`);
     if (id === harshId && seeds > 0)
       throw new Mistake(`The name "${id}" is taken: give the scenario another one.`);
-    refuseUnknownKeys(scenario, Object.keys(scenarioRules), `The scenario "${id}"`);
     checkedOptions(`scenarios["${id}"]`, scenario, scenarioRules);
     const invariants = { ...common.invariants, ...scenario.invariants };
     const advice = { ...common.advice, ...scenario.advice };

@@ -1,5 +1,5 @@
 import { Mistake, type NodeId, type Run } from "@lightcone/simulation";
-import { checkedOptions, refuseUnknownKeys } from "@lightcone/simulation/parts";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { Failure } from "../finding.ts";
 import { standstillIn, tellingEvent } from "./standstill.ts";
 
@@ -38,7 +38,6 @@ export function stalled(run: Run, says: string, details: StallDetails): Failure 
     event: "number",
     supplied: "list",
   } as const;
-  refuseUnknownKeys(details, Object.keys(rules), "stalled");
   checkedOptions("stalled", details, rules);
   const { node, sinceMs = 0, reason = "no progress", event, supplied = [] } = details;
   if (!run.names.includes(node))

@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import type { Service, ServiceContext } from "@lightcone/services";
 import { placeInStack } from "@lightcone/services/compile";
 import { Mistake } from "@lightcone/simulation";
-import { checkedOptions, refuseUnknownKeys } from "@lightcone/simulation/parts";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { bundleService } from "./bundle.ts";
 import { evaluatorOf, serviceGlobals } from "./globals.ts";
 import { placesIn } from "./places.ts";
@@ -34,7 +34,6 @@ export async function loadService(
   options: LoadServiceOptions = {},
 ): Promise<Service> {
   const rules = { export: "text", env: "object", quiet: "flag" } as const;
-  refuseUnknownKeys(options, Object.keys(rules), "loadService");
   checkedOptions("loadService", options, rules);
   const exported = options.export ?? "default";
   const env = { NODE_ENV: "test", ...options.env };

@@ -8,7 +8,6 @@ import {
   checkWorkload,
   knownMessages,
   readVersions,
-  refuseUnknownKeys,
   requireNumber,
   type Versions,
 } from "@lightcone/simulation/parts";
@@ -41,7 +40,6 @@ const rules = {
   history: "object",
   liveness: "flag",
 } as const;
-const known = Object.keys(rules);
 
 /** Checks the options of an exploration before anything runs. Each mistake is one sentence. */
 export function readPlan(protocol: AnyProtocol, options: ExploreOptions<never>, meter: Meter | null) {
@@ -50,12 +48,11 @@ export function readPlan(protocol: AnyProtocol, options: ExploreOptions<never>, 
     throw new Mistake(
       "explore cannot search services: their states do not show where their code has stopped, so it would take different programs for equal. Use sweep or testService, or write the protocol with handlers.",
     );
-  checkedOptions<Pick<typeof options, keyof typeof rules>>("explore", options, rules);
   if ("faults" in options)
     throw new Mistake(
       "explore takes no faults: it tries every fault that the model allows, as often as the bounds permit. Use simulate for faults that no model allows, such as a disk that lies about sync.",
     );
-  const search = readSearchOptions(options, known, meter);
+  const search = readSearchOptions(options, rules, meter);
   const {
     model,
     byzantine = {},
@@ -147,11 +144,13 @@ function oneVersionEach(
 }
 
 function readBounds(bounds: Bounds<never>): Pick<Plan, "within" | "timers" | "budgets" | "readingsMs"> {
-  refuseUnknownKeys(
-    bounds,
-    ["within", "timers", ...budgetNames, "cuts", "clockReadingsMs"],
-    "explore({ bounds })",
-  );
+  checkedOptions("explore({ bounds })", bounds, [
+    "within",
+    "timers",
+    ...budgetNames,
+    "cuts",
+    "clockReadingsMs",
+  ]);
   const { clockReadingsMs = null } = bounds;
   for (const name of budgetNames)
     if (bounds[name] !== undefined) requireNumber(bounds[name], `explore({ bounds: { ${name} } })`, 0);
@@ -192,7 +191,7 @@ function readTime(
     throw new Mistake(
       `explore({ time }) is ${JSON.stringify(chosen)}: choose "rounds", "any order" or { tickMs: 10 }.`,
     );
-  refuseUnknownKeys(chosen, ["tickMs"], "explore({ time })");
+  checkedOptions("explore({ time })", chosen, ["tickMs"]);
   requireNumber(chosen.tickMs, "explore({ time: { tickMs } })", 0.001);
   if ("phiMs" in timing && timing.phiMs > 0)
     throw new Mistake(
