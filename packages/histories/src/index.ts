@@ -44,10 +44,4 @@ export { areEqual } from "./history/equality.ts";
 export { failedIn, hasFailed } from "./history/failed.ts";
 export { conflictKinds } from "./linearizability/verdict.ts";
 export { keyOf } from "./specifications/by-name.ts";
-export {
-  brief,
-  type Call,
-  callOf,
-  checkSpecification,
-  operationWords,
-} from "./specifications/specification.ts";
+export { brief, type Call, callOf, operationWords } from "./specifications/specification.ts";
