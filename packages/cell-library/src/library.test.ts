@@ -129,7 +129,7 @@ describe("a parallel exploration has the same outputs and events with a team as 
     const host = { library: library as Library, realm: globalThis };
     const members: Reached[] = [];
     const endings = new Set<string>();
-    const hire = (answers) => {
+    const acquire = (answers) => {
       const member = reachWork(request, host, answers)!;
       members.unshift(member);
       const play = async (round) => {
@@ -137,11 +137,10 @@ describe("a parallel exploration has the same outputs and events with a team as 
         if ("kind" in reply) endings.add(reply.kind);
         return reply;
       };
-      return { play, compute: () => Promise.reject(new Error("It has no parts.")), dismiss() {} };
+      return { play, compute: () => Promise.reject(new Error("It has no parts.")), release() {} };
     };
     const attempt = async (answers) => attemptChain(request, host, answers, 500);
-    // `hire` and `dismiss` are the released names of `acquire` and `release`.
-    const result = await executeDivided({ size: 2, attempt, hire }, request);
+    const result = await executeDivided({ size: 2, attempt, acquire }, request);
     for (const member of members) member.leave();
     expect([...endings]).toEqual([ending]);
     expect(result.error).toBeNull();
