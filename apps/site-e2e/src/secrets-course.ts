@@ -138,7 +138,10 @@ const modules = {
 };
 
 /** A node whose state is a word and a number. */
-const labAnswer = (word: string, count: string) => `import { defineProtocol } from "lightcone/simulation";
+export const labAnswer = (
+  word: string,
+  count: string,
+) => `import { defineProtocol } from "lightcone/simulation";
 
 export const node = defineProtocol<{ word: string; count: number }, never, never>({
   name: "node",

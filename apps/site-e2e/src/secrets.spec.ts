@@ -7,7 +7,7 @@ import { promisify } from "node:util";
 import { serve } from "@lightcone/site-builder";
 import { findCanaries } from "./canaries.ts";
 import { Course, expect, saveData, test } from "./course.ts";
-import { files } from "./secrets-course.ts";
+import { files, labAnswer } from "./secrets-course.ts";
 
 const command = fileURLToPath(new URL("../../../packages/cli/bin/lightcone.mjs", import.meta.url));
 const publicCanaries = ["feedback", "hint", "module", "scene", "start", "test", "text"].map(
@@ -44,6 +44,12 @@ test("a site has no secret, and its withheld outputs appear with the reader's an
   const course = new Course(page, served.url);
   await course.open("labs/echo/#stage-two");
   await expect(page.getByText("to see its scene with your own code")).toBeVisible();
+  await page.locator(".lc-editor textarea").fill(labAnswer('"mine"', "state.count++;"));
+  await page
+    .getByRole("button", { name: /^Check/ })
+    .first()
+    .click();
+  await expect(page.locator(".lc-pane-result")).toContainText("mine");
   await course.open("embed/words/direct/");
   await expect(page.getByRole("link", { name: "This output appears in the lesson once" })).toBeVisible();
 

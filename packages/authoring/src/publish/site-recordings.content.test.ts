@@ -198,6 +198,13 @@ test.for(["e2b1c9e", "03b44aab"])(
   async (release) => {
     for (const part of ["all-releases", release])
       await cp(join(import.meta.dirname, "../../test/fixtures/upgrades", part), folder, { recursive: true });
+    // The step in the changelog of 2.0.0.
+    for (const path of await readdir(folder, { recursive: true }))
+      if (/\.(?:ts|mdx)$/.test(path))
+        await write(
+          path,
+          (await readFile(join(folder, path), "utf8")).replaceAll("@lightcone/", "lightcone/"),
+        );
     const { course, lesson } = await open();
     const recorded = await recordedTexts(course, lesson);
     const { shown, printed } = await build();
