@@ -66,7 +66,7 @@ describe.each(classes)("the class of release %s", (release) => {
   test("the variants in the receipt have the same fingerprints, and earn their points", async () => {
     const text = await lightcone("grade receipts");
     expect(text, "A fingerprint includes the description of a sketch, so keep its wording").not.toContain(
-      "has changed",
+      "may have changed",
     );
     expect(text.match(/,passes,.*,1,1/g)).toHaveLength(6);
   });
@@ -146,7 +146,9 @@ describe("the files that are new in release 38eabbb42", () => {
   test("a try shows that its question is the same after the key has changed", async () => {
     restore("38eabbb42");
     edit("pictures/drills/event.ts", (text) => text.replace("key: n + 1", "key: n + 42"));
-    expect(await lightcone("grade receipts")).toContain("it counts, although it is wrong by today's key");
+    expect(await lightcone("grade receipts --marks marks.csv", 2)).toContain(
+      "today's drill refuses an answer",
+    );
   });
 
   test("a translated exam stays the same exam after a change of its translation", async () => {
@@ -194,7 +196,7 @@ test("`grade` recognizes a worksheet that is older than the one which release 11
   );
   const earlier = new Date("2026-12-03T09:00:00Z");
   utimesSync(join(folder, "worksheet.csv"), earlier, earlier);
-  expect(await lightcone("grade receipts --gradebook worksheet.csv")).toContain(
+  expect(await lightcone("grade receipts --gradebook worksheet.csv", 2)).toContain(
     "worksheet.csv is older than",
   );
 });

@@ -49,7 +49,7 @@ import { unknownCourse } from "./model/gaps.ts";
 import type { CourseReader, WholeCourse } from "./course/reader.ts";
 
 export { assetOf, type Asset } from "./files/assets.ts";
-export { examSeedFile } from "./files/publishable.ts";
+export { examSeedFile, gradingSecretFolder } from "./files/publishable.ts";
 export { listPublishedModules } from "./course/published-modules.ts";
 export { loadTasks } from "./course/load-tasks.ts";
 export type { Bundle } from "./components/bundle.ts";

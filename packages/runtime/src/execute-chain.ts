@@ -33,6 +33,8 @@ export type Host = {
   onProgress?(events: number, status?: string, plays?: number): void;
   /** Called whenever the `caughtNames` of the result grow, because a host may end the run early. */
   onCaughtNames?(names: readonly CaughtName[]): void;
+  /** Called whenever a test asks for the offset of its seeds, so that grading knows which tests depend on it. @internal */
+  onSeedOffset?(): void;
   /** Is told about slow loops, so that the host can name the loop when it ends a run that makes no progress. */
   readonly loopListener?: LoopListener;
 };
@@ -133,7 +135,10 @@ function runOnce(
     },
     left: () => meter.left?.() ?? budget.limit - budget.spent(),
     failingSeeds: () => request.failingSeeds ?? [],
-    seedOffset: () => request.seedOffset ?? 0,
+    seedOffset() {
+      host.onSeedOffset?.();
+      return request.seedOffset ?? 0;
+    },
     excusedChecks: () => request.excusedChecks ?? [],
   };
   const entryPoints = () => (host.warmRealm ?? host.library).doors(current, divide);

@@ -44,7 +44,7 @@ export type GradeCommand = {
   readonly out: string | null;
   /** The id of the assignment, if the receipts do not name it. */
   readonly assignment?: string | undefined;
-  /** The secret from which private seeds are derived. */
+  /** A secret for the private seeds in place of the course's. */
   readonly seeds?: string | undefined;
   /** The file for the table with one row for each student. */
   readonly marks?: string | undefined;
@@ -55,6 +55,8 @@ export type GradeCommand = {
         readonly file: string;
         readonly column?: string | undefined;
         readonly writesComments?: boolean | undefined;
+        /** Whether the upload also replaces the marks that `grade` has not written. */
+        readonly replacesMarks?: boolean | undefined;
       }
     | undefined;
 };

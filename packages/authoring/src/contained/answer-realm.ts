@@ -24,8 +24,9 @@ export async function offerJudge(load: () => Promise<Library>) {
     if (loaded.status === "rejected") throw loaded.reason;
     return (json: string, outside: Outside) => {
       const request: TestRequest = parse(json);
-      const result = run(loaded.value, request, outside);
-      return isWhole ? stringify(result) : forGrading(request, result);
+      let isSeeded: true | undefined;
+      const result = run(loaded.value, request, outside, () => (isSeeded = true));
+      return isWhole ? stringify(result) : forGrading(request, result, isSeeded);
     };
   };
   Object.assign(globalThis, { takeJudge });
@@ -55,7 +56,12 @@ function errorText(error: CellError, test: string): string {
     : message;
 }
 
-function run(standard: Library, request: TestRequest, outside: Outside): CellResult {
+function run(
+  standard: Library,
+  request: TestRequest,
+  outside: Outside,
+  onSeedOffset: () => void,
+): CellResult {
   const onProgress: Host["onProgress"] = (_, status) => void shielded(() => outside.onProgress(status));
   const loopListener: Host["loopListener"] = {
     now: () => shielded(() => outside.now()) ?? 0,
@@ -71,14 +77,19 @@ function run(standard: Library, request: TestRequest, outside: Outside): CellRes
     realm: globalThis,
     isDisposable: true,
     onProgress,
+    onSeedOffset,
     loopListener,
   });
 }
 
-function forGrading(request: TestRequest, { cell, outputs, error }: CellResult): string {
+function forGrading(
+  request: TestRequest,
+  { cell, outputs, error }: CellResult,
+  isSeeded: true | undefined,
+): string {
   const judgment = judgmentIn({ outputs, error });
   if (judgment === null)
-    return stringify({ error: error ? errorText(error, cell) : "the test returns no judgment." });
+    return stringify({ error: error ? errorText(error, cell) : "the test returns no judgment.", isSeeded });
   let room = mostEvidence;
   const findings = judgment.findings.map((finding) => {
     const { id, check, passes, says, skipped, untested, phrased } = finding;
@@ -89,5 +100,5 @@ function forGrading(request: TestRequest, { cell, outputs, error }: CellResult):
     room -= evidence.length;
     return { ...plain, evidence };
   });
-  return stringify({ passes: judgment.passes, verdict: judgment.verdict, findings });
+  return stringify({ passes: judgment.passes, verdict: judgment.verdict, findings, isSeeded });
 }

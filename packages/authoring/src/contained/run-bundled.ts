@@ -21,9 +21,11 @@ const findings = z.array(
     id: z.string().optional(),
   }),
 );
+/** The test has asked for the offset of its seeds, so private seeds change it. */
+const isSeeded = z.literal(true).optional();
 const schema = z.union([
-  z.object({ passes: z.boolean(), verdict: line, findings }),
-  z.object({ error: line }),
+  z.object({ passes: z.boolean(), verdict: line, findings, isSeeded }),
+  z.object({ error: line, isSeeded }),
 ]);
 
 /** With `withEvidence`, each failed check also has its whole `Finding` as JSON, and a passed one its phrases. */

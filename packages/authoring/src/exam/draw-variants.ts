@@ -2,6 +2,7 @@ import { isSketch, type DrillVariant } from "@lightcone/diagrams/drill";
 import type { CourseReader } from "@lightcone/lessons/load";
 import { executeOptions } from "../cells/context.ts";
 import type { CommandContext } from "../command/arguments.ts";
+import { formatProblem } from "../course/problem.ts";
 import { surveyProblems } from "../drills/check-drills.ts";
 import { drillVariant } from "../drills/run-drill.ts";
 import type { Runner } from "../execute/execute.ts";
@@ -25,7 +26,6 @@ export async function openDraws(course: CourseReader, context: CommandContext) {
   const forms = new Map<DrillEntry, string>();
   const answers = new Set<string>();
   const repeated: Entry[] = [];
-  const flawed: Entry[] = [];
 
   async function variantOf({ name, drill }: DrillEntry, seed: number): Promise<DrillVariant> {
     const result = await drillVariant(drill, seed, options);
@@ -35,9 +35,17 @@ export async function openDraws(course: CourseReader, context: CommandContext) {
     );
   }
 
+  async function requireSound({ name, drill }: DrillEntry): Promise<void> {
+    const [problem] = await surveyProblems(drill, options, true);
+    if (problem)
+      throw new Refusal(
+        `The drill ${name} fails its check, so the exam could be wrong or unfair.\n${formatProblem(problem)}`,
+      );
+  }
+
   async function next(entry: DrillEntry, seedOf: (draw: number) => number): Promise<DrillVariant> {
     const isFirst = !fingerprints.has(entry.name);
-    if (isFirst && (await surveyProblems(entry.drill, options, true)).length > 0) flawed.push(entry);
+    if (isFirst) await requireSound(entry);
     const seen = fingerprints.get(entry.name) ?? new Set([(await variantOf(entry, 1)).fingerprint]);
     const answerOf = ({ key }: DrillVariant) => JSON.stringify([entry.name, key]);
     const fits = (variant: DrillVariant, draw: number) =>
@@ -54,7 +62,7 @@ export async function openDraws(course: CourseReader, context: CommandContext) {
     return variant;
   }
 
-  return { next, repeated, flawed, close: () => Promise.all(runners.map((runner) => runner.end())) };
+  return { next, repeated, close: () => Promise.all(runners.map((runner) => runner.end())) };
 }
 
 /** A drill may ask for Lamport clocks or for vectors, for example. For fairness, all sheets get the same kinds of fields. */

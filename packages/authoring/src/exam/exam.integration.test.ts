@@ -83,12 +83,16 @@ test("all sheets get the same kind of task from a drill that has several", async
   expect(new Set(numbers.map((number) => number % 2)).size).toBe(1);
 });
 
-test("the sheets get different answers, and a drill that fails its check gets a warning", async () => {
+test("the sheets get different answers, and a drill that fails its check is refused", async () => {
   onTestFinished(() => write("sums/drills/double.ts", drillSource));
-  write("sums/drills/double.ts", drillSource.replace("2 * n", "n % 5").replace("SECRET way", "It is NaN."));
-  const { text } = await lightcone("exam sums/double=1 --variants 5 --seeds owl --out few");
+  write("sums/drills/double.ts", drillSource.replace("2 * n", "n % 5"));
+  await lightcone("exam sums/double=1 --variants 5 --seeds owl --out few");
   expect(new Set(read("few/key.html").match(/"blank">\d</g)).size).toBe(5);
-  expect(text).toMatch(/have mistakes.*\n {2}sums\/double/);
+  write("sums/drills/double.ts", drillSource.replace("SECRET way", "It is NaN."));
+  expect(await lightcone("exam sums/double=1 --out flawed")).toEqual({
+    status: 2,
+    text: expect.stringMatching(/sums\/double fails its check.*prints "NaN"/s),
+  });
 });
 
 test.each(["owl", `v2-${"0".repeat(32)}`])(

@@ -60,13 +60,12 @@ async function write(command: ExamCommand, reader: CourseReader, context: Comman
           `  The earlier layout of ${listed(kept)} was kept. Add --replace for the current one, with the same codes.`,
         ]
       : []),
-    ...warnings(entries, draws.repeated, draws.flawed),
+    ...warnings(entries, draws.repeated),
   ];
 }
 
-function warnings(entries: readonly Entry[], repeated: readonly Entry[], flawed: readonly Entry[]): string[] {
+function warnings(entries: readonly Entry[], repeated: readonly Entry[]): string[] {
   const lists = new Map(groupBy(entries, ({ exposure }) => exposure));
-  lists.set("These drills have mistakes, which `lightcone check --lesson SLUG` explains", [...flawed]);
   lists.set("These drills have too few variants, so some repeat another one or the lesson's", [...repeated]);
   lists.set(
     "These quizzes have no `context`, so check that they make sense without their lessons",

@@ -1,4 +1,5 @@
 /** An exercise that names a scene goes through `record`, `check` and `grade` without a test of its own. */
+import { existsSync } from "node:fs";
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -134,6 +135,7 @@ test("grade attacks each answer, and no answer can change its checks", { timeout
   for (const name of ["rude", "scene-name"]) expect(rowOf(name)).toMatch(/,fails,.*never thanked/);
   expect(rowOf("import")).toMatch(/There is no module ""lightcone\/diagrams\/opponent"" for cells/);
   expect((await run("receipt", "class/right.json")).status).toBe(0);
+  expect(existsSync(join(root, "grading-secret")), "The opponent's days need no secret").toBe(false);
 });
 
 test("the receipt of an assignment earns the points", async () => {

@@ -3,20 +3,19 @@ import { groupBy } from "@lightcone/base";
 import type { Assignment } from "@lightcone/lessons";
 import { signsOfCopying } from "./copying.ts";
 import type { Corrections } from "./corrections/read.ts";
-import { isUnjudged, type JudgedTry } from "./drills/judge-drill.ts";
-import { doubtLines } from "./drills/words.ts";
+import { csvOf } from "./csv.ts";
+import type { JudgedTry } from "./drills/judge-drill.ts";
 import { namesakes, type Row } from "./grade-rows.ts";
-import { isWithheld, type Decision } from "./gradebook/decide.ts";
+import { isLeftOut, type Decision } from "./gradebook/decide.ts";
 import type { Gradebook } from "./gradebook/gradebook.ts";
 import { listDecisions, listNames, listUnmatched } from "./gradebook/upload-lists.ts";
 import type { Identities } from "./identities.ts";
 import type { GradedClass, Student } from "./judge-class.ts";
-import type { Mark } from "./marks.ts";
+import { isWithheld, type Mark } from "./marks.ts";
 import { counted } from "./sentence.ts";
 import { areOnePerson } from "./submissions/find-labels.ts";
 import { assignmentOf } from "./submissions/handed-in.ts";
 import { fullName } from "./submissions/owners.ts";
-import { seedWarnings } from "./verdicts.ts";
 
 export type Outcome = {
   readonly course: string;
@@ -40,23 +39,25 @@ export type Outcome = {
 /** The lines of the list, with a heading for each kind. */
 export function attentionList(outcome: Outcome): string[] {
   const { course, assignment, graded, rows, marks, identities, book, corrections, skipped, spared } = outcome;
-  const { students, subjects } = graded;
-  const withheld = new Set<Mark["row"]>(outcome.decisions.filter(isWithheld).map(({ row }) => row));
+  const { students } = graded;
+  const leftOut = new Set<Mark["row"]>(outcome.decisions.filter(isLeftOut).map(({ row }) => row));
   const lists = {
     "Left as it is, because this command did not write what it now contains": sparedLines(
       spared,
       corrections.file,
     ),
     "Not judged": rows
-      .filter(({ result }) => result === "not judged")
+      .filter(({ result, isUndecided }) => result === "not judged" && !isUndecided)
       .map(({ file, reason }) => `${file}: ${reason}`),
-    "Drills that could not be judged again": students.flatMap(doubtfulDrills),
+    "Withheld, because some of the work could not be judged": listWithheld(outcome),
+    "No points for variants whose seeds do not belong to the name in the receipt": drillsWith(
+      students,
+      ({ doubt }) => doubt === "foreign",
+    ),
     "Right by today's key, although the page refused the answer": drillsWith(
       students,
       ({ isRepaired }) => isRepaired === true,
     ),
-    "Wrong by today's key, but counted, because the receipt says that the page accepted the answer":
-      drillsWith(students, ({ doubt }) => doubt === "formerKey"),
     "Counted, although it is a draft that was not submitted": marks
       .filter((mark) => statusOf(mark)?.state === "draft")
       .map(fullName),
@@ -69,7 +70,7 @@ export function attentionList(outcome: Outcome): string[] {
     "Not matched with a row of the gradebook": book ? listUnmatched(book, marks, graded.possible) : [],
     ...(book && listDecisions(book, outcome.decisions)),
     "Their feedback page shows points that the upload leaves out; settle their marks before you return the pages":
-      listNames(withheldOnPages(outcome)),
+      listNames(leftOutOnPages(outcome)),
     "Late, with no points deducted": marks.flatMap((mark) => lateLines(mark, marks, assignment !== null)),
     "Counted as in time, because this command can read no time in the names of the files or in a worksheet of Moodle":
       withoutTime(students),
@@ -79,7 +80,7 @@ export function attentionList(outcome: Outcome): string[] {
     "Signs of copying": signsOfCopying(graded, identities, course),
     "Comments that no upload delivers, so send them yourself": undelivered(outcome).map(fullName),
     [`Corrected by ${corrections.file}`]: marks.flatMap((mark) =>
-      correctedLine(mark, withheld.has(mark.row) || mark.whyUnmatched !== undefined),
+      correctedLine(mark, leftOut.has(mark.row) || mark.whyUnmatched !== undefined),
     ),
     [`More than the ${counted(graded.possible, "point")} of the assignment; corrections do not use the gradebook's scale`]:
       marks
@@ -91,19 +92,34 @@ export function attentionList(outcome: Outcome): string[] {
       ...rows.map(({ file }) => file).filter((file) => /^corrections\.csv$/i.test(file)),
     ],
     "Feedback pages of an earlier run, which may be out of date": outcome.oldPages,
-    "Private seeds": subjects.flatMap(seedWarnings),
   };
   return Object.entries(lists).flatMap(([title, lines]) =>
     lines.length === 0 ? [] : ["", `${title}:`, ...lines.map((line) => `  ${line}`)],
   );
 }
 
-const doubtfulDrills = ({ owner, best }: Student): string[] =>
-  [...best.values()].flatMap(({ given, tries }) =>
-    doubtLines(tries?.filter(isUnjudged)).map(
-      (line) => `${fullName(owner)}, ${given.lesson}/${given.exercise}. ${line}`,
-    ),
-  );
+function listWithheld({ marks, assignment, corrections }: Outcome): string[] {
+  const isOpen = (mark: Mark) =>
+    isWithheld(mark) &&
+    (!mark.isGroup || marks.some((each) => each.group === mark.student && isWithheld(each)));
+  const open = marks.filter((mark) => mark.student && isOpen(mark));
+  if (open.length === 0) return [];
+  const lines = open.flatMap((mark) => {
+    const { points, isLate, whyWithheld = [] } = mark.student!;
+    const present = mark.row?.cell ? ` The gradebook keeps ${mark.row.cell}.` : "";
+    return [
+      `${fullName(mark)} has at least ${counted(points!, "point")}${isLate ? ", and was late" : ""}.${present}`,
+      ...whyWithheld.map((reason) => `  ${reason}`),
+    ];
+  });
+  const [first] = open as [Mark];
+  const example = csvOf([[assignment!.id, first.id || first.name, String(first.student!.points)]]).trim();
+  return [
+    ...lines,
+    "If you have changed a task since the students answered it, restore it and grade again. If not, a receipt may have been edited.",
+    `To give a mark, write its total into ${corrections.file}, below the line assignment,student,points. For example: ${example}`,
+  ];
+}
 
 const drillsWith = (students: readonly Student[], isListed: (each: JudgedTry) => boolean): string[] =>
   students
@@ -139,9 +155,9 @@ function undelivered({ marks, decisions, hasPages }: Outcome): Mark[] {
   );
 }
 
-function withheldOnPages({ marks, decisions, hasPages }: Outcome): Decision[] {
+function leftOutOnPages({ marks, decisions, hasPages }: Outcome): Decision[] {
   const readers = new Set(marks.filter(({ student, group }) => student ?? group).map(({ row }) => row));
-  return decisions.filter((decision) => hasPages && isWithheld(decision) && readers.has(decision.row));
+  return decisions.filter((decision) => hasPages && isLeftOut(decision) && readers.has(decision.row));
 }
 
 function sparedLines(spared: Outcome["spared"], corrections: string): string[] {
@@ -202,12 +218,12 @@ function withoutTime(students: readonly Student[]): string[] {
   return unknown.map(({ owner }) => fullName(owner));
 }
 
-function correctedLine(mark: Mark, isLeftOut: boolean): string[] {
+function correctedLine(mark: Mark, isUndelivered: boolean): string[] {
   const { corrected, points, student, row } = mark;
   if (corrected === undefined) return [];
   if (points === corrected.before) return [`${fullName(mark)}: the mark is unchanged`];
   const before = corrected.before === null ? "" : ` instead of ${corrected.before}`;
-  const delivery = isLeftOut ? ", but the upload leaves this mark out (see above)" : "";
+  const delivery = isUndelivered ? ", but the upload leaves this mark out (see above)" : "";
   const isNew = student === undefined && row === undefined;
   return [
     `${fullName(mark)}: ${counted(points!, "point")}${before}${delivery}${isNew ? "; no file has this name" : ""}`,

@@ -6,7 +6,7 @@ import { workedStyleSheet, type WorkedAnswers } from "./drills/worked-answers.ts
 import { asReport, hiddenLines, type Part, plain, publicParts } from "./feedback.ts";
 import { isUntouched, pointsOf, type GradedTask, type Judged, type Subject } from "./judge-answers.ts";
 import type { GradedClass, Student } from "./judge-class.ts";
-import type { Mark } from "./marks.ts";
+import { isWithheld, type Mark } from "./marks.ts";
 import { sentence } from "./sentence.ts";
 import { fullName, type Owner } from "./submissions/owners.ts";
 import type { Wording } from "./wording.ts";
@@ -71,6 +71,7 @@ function drawn({ text, findings, about, isReport }: Part, { worked, translation 
 
 function summaryOf(mark: Mark, possible: number, t: Wording): string {
   const { points, student } = mark;
+  if (isWithheld(mark)) return t("withheld", { student: fullName(mark) });
   if (points === null) return t("noneJudgedOf", { student: fullName(mark) });
   const earned = student?.points ?? null;
   const isCorrected = points !== earned;

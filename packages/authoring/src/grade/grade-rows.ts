@@ -1,7 +1,6 @@
 /** The instructor's tables: one with a row for each answer and each other file, and one with a row for each student. */
 import { groupBy } from "@lightcone/base";
 import { borrowedNote, codeKey, isSolution } from "./copying.ts";
-import { isUnjudged } from "./drills/judge-drill.ts";
 import type { Identities } from "./identities.ts";
 import { isUntouched, pointsOf } from "./judge-answers.ts";
 import {
@@ -12,12 +11,13 @@ import {
   type Student,
   type Unjudged,
 } from "./judge-class.ts";
-import type { Mark } from "./marks.ts";
+import { isWithheld, type Mark } from "./marks.ts";
 import { otherRelease } from "./receipts/receipt-changes.ts";
 import { sentence } from "./sentence.ts";
 import { isReceipt } from "./submissions/handed-in.ts";
 import { fullName } from "./submissions/owners.ts";
-import { seedWarnings, verdictsOf } from "./verdicts.ts";
+import { verdictsOf } from "./verdicts.ts";
+import { isOpen } from "./withheld.ts";
 
 /** Programs read the columns by position, so new ones go at the end. */
 export const columns = [
@@ -39,6 +39,8 @@ export const results = ["passes", "repeated", "fails", "not judged", "ignored"] 
 
 export type Row = Readonly<Record<(typeof columns)[number], string>> & {
   readonly result: (typeof results)[number];
+  /** The row is a drill that only the instructor can decide. */
+  readonly isUndecided?: boolean;
 };
 
 /** A lab has a row for each stage. `course` is the title of the course here. */
@@ -51,7 +53,7 @@ export function gradeRows(
   const judged = students.flatMap(({ attempts, best }) =>
     attempts.flatMap((attempt) =>
       rowsOf(attempt, best.get(attempt.subject) === attempt, identities, course).map((row) =>
-        withCopies(row, attempt),
+        isOpen(attempt, attempt) ? markUndecided(row) : withCopies(row, attempt),
       ),
     ),
   );
@@ -62,6 +64,8 @@ export function gradeRows(
   }));
   return [...judged, ...others].sort(byRow);
 }
+
+const markUndecided = (row: Row): Row => ({ ...row, result: "not judged", points: "", isUndecided: true });
 
 const fieldsOf = ({ file, owner, receipt, given }: Attempt | Unjudged) => ({
   student: owner?.name ?? "",
@@ -94,7 +98,6 @@ const rowsOf = (attempt: Attempt, counts: boolean, identities: Identities, cours
       ...(!passes && isReceipt(attempt.receipt) ? otherRelease(attempt.receipt) : []),
       ...borrowedNote([attempt], identities),
       ...(changes.isAnswerEdited ? ["The answer was edited after the receipt was made."] : []),
-      ...seedWarnings(attempt.subject),
     ].join(" "),
     ...(task && counts && { points: String(pointsOf(task, attempt)), possible: String(task.points) }),
   }));
@@ -174,13 +177,14 @@ export function markRows(
         name,
         id,
         student?.isLate ? "late" : "",
-        ...tasks.map(({ subject, task }) =>
-          student?.best.has(subject) ? pointsOf(task, student.best.get(subject)) : "",
-        ),
+        ...tasks.map(({ subject, task }) => {
+          const best = student?.best.get(subject);
+          return best && !isOpen(best, best) ? pointsOf(task, best) : "";
+        }),
         points ?? "",
         possible,
         notesOn(mark, identities, student && alike.get(student)).join(" "),
-        ...(showsTime ? [student?.pointsInTime ?? ""] : []),
+        ...(showsTime ? [student?.whyWithheld ? "" : (student?.pointsInTime ?? "")] : []),
       ];
     });
   return [showsTime ? [...header, "in time"] : header, ...rows].map((row) => row.map(String));
@@ -196,9 +200,8 @@ function notesOn(mark: Mark, identities: Identities, ownFiles: string | undefine
     ...(row?.status?.state === "draft" ? ["The work is a draft that was not submitted."] : []),
     ...(ownFiles === undefined ? [] : [`Another row has the same name. This one is for ${ownFiles}.`]),
     ...unjudged.map((file) => `Not judged: ${file}.`),
-    ...[...(student?.best.values() ?? [])]
-      .filter(({ tries }) => tries?.some(isUnjudged))
-      .map(({ given }) => `Not all variants of ${given.lesson}/${given.exercise} were judged again.`),
+    ...(isWithheld(mark) ? ["The mark is withheld until you write a correction."] : []),
+    ...(student?.whyWithheld ?? []),
     ...borrowedNote([...(student?.best.values() ?? [])], identities),
     ...(isChanged
       ? [corrected.before === null ? "Entered by hand." : `Corrected from ${corrected.before}.`]

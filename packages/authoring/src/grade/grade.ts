@@ -8,19 +8,21 @@ import { applyCorrections } from "./corrections/apply.ts";
 import { readCorrections } from "./corrections/read.ts";
 import { csvOf } from "./csv.ts";
 import { columns, gradeRows, markRows, results, type Row } from "./grade-rows.ts";
-import { decideRows, type Decision } from "./gradebook/decide.ts";
+import type { Decision } from "./gradebook/decide.ts";
 import { writeUpload } from "./gradebook/write-upload.ts";
 import { identitiesOf } from "./identities.ts";
 import { checkOutputs, chooseAssignment, openGradebook, readClass } from "./inputs.ts";
 import { judgeClass } from "./judge-class.ts";
-import { marksOf, type Mark } from "./marks.ts";
+import { isWithheld, marksOf, type Mark } from "./marks.ts";
 import { openOutputs } from "./outputs.ts";
+import { openSecret } from "./seeds/secret.ts";
 import { counted } from "./sentence.ts";
 import { openRun } from "./subjects.ts";
 
 /**
  * Judges all receipts of a class, and writes tables and feedback. The exit status is 0 if all answers pass, 1 if one fails, and 2 if
- * a file could not be judged, a student is not in the gradebook, a correction was not applied, or a file could not be written.
+ * a file could not be judged, a mark is withheld, a student is not in the gradebook, a correction was not applied, or a file could not
+ * be written.
  */
 export const grade = (command: GradeCommand, given: CommandContext): Promise<number> =>
   gradeClass(command, given).catch((error: unknown) => refuse(error, given));
@@ -44,7 +46,7 @@ async function gradeClass(command: GradeCommand, given: CommandContext): Promise
     run,
     assignment,
     book,
-    seeds,
+    secret: await openSecret(reader, cwd, seeds),
     withEvidence: feedback !== undefined,
   });
   const { students, possible } = graded;
@@ -55,6 +57,7 @@ async function gradeClass(command: GradeCommand, given: CommandContext): Promise
   const table = csvOf([columns, ...rows.map((row) => columns.map((column) => row[column]))]);
   if (!out && !marksFile && !feedback && !gradebook) {
     print(table);
+    for (const notice of graded.notices) process.stderr.write(`${notice}\n`); // the output is only the table
     return statusOf(rows);
   }
 
@@ -75,13 +78,16 @@ async function gradeClass(command: GradeCommand, given: CommandContext): Promise
           : `It has no corrections, because there is no file ${corrections.file}.`,
       );
     }
+    graded.notices.forEach(say);
     if (download) {
       const commentOn = (mark: Mark) => (gradebook?.writesComments ? commentLines(mark, graded, t) : []);
-      decisions = decideRows(download.book, marks, possible, commentOn, t);
-      await writeUpload(download, decisions, {
+      decisions = await writeUpload(download, marks, {
         assignment: assignment!.id,
         possible,
+        cwd,
         outputs,
+        commentOn,
+        t,
         lacksCorrections: skipped.length + corrections.unread.length > 0,
         say,
       });
@@ -92,7 +98,7 @@ async function gradeClass(command: GradeCommand, given: CommandContext): Promise
         csvOf(markRows(graded, marks, identities, assignment?.deadline !== undefined)),
       );
       const count = marks.filter(
-        ({ student, isGroup, points }) => !isGroup && (student || points !== null),
+        (mark) => !mark.isGroup && !isWithheld(mark) && (mark.student || mark.points !== null),
       ).length;
       say(`${file} has the points of ${counted(count, "student")}.`);
     }
@@ -123,8 +129,11 @@ async function gradeClass(command: GradeCommand, given: CommandContext): Promise
     hasPages: feedback !== undefined,
     oldPages,
   }).forEach(say);
-  const isIncomplete = marks.some(({ whyUnmatched }) => whyUnmatched) || skipped.length + spared.size > 0;
-  return statusOf(rows) || (isIncomplete ? 2 : 0);
+  const isIncomplete =
+    marks.some((mark) => mark.whyUnmatched || (!mark.isGroup && isWithheld(mark))) ||
+    skipped.length + spared.size > 0;
+  // A correction settles an undecided drill.
+  return statusOf(rows.filter(({ isUndecided }) => !isUndecided)) || (isIncomplete ? 2 : 0);
 }
 
 function totals(rows: readonly Row[]): string {

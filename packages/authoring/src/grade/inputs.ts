@@ -67,16 +67,9 @@ export async function openGradebook(
     const notice = `${file} is an earlier upload, so ${original} was read instead. No marks are carried over from that upload.`;
     return { ...(await readDownload(original, request, cwd)), notice };
   }
-  // Up to release 1.2.0, an upload was a whole table.
-  const download = await readDownload(file, request, cwd).catch((error: unknown) => {
-    if (!(error instanceof Refusal)) throw error;
-  });
-  if (!download?.book.possible)
-    throw new Refusal(
-      `${file} is an earlier upload, which lacks parts of the platform's table. Give --gradebook a new download, and put your own marks into corrections.csv.`,
-    );
-  const notice = `Warning: ${file} is an earlier upload, and its marks are taken to be in the gradebook. Use a new download instead.`;
-  return { ...download, notice };
+  throw new Refusal(
+    `${file} is an earlier upload, which does not show what the gradebook has. Give --gradebook a new download, and put your own marks into corrections.csv.`,
+  );
 }
 
 async function readDownload(file: string, request: Download["request"], cwd: string): Promise<Download> {

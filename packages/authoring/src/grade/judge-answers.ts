@@ -33,14 +33,14 @@ export type GradedTask = {
 export type Subject = (FoundExercise | { readonly lab: Lab } | AssignedDrill) & {
   /** Empty without an assignment. */
   readonly tasks: readonly GradedTask[];
-  /** The offset of the private seeds for each test; null if the reference solution fails with it. */
+  /** The offset of the private seeds for each test; null if the test does not use them. */
   readonly seedOffsets?: readonly (number | null)[];
 };
 
 export type Answer = { readonly subject: Subject; readonly given: Receipt | ReceiptAnswer | GivenDrill };
 
 /** A subject whose answer is code. */
-type CodeSubject = Exclude<Subject, AssignedDrill>;
+export type CodeSubject = Exclude<Subject, AssignedDrill>;
 type CodeAnswer = Answer & { readonly subject: CodeSubject };
 
 export const takesCode = (subject: Subject): subject is CodeSubject => !("drill" in subject);

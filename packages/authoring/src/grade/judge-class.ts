@@ -20,7 +20,9 @@ import {
   type Run,
   type Subject,
 } from "./judge-answers.ts";
-import { assignedSubjects, withSeeds, subjectFinder } from "./subjects.ts";
+import { addPrivateSeeds } from "./seeds/private-seeds.ts";
+import type { Secret } from "./seeds/secret.ts";
+import { assignedSubjects, subjectFinder } from "./subjects.ts";
 import {
   answersIn,
   assignmentOf,
@@ -32,6 +34,7 @@ import {
 } from "./submissions/handed-in.ts";
 import { isLateFor } from "./submissions/lateness.ts";
 import type { Owner } from "./submissions/owners.ts";
+import { explainWithheld } from "./withheld.ts";
 import type { UnjudgedCause } from "./wording.ts";
 
 type Source = {
@@ -53,6 +56,8 @@ export type Unjudged = Omit<HandedIn, "owner"> & {
   readonly reason: string;
   /** For the student's comment, because `reason` is English and may quote the file. */
   readonly cause?: UnjudgedCause;
+  /** The file may answer a task of the assignment, under a name or in a format that this course does not know. */
+  readonly mayHaveAnswer?: boolean;
 };
 
 export type Student = {
@@ -61,12 +66,14 @@ export type Student = {
   readonly attempts: readonly Attempt[];
   readonly best: ReadonlyMap<Subject, Attempt>;
   readonly unjudged: readonly Unjudged[];
-  /** Null if no answer was judged. */
+  /** The confirmed points. Null if no answer was judged. */
   readonly points: number | null;
   /** The points without the late files. Null if they are unknown, because Canvas and Moodle export only the latest attempt. */
   readonly pointsInTime: number | null;
   /** Whether an answer that counts was late. */
   readonly isLate: boolean;
+  /** The reasons why the work may be worth more than `points`. The mark then needs a correction. */
+  readonly whyWithheld?: readonly string[];
 };
 
 export type GradedClass = {
@@ -75,6 +82,8 @@ export type GradedClass = {
   readonly unjudged: readonly Unjudged[];
   /** The points of the whole assignment. */
   readonly possible: number;
+  /** Sentences about the secret of the private seeds. */
+  readonly notices: readonly string[];
 };
 
 type Options = {
@@ -82,12 +91,12 @@ type Options = {
   readonly run: Run;
   readonly assignment: Assignment | null;
   readonly book: Gradebook | null;
-  readonly seeds: string | undefined;
+  readonly secret: Secret;
   readonly withEvidence: boolean;
 };
 
 export async function judgeClass(handedIn: readonly HandedIn[], options: Options): Promise<GradedClass> {
-  const { reader, run, assignment, book, seeds } = options;
+  const { reader, run, assignment, book, secret } = options;
   const matching =
     book &&
     matchRows(
@@ -110,8 +119,9 @@ export async function judgeClass(handedIn: readonly HandedIn[], options: Options
     const cause = named === null || named === assignment?.id ? "otherTask" : "otherAssignment";
     for (const given of answersIn(receipt)) {
       const subject = await find(given);
+      const mayHaveAnswer = typeof subject === "string" && cause === "otherTask";
       const refuse = (reason: string) =>
-        unjudged.push({ file, receipt, owner, given, result: "not judged", reason, cause });
+        unjudged.push({ file, receipt, owner, given, result: "not judged", reason, cause, mayHaveAnswer });
       if (typeof subject === "string") refuse(subject);
       else if (assignment !== null && !known.has(nameOf(subject)))
         refuse(`the answer to ${nameOf(subject)} is not part of the assignment "${assignment.id}".`);
@@ -129,7 +139,7 @@ export async function judgeClass(handedIn: readonly HandedIn[], options: Options
       }
     }
   }
-  const subjects = await withSeeds([...known.values()], run, seeds);
+  const { subjects, notices } = await addPrivateSeeds([...known.values()], run, secret);
   for (const subject of subjects) known.set(nameOf(subject), subject);
   const prepared = [...groupBy(answers, ({ owner }) => owner.key).values()].flatMap((own) => {
     const all = own.map(({ given }) => given);
@@ -139,9 +149,12 @@ export async function judgeClass(handedIn: readonly HandedIn[], options: Options
       given: assignment === null ? given : withOwnUses(given, all),
     }));
   });
-  const students = studentsOf(await judgeAnswers(prepared, run, options), unjudged);
+  const students = studentsOf(await judgeAnswers(prepared, run, options), unjudged).map((student) => {
+    const whyWithheld = student.points === null ? [] : explainWithheld(student, subjects);
+    return whyWithheld.length === 0 ? student : { ...student, whyWithheld };
+  });
   const possible = sumOfPoints(subjects.flatMap(({ tasks }) => tasks.map(({ points }) => points)));
-  return { subjects, students, unjudged, possible };
+  return { subjects, students, unjudged, possible, notices };
 }
 
 export const isCode = (file: string): boolean => /\.[cm]?[jt]s$/i.test(file);
@@ -162,10 +175,9 @@ function otherFiles(files: readonly HandedIn[]): Unjudged[] {
       result: "not judged",
     } as const;
     if (isReceipt(receipt)) return typeof owner === "string" ? [{ ...row, reason: owner }] : [];
+    if (receipt === emptyReceipt) return [{ ...row, reason: receipt, cause: "emptyReceipt" }];
     if (receipt !== null)
-      return [
-        { ...row, reason: receipt, cause: receipt === emptyReceipt ? "emptyReceipt" : "unreadableReceipt" },
-      ];
+      return [{ ...row, reason: receipt, cause: "unreadableReceipt", mayHaveAnswer: true }];
     // Code may be one more answer. Any other file matters only if its student has handed in no receipt.
     const isStudents =
       row.owner !== null && (row.owner.label !== null || `/${file}`.includes(`/${row.owner.place}/`));

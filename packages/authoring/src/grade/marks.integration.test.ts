@@ -28,6 +28,7 @@ const canvas = (...marks) =>
 const upload = (...marks) => canvas(...marks).replace(/^( +Points.*|.*,)\n/gm, "");
 
 write({
+  "grading-secret/secret.txt": "owl",
   "export.csv": canvas(),
   "canvas.zip": await zipOf({
     "adams_1_90_receipt.json": receiptWith(code.half),
@@ -279,27 +280,6 @@ test(
 );
 
 test(
-  "private seeds catch a tailored answer, unless the reference solution fails with them too",
-  { tags: "deep" },
-  async () => {
-    const tailored = patience("Math.min(2.5 * delayMs, 5000)");
-    write({ "lucky.json": receiptWith([tailored]) });
-    const row = async (options) => rowsIn((await grade(`lucky.json${options}`)).text)[0];
-    expect(await row("")).toMatchObject({ result: "passes", points: "4" });
-    expect(await row(" --seeds owl")).toMatchObject({
-      result: "fails",
-      points: "2",
-      reason: expect.stringContaining("with private seeds"),
-    });
-    write({ [`${exercise}/solution.ts`]: tailored });
-    expect(await row(" --seeds owl")).toMatchObject({
-      points: "4",
-      reason: expect.stringContaining("without the private seeds"),
-    });
-  },
-);
-
-test(
   "an exercise builds on the student's own earlier answer, and its starter still earns nothing",
   { tags: "deep" },
   async () => {
@@ -352,6 +332,7 @@ test(
 
 test.each([
   ["canvas.zip --comments", "needs a table"],
+  ["canvas.zip --replace", "needs a table"],
   ["canvas.zip --seeds=", "--seeds is empty"],
   ["canvas.zip --assignment week1", "Did you mean"],
   ["canvas.zip --gradebook none.csv --column A", "none.csv: there is no such file"],

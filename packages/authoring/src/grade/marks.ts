@@ -6,7 +6,7 @@ import type { Student } from "./judge-class.ts";
 export type Mark = {
   readonly name: string;
   readonly id: string;
-  /** Null if no answer was judged and no correction gives points. */
+  /** Null if no answer was judged or the mark is withheld, and no correction gives points. */
   readonly points: number | null;
   /** Missing if the mark belongs to no file. */
   readonly student?: Student;
@@ -31,11 +31,15 @@ export type Mark = {
   };
 };
 
+/** Whether the mark waits for a correction, because some of the work could not be judged. */
+export const isWithheld = ({ points, student, group }: Mark): boolean =>
+  points === null && (student ?? group)?.whyWithheld !== undefined;
+
 export function marksOf(students: readonly Student[], book: Gradebook | null): Mark[] {
   const own = (student: Student) => ({
     name: student.owner.name,
     id: student.owner.id,
-    points: student.points,
+    points: student.whyWithheld ? null : student.points,
     student,
   });
   if (book === null) return students.map(own);
@@ -44,7 +48,8 @@ export function marksOf(students: readonly Student[], book: Gradebook | null): M
     students.map(({ owner }) => owner),
   );
   const withFiles = students.flatMap((student): Mark | Mark[] => {
-    const { owner, points } = student;
+    const { owner } = student;
+    const { points } = own(student);
     const { rows, group, whyUnmatched } = matches.get(owner.key)!;
     if (group !== undefined) {
       const members = rows.map((row) => ({

@@ -1,8 +1,7 @@
 /** Writes the files of `grade`, but never over one that a person has changed. A hidden file beside them has their hashes. */
-import { createHash } from "node:crypto";
 import { readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { basename, dirname, extname, join, relative, resolve, sep } from "node:path";
-import { z } from "zod";
+import { hashOf, readLedger, saveLedger, type Ledger } from "./ledger.ts";
 
 export type Outputs = {
   /**
@@ -14,57 +13,13 @@ export type Outputs = {
   removeVersions(name: string, current: string | null): Promise<string[]>;
   /** The changed files, each with the file that was written instead, or null if there is none. */
   readonly spared: ReadonlyMap<string, string | null>;
-  /** Remembers when the rows of these students were downloaded. Returns whether a run in the file's folder has had newer ones. */
-  recordDownload(name: string, students: readonly string[], moment: Date): Promise<boolean>;
+  /** The ledger in the folder of a file. `close` saves any changes to it. */
+  findLedger(name: string): Promise<Ledger>;
   /** Remembers the upload for a download. Returns whether an earlier run has made a different one from it. */
   recordUpload(name: string, download: Uint8Array, upload: string | Uint8Array): Promise<boolean>;
-  /** Saves the hashes and moments. */
+  /** Saves the ledgers. */
   close(): Promise<void>;
 };
-
-const ledgerName = ".lightcone-graded.json";
-const texts = z.record(z.string(), z.string());
-const ledgerSchema = z.object({
-  version: z.literal(1),
-  hashes: texts,
-  downloads: texts.default({}),
-  times: texts.default({}),
-  uploads: texts.default({}),
-});
-
-type Ledger = Readonly<Record<"hashes" | "downloads" | "uploads", Map<string, string>>>;
-
-const hashOf = (content: string | Uint8Array) => createHash("sha256").update(content).digest("hex");
-
-const largestZoneOffsetMs = 14 * 60 * 60 * 1000;
-
-/**
- * Releases before 1.4.0 stored when each row was last graded, as in "2026-12-04 09:30", in an unknown time zone.
- * Its worksheet was downloaded after that, so not before the moment at which the first zone had that time.
- */
-function earliestDownloads(times: Readonly<Record<string, string>>): [string, string][] {
-  return Object.entries(times).flatMap(([student, time]) => {
-    const momentMs = Date.parse(`${time.replace(" ", "T")}Z`) - largestZoneOffsetMs;
-    // A time in the future is from another calendar, and would make every worksheet look outdated.
-    return momentMs <= Date.now() ? [[student, new Date(momentMs).toISOString()]] : [];
-  });
-}
-
-/** Without a readable ledger, every file counts as changed. */
-async function readLedger(folder: string): Promise<Ledger> {
-  try {
-    const { hashes, downloads, times, uploads } = ledgerSchema.parse(
-      JSON.parse(await readFile(join(folder, ledgerName), "utf8")),
-    );
-    return {
-      hashes: new Map(Object.entries(hashes)),
-      downloads: new Map([...earliestDownloads(times), ...Object.entries(downloads)]),
-      uploads: new Map(Object.entries(uploads)),
-    };
-  } catch {
-    return { hashes: new Map(), downloads: new Map(), uploads: new Map() };
-  }
-}
 
 /** Whether `grade` has written this file, and whether it still has that content. */
 export async function findOrigin(path: string, content: Uint8Array): Promise<"ours" | "edited" | "unknown"> {
@@ -126,13 +81,7 @@ export function openOutputs(cwd: string): Outputs {
       }
       return removed;
     },
-    async recordDownload(name, students, moment) {
-      const { downloads } = await openLedger(resolve(cwd, dirname(name)));
-      const time = moment.toISOString();
-      const current = students.filter((student) => time >= (downloads.get(student) ?? ""));
-      for (const student of current) downloads.set(student, time);
-      return current.length < students.length;
-    },
+    findLedger: (name) => openLedger(resolve(cwd, dirname(name))),
     async recordUpload(name, download, upload) {
       const { uploads } = await openLedger(resolve(cwd, dirname(name)));
       const key = hashOf(download);
@@ -144,16 +93,7 @@ export function openOutputs(cwd: string): Outputs {
       return isRevised;
     },
     async close() {
-      for (const [folder, { hashes, downloads, uploads }] of ledgers)
-        await writeFile(
-          join(folder, ledgerName),
-          JSON.stringify({
-            version: 1,
-            hashes: Object.fromEntries(hashes),
-            downloads: Object.fromEntries(downloads),
-            uploads: Object.fromEntries(uploads),
-          }),
-        );
+      for (const [folder, ledger] of ledgers) await saveLedger(folder, ledger);
     },
   };
 }

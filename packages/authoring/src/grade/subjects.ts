@@ -1,5 +1,4 @@
 /** Finds in a course the exercises, labs and drills to grade, and prepares them. */
-import { createHash } from "node:crypto";
 import { join } from "node:path";
 import { groupBy } from "@lightcone/base";
 import { didYouMean, findLesson, type Assignment, type Course } from "@lightcone/lessons";
@@ -12,16 +11,7 @@ import { findExercise } from "../exercises/find-exercise.ts";
 import { findLab } from "../labs/find-lab.ts";
 import { modulesOf } from "../modules/course-modules.ts";
 import { type GradingContext, loaded } from "../command/command.ts";
-import {
-  countTests,
-  isDrillOf,
-  ownAnswer,
-  passes,
-  runTest,
-  takesCode,
-  type Run,
-  type Subject,
-} from "./judge-answers.ts";
+import { isDrillOf, type Run, type Subject } from "./judge-answers.ts";
 import { Refusal } from "../command/refusal.ts";
 import type { GivenDrill } from "./submissions/handed-in.ts";
 
@@ -104,25 +94,4 @@ export async function assignedSubjects(reader: CourseReader, assignment: Assignm
     const last = Math.max(...tasks.map(({ stages }) => stages!.at(-1)!.number));
     return { lab: { ...first.lab, stages: first.lab.stages.slice(0, last) }, tasks };
   });
-}
-
-/** Adds the private seeds of a secret to every test in which the reference solution passes with them. */
-export async function withSeeds(
-  subjects: readonly Subject[],
-  run: Run,
-  secret: string | undefined,
-): Promise<readonly Subject[]> {
-  if (secret === undefined) return subjects;
-  const seedOffset =
-    2 ** 29 + (createHash("sha256").update(secret.normalize()).digest().readUInt32BE() % 2 ** 29);
-  const seeded = subjects
-    .filter(takesCode)
-    .map((subject) => ({ ...subject, seedOffsets: [] as (number | null)[] }));
-  for (let open = seeded, test = 0; open.length > 0; test++) {
-    const solutions = open.map((subject) => ownAnswer(subject, "solution"));
-    const results = await runTest(solutions, test, run, () => ({ seedOffset }));
-    open.forEach(({ seedOffsets }, index) => seedOffsets.push(passes(results[index]) ? seedOffset : null));
-    open = open.filter((subject) => test + 1 < countTests(subject));
-  }
-  return [...seeded, ...subjects.filter((subject) => !takesCode(subject))];
 }

@@ -5,7 +5,7 @@ import { complaintsOf } from "../exercises/judgment.ts";
 import { changesSince, type Changes } from "./receipts/receipt-changes.ts";
 import { finalVerdict, verdictOn, type ReceiptVerdict } from "./receipts/receipt-verdict.ts";
 import { doubtLines, drillSummary } from "./drills/words.ts";
-import { nameOf, passes, planOf, type GradedTask, type Judged, type Subject } from "./judge-answers.ts";
+import { passes, planOf, type GradedTask, type Judged } from "./judge-answers.ts";
 
 type Verdict = {
   readonly lesson: string;
@@ -72,14 +72,3 @@ function plainVerdict(result: TestResult): ReceiptVerdict {
   const details = "error" in result ? [result.error] : complaintsOf(result);
   return { passes: false, isSame: false, text: "fails.", details };
 }
-
-/** One sentence for each test that does not use the private seeds. */
-export const seedWarnings = (subject: Subject): string[] =>
-  (subject.seedOffsets ?? []).flatMap((offset, index) => {
-    const test = "lab" in subject ? `Stage ${index + 1}` : index === 0 ? "The test" : "The final test";
-    return offset === null
-      ? [
-          `${test} of ${nameOf(subject)} runs without the private seeds, because the reference solution fails with them.`,
-        ]
-      : [];
-  });

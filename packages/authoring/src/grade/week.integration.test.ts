@@ -217,7 +217,7 @@ test("a comment says why an answer is missing, without quoting the student's fil
     ["receipt.json", receipt("one", []), /judged.*a receipt without answers/],
     ["receipt.json", "TYPED", /judged.*could not be read as a receipt/],
     ["TYPED.pdf", "TYPED", /judged.*is not a receipt/],
-    ["second-receipt.json", "TYPED", /5 of 10.*no answer.*could not be read as a receipt/],
+    ["second-receipt.json", receipt("TYPED"), /5 of 10.*no answer.*the receipt of another assignment/],
   ];
   for (const [index, [name, content]] of cases.entries())
     write(`why/in/Student Alpha_${index + 1}_assignsubmission_file_${name}`, content);
@@ -229,6 +229,14 @@ test("a comment says why an answer is missing, without quoting the student's fil
     cases.map(([, , reason]) => expect.stringMatching(reason)),
   );
   expect(read("why/a-graded.csv")).not.toContain("TYPED");
+
+  // The missing answer may have a name or a format that this clone of the course does not know.
+  for (const content of [receipt("one"), "TYPED"]) {
+    write("why/in/Student Alpha_6_assignsubmission_file_second-receipt.json", content);
+    const { text } = await lightcone("grade why/in --gradebook why/a.csv --comments");
+    expect(text).toMatch(/Withheld.*\n.*Alpha \(6\) has at least 5 points/);
+    expect(read("why/a-graded.csv")).not.toContain("Participant 6");
+  }
 });
 
 test("in Canvas, a middle name and a group are not signs of copying", async () => {

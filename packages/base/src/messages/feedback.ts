@@ -25,6 +25,7 @@ export const feedbackMessages = {
     footer: "Lightcone wrote this page. It has no scripts and loads nothing.",
     fromInstructor: "From your instructor",
     noneJudgedOf: "{student}: no answer could be judged.",
+    withheld: "{student}: not all of your work could be judged, so your instructor will set your total.",
     ofGroup: "This is the group's total. Your own mark in Moodle may differ.",
     setByHand: "Your instructor has set this total.",
     corrected: "Your instructor has set this total; the checks gave {earned}.",
@@ -59,34 +60,15 @@ export const feedbackMessages = {
       other:
         "Variants {numbers}: no points, because the seed does not belong to the name and the assignment.",
     },
-    formerKey: {
-      one: "Variant {numbers}: the page accepted the answer, so it counts, although it is wrong by today's key.",
+    undecided: {
+      one: "Variant {numbers}: the result could not be confirmed, because the drill may have changed. Your instructor decides.",
       other:
-        "Variants {numbers}: the page accepted the answer, so it counts, although it is wrong by today's key.",
-    },
-    rewritten: {
-      one: "Variant {numbers}: the receipt names another version of the drill, so the page's verdict counts.",
-      other:
-        "Variants {numbers}: the receipt names another version of the drill, so the page's verdict counts.",
-    },
-    different: {
-      one: "Variant {numbers}: the drill's file is the same, but today's question or key differs from the receipt's. The page's verdict counts.",
-      other:
-        "Variants {numbers}: the drill's file is the same, but today's question or key differs from the receipt's. The page's verdict counts.",
-    },
-    unproven: {
-      one: "Variant {numbers}: no points, because the question may have changed since. Today's drill would accept the answer.",
-      other:
-        "Variants {numbers}: no points, because the question may have changed since. Today's drill would accept the answer.",
+        "Variants {numbers}: the results could not be confirmed, because the drill may have changed. Your instructor decides.",
     },
     unconfirmed: {
       one: "Variant {numbers}: no points, because the autograder could not confirm the result. The drill may have changed, so tell your instructor.",
       other:
         "Variants {numbers}: no points, because the autograder could not confirm the result. The drill may have changed, so tell your instructor.",
-    },
-    broken: {
-      one: "Variant {numbers}: the drill did not run, so the page's verdict counts.",
-      other: "Variants {numbers}: the drill did not run, so the page's verdict counts.",
     },
     field: "Field",
     yourAnswer: "Your answer",

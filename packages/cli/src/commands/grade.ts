@@ -15,6 +15,9 @@ export const grade = command({
       `the platform's table. The command writes the changes to a file whose name ends in "-graded"`,
     ),
     column: text("NAME", "the column to fill in, if the table has several for points"),
+    replace: flag(
+      "also replaces the marks in that table which this command has not written, such as a tutor's",
+    ),
     comments: flag("also writes each student's points and your comments into Moodle's worksheet"),
     feedback: text(
       "FOLDER",
@@ -24,20 +27,22 @@ export const grade = command({
       "ID",
       "the assignment in course.json. By default, it is the one that most students hand in",
     ),
-    seeds: text("SECRET", "also runs each test with private seeds, which are derived from this text"),
+    seeds: text("SECRET", "the secret of the private seeds (default: the course's, or a random one)"),
   },
   choosesCourse: true,
   notes:
-    "The exit status is 1 if an answer fails. Otherwise it is 2 if the input is refused, a file is not judged, a student is not matched, a correction is not applied or an edited file is kept, and 0 if all is well.",
+    "The exit status is 1 if an answer fails. Otherwise it is 2 if the input is refused, a file is not judged, a mark is withheld, a student is not matched, a correction is not applied or an edited file is kept, and 0 if all is well.",
   read({ positionals: [path, ...more], values }): GradeCommand {
     const { out = null, gradebook: file, column, marks, feedback, assignment, seeds } = values;
     if (path === undefined) throw new Error("The folder is missing: write grade FOLDER.");
     noMore(more, `: the command judges the receipts in one folder${useQuotes}`);
-    const option = (["column", "comments"] as const).find((name) => values[name] !== undefined);
+    const option = (["column", "comments", "replace"] as const).find((name) => values[name] !== undefined);
     if (file === undefined && option !== undefined)
       throw new Error(`--${option} needs a table: add --gradebook EXPORT.csv.`);
     refuseEmpty(values);
-    const gradebook = file ? { file, column, writesComments: values.comments } : undefined;
+    const gradebook = file
+      ? { file, column, writesComments: values.comments, replacesMarks: values.replace }
+      : undefined;
     return { name: "grade", path, out, gradebook, marks, feedback, assignment, seeds };
   },
   run: (request, call) =>

@@ -7,6 +7,9 @@ const mostMegabytes = 200;
 /** This file marks the folder of an exam. No text can publish anything from there. */
 export const examSeedFile = "exam-seed.txt";
 
+/** The folder with the secret of `grade`, which no text can publish either. */
+export const gradingSecretFolder = "grading-secret";
+
 const media =
   /\.(?:apng|avif|bmp|gif|ico|jfif|jpe?g|png|svg|webp|m4v|mov|mp4|ogv|webm|flac|m4a|mp3|og[ag]|opus|wav|vtt)$/i;
 const documents =
@@ -57,6 +60,7 @@ export async function reasonToHide(
   if (/^course\.json|(?:^|\/)recorded\/.*\.json$/i.test(inside) || (await isAnswer(folder, root + inside)))
     return "answers";
   if (await folder.hasFile(posix.join(root + inside, "..", examSeedFile))) return "exam";
+  if (inside.split("/").includes(gradingSecretFolder)) return "secret";
   return (await folder.locate(path))!.bytes > mostMegabytes * 1e6 ? "large" : null;
 }
 
@@ -78,6 +82,7 @@ export const hidingReasons = {
   unlisted: "is not a lesson of course.json",
   answers: "may give away answers",
   exam: "belongs to an exam",
+  secret: "belongs to the secret of grading",
   large: `is larger than ${mostMegabytes} MB`,
 };
 

@@ -17,7 +17,7 @@ export type DrillTry = {
   /** It shows whether only the key has changed. Tries of release 1.1.0 lack it. */
   readonly questionHash?: string | undefined;
   readonly answer: Readonly<Record<string, string | readonly string[]>>;
-  /** The page's verdict. It counts only if the variant can no longer be judged. */
+  /** The page's verdict. Anybody can edit it, so it never earns points by itself. */
   readonly isRight: boolean;
 };
 

@@ -64,9 +64,7 @@ test("grade judges the variants again, and lists borrowed ones", async () => {
   handIn("class", "Typist", [tryOf("Tpyist", 1), tryOf("Typist", 2)]);
   handIn("class", "Idle", []);
   write("corrections.csv", "assignment,student,same as\none,Partner,Typist\n");
-  const { text } = await lightcone(
-    "grade class --marks marks.csv --out rows.csv --feedback pages --seeds owl",
-  );
+  const { text } = await lightcone("grade class --marks marks.csv --out rows.csv --feedback pages");
   const rows = read("marks.csv")
     .trim()
     .split("\n")
@@ -83,7 +81,7 @@ test("grade judges the variants again, and lists borrowed ones", async () => {
     Partner: 5,
   });
   expect(text).toContain("Signs of copying:\n  variants for the same name from Borrower; Honest\n\n");
-  expect(text).toMatch(/judged again:\n {2}Forger.*Variants 1, 2 and 3: no points.*\n\n/);
+  expect(text).toMatch(/name in the receipt:\n {2}Forger.*3 variants\n\n/);
   for (const table of ["rows.csv", "marks.csv"])
     expect(read(table).match(/^\w+(?=,.*for another name)/gm)).toEqual(["Borrower"]);
   expect(read("rows.csv")).toContain("Honest,double,passes");
@@ -117,29 +115,55 @@ async function gradeAfter(before: string, after: string) {
   return (await lightcone("grade early")).text;
 }
 
-test("a drill that has changed is reported, and costs no points", async () => {
-  expect(await gradeAfter("2 * n", "3 * n")).toMatch(
-    /Variants 1 and 2: the receipt names another version.*,2\.5,5/,
-  );
-});
-
 test.each([
-  ["key:", "accepts: () => false, key:", /Variant 2: the page accepted the answer.*,2\.5,5/],
-  ["export", "missing();\nexport", /did not run.*,2\.5,5/],
+  ["2 * n", "3 * n", /not judged.*Variant 2: the result could not be confirmed.*,,5/],
+  ["key:", "accepts: () => false, key:", /not judged.*Variant 2: the result could not be confirmed.*,,5/],
+  ["export", "missing();\nexport", /not judged.*Variants 1 and 2: the results could not.*,,5/],
+  ["Double", "Please double", /Tries used: 2 of 4\.,.*,2\.5,5/],
   ["SECRET", "Another", /Tries used: 2 of 4\.,.*,2\.5,5/],
-])("the points stay if %j becomes %j", { tags: "deep" }, async (before, after, row) => {
-  expect(await gradeAfter(before, after)).toMatch(row);
-});
+])(
+  "after %j becomes %j, an honest answer keeps its points or waits for the instructor",
+  async (before, after, row) => {
+    expect(await gradeAfter(before, after)).toMatch(row);
+  },
+);
 
-test("an answer that only the former key accepts keeps its points, and nobody is accused", async () => {
-  const given = tryOf("Trusting", 1);
-  handIn("former", "Trusting", [{ ...given, questionHash: drill.judge(given.seed, {}).questionHash }]);
-  write("sums/drills/double.ts", drillSource.replace("2 * n", "3 * n"));
-  const { text } = await lightcone("grade former --marks former.csv --feedback former-pages");
-  const page = read("former-pages/Trusting_feedback.html");
-  expect(text).toMatch(/Wrong by today's key.*\n {2}Trusting, .*: 1 variant/);
-  expect(page).toMatch(/2\.5 of 5 points.*Right answer.*the page accepted the answer, so it counts/s);
-  expect(text + page + read("former.csv")).not.toMatch(/edited|judged again/);
+test("a claim that cannot be judged withholds the mark, until a correction settles it", async () => {
+  const claims = (student, edit) =>
+    [1, 2].map((number) => ({ ...tryOf(student, number, false), isRight: true, ...edit }));
+  const place = (id) => `claims/in/Student_${id}_assignsubmission_file`;
+  handIn(place(1), "One", claims("One", { hash: "other", fingerprint: "other" }));
+  handIn(place(2), "Two", claims("Two", { hash: "other" }));
+  handIn(place(3), "Three", [...claims("Three", { hash: "other" }), tryOf("Three", 3), tryOf("Three", 4)]);
+  const header =
+    "Identifier,Full name,Status,Grade,Maximum grade,Grade can be changed,Last modified (submission),Last modified (grade),Feedback comments";
+  const rows = [1, 2, 3].map((id) => `Participant ${id},Student,Submitted for grading,,5.00,Yes,-,-,`);
+  write("claims/a.csv", [header, ...rows].join("\n"));
+  const grade = () =>
+    lightcone(
+      "grade claims/in --gradebook claims/a.csv --comments --marks claims/marks.csv --feedback claims/pages",
+    );
+  const uploaded = () => read("claims/a-graded.csv").match(/^Participant \d,Student,[\d.]*/gm);
+
+  expect(await grade()).toEqual({
+    status: 2,
+    text: expect.stringMatching(
+      /Withheld.*Student \(1\).*0 points confirmed, 5 claimed.*Student \(2\).*corrections\.csv.*one,1,0/s,
+    ),
+  });
+  expect(uploaded()).toEqual(["Participant 3,Student,5"]);
+  expect(read("claims/marks.csv")).toMatch(/Student,1,,,,5,"The mark is withheld/);
+  expect(read("claims/pages/Student_2_assignsubmission_file_feedback.html")).toMatch(
+    /will set your total.*\? Variant 1/s,
+  );
+
+  write("claims/corrections.csv", "assignment,student,points\none,1,0\none,2,2.5");
+  expect(await grade()).toEqual({ status: 0, text: expect.not.stringContaining("ithheld") });
+  expect(uploaded()).toEqual([
+    "Participant 1,Student,0.000001",
+    "Participant 2,Student,2.5",
+    "Participant 3,Student,5",
+  ]);
 });
 
 test("an answer that makes the drill fail does not affect the other students", async () => {
@@ -150,7 +174,7 @@ test("an answer that makes the drill fail does not affect the other students", a
   handIn("shared", "First", [tryOf("First", 1, false)]);
   handIn("shared", "Second", [tryOf("Second", 1)]);
   expect((await lightcone("grade shared")).text).toMatch(
-    /First.*did not run.*\s+Second.*Tries used: 1 of 4\.,.*,2\.5,5/,
+    /First.*could not be confirmed.*\s+Second.*Tries used: 1 of 4\.,.*,2\.5,5/,
   );
 });
 
@@ -172,14 +196,14 @@ export default outer;
   ]);
   handIn("handwritten", "Modest", [{ ...tryOf("Modest", 1), isRight: false }]);
   const { text } = await lightcone("grade handwritten");
-  expect(text).not.toContain("did not run");
+  expect(text).not.toContain("could not be confirmed");
   expect(text).toMatch(/Boaster.*,0,5\s+Modest.*,2\.5,5/);
 });
 
 test("a refused answer earns nothing by fitting another question", async () => {
   handIn("lucky", "Lucky", [tryOf("Lucky", 1, false)]);
   write("sums/drills/double.ts", drillSource.replace("Double", "Divide by itself:").replace("2 * n", "1"));
-  expect((await lightcone("grade lucky")).text).toMatch(/the question may have changed.*,0,5/);
+  expect((await lightcone("grade lucky")).text).toMatch(/could not be confirmed.*,,5/);
 });
 
 test("the autograder judges drills", { tags: "deep" }, async () => {
@@ -221,6 +245,6 @@ test("grade accepts the words of the lesson's language", async () => {
   });
   rmSync(join(folder, "corrections.csv"), { force: true });
   handIn("german", "German", tries);
-  await lightcone("grade german --marks german.csv --out german-rows.csv --seeds owl");
+  await lightcone("grade german --marks german.csv --out german-rows.csv");
   expect(read("german-rows.csv")).toContain("German,double,passes");
 });

@@ -12,26 +12,21 @@ export type AssignedDrill = {
   readonly slugs: readonly string[];
   readonly drill: Pick<LessonDrill, "id" | "title" | "source" | "translation">;
   readonly terms: DrillTerms;
-  /** Nobody reads a list of doubts before the points go out, so the page's verdict must not count. */
+  /** Nobody reads a list of doubts before the points go out, so a doubtful answer earns nothing. */
   readonly isUnattended?: boolean;
 };
 
+export type UndecidedCause = "broken" | "changed" | "formerKey";
+
 export type JudgedTry = Pick<DrillTry, "number" | "student" | "seed" | "answer" | "isRight"> & {
   /**
-   * `foreign`: the seed does not belong to the name, so the answer earns nothing. After the others, the page's verdict counts:
-   * the drill is `rewritten`, the variant is `different` although the source is the same, the drill is `broken`, or it accepts
-   * a refused answer, but it is `unproven` that the question is the same.
-   * With `formerKey`, the question is the same, and only the page has accepted the answer.
+   * `foreign`: the seed does not belong to the name, so the answer earns nothing. After `broken`, `changed` and `formerKey`, only the
+   * instructor can decide: the drill did not run, or it contradicts the page and has another question, or another key or judge.
    * In an unattended run, such an answer is `unconfirmed` and earns nothing.
    */
-  readonly doubt?:
-    | "foreign"
-    | "formerKey"
-    | "rewritten"
-    | "different"
-    | "broken"
-    | "unproven"
-    | "unconfirmed";
+  readonly doubt?: "foreign" | "unconfirmed" | UndecidedCause;
+  /** The verdict that the receipt claims for an undecided answer. */
+  readonly wasAccepted?: boolean;
   /** The question is the same, and today's drill accepts the answer that the page refused. */
   readonly isRepaired?: boolean;
   /** The question is the same, and today's drill refuses the answer. */
@@ -113,18 +108,19 @@ function verdictOn(
   const { number, student, seed, answer } = given;
   const wrong = { number, student, seed, answer, isRight: false };
   if (seed !== assignedSeed(assignment, drill.id, given)) return { ...wrong, doubt: "foreign" };
-  const doubted = (doubt: NonNullable<JudgedTry["doubt"]>): JudgedTry =>
-    isUnattended ? { ...wrong, doubt: "unconfirmed" } : { ...wrong, isRight: given.isRight, doubt };
+  const doubted = (doubt: UndecidedCause): JudgedTry =>
+    isUnattended ? { ...wrong, doubt: "unconfirmed" } : { ...wrong, doubt, wasAccepted: given.isRight };
   if (found === undefined) return doubted("broken");
   const { change, isAccepted } = found;
-  const isRewritten = !matchesHash(drill.source.trim(), given.hash);
-  const cause = isRewritten ? "rewritten" : "different";
-  if (change === "unknown") return doubted(isAccepted && !given.isRight ? "unproven" : cause);
+  // After a reworded question, the page and today's drill still agree. A false claim in a receipt gains nothing by that.
+  if (change === "unknown")
+    return isAccepted === given.isRight ? { ...wrong, isRight: isAccepted } : doubted("changed");
   if (isAccepted) return { ...wrong, isRight: true, isRepaired: !given.isRight };
   // A student who was told "right" had no reason to try again. A fingerprint does not cover the judge, which may be stricter now.
-  const wasAccepted = given.isRight && (isRewritten || change === "key");
-  return { ...(wasAccepted ? doubted("formerKey") : wrong), isMistaken: true };
+  const isRewritten = !matchesHash(drill.source.trim(), given.hash);
+  const mayBeHonest = given.isRight && (isRewritten || change === "key");
+  return { ...(mayBeHonest ? doubted("formerKey") : wrong), isMistaken: true };
 }
 
-/** Whether today's drill could not judge the try. */
-export const isUnjudged = ({ doubt }: JudgedTry): boolean => doubt !== undefined && doubt !== "formerKey";
+/** Whether only the instructor can decide the try. */
+export const isUndecided = ({ wasAccepted }: JudgedTry): boolean => wasAccepted !== undefined;

@@ -2,7 +2,7 @@
 import { groupBy, inOneLanguage } from "@lightcone/base";
 import { solvedVariants, type DrillTerms } from "@lightcone/notebook/exercises";
 import { inEnglish } from "../wording.ts";
-import type { JudgedTry } from "./judge-drill.ts";
+import { isUndecided, type JudgedTry } from "./judge-drill.ts";
 
 export const drillSummary = (terms: DrillTerms, tries: readonly JudgedTry[], t = inEnglish): string =>
   t("solved", {
@@ -12,17 +12,22 @@ export const drillSummary = (terms: DrillTerms, tries: readonly JudgedTry[], t =
     tries: terms.tries,
   });
 
-export function tryLine({ number, answer, isRight, isRepaired }: JudgedTry, t = inEnglish): string {
+export function tryLine(judged: JudgedTry, t = inEnglish): string {
+  const { number, answer, isRight, isRepaired } = judged;
   const line = inOneLanguage(() => {
     const entries = Object.values(answer).map((entry) => [entry].flat().join(", ") || t("none"));
     return t(isRepaired ? "repairedTry" : "try", { number, answer: entries.join("; ") });
   });
+  if (isUndecided(judged)) return `? ${line}`;
   return `${isRight ? "✓" : "✗"} ${line}`;
 }
 
 /** One sentence for each reason why today's key does not decide a variant. */
 export const doubtLines = (tries: readonly JudgedTry[] = [], t = inEnglish): string[] =>
-  [...groupBy(tries, ({ doubt }) => doubt)].flatMap(([doubt, group]) => {
+  [...groupBy(tries, chooseMessage)].flatMap(([doubt, group]) => {
     const numbers = group.map(({ number }) => String(number));
     return doubt === undefined ? [] : t(doubt, { numbers, count: group.length });
   });
+
+const chooseMessage = ({ doubt }: JudgedTry) =>
+  doubt === undefined || doubt === "foreign" || doubt === "unconfirmed" ? doubt : "undecided";

@@ -9,7 +9,6 @@ import { inEnglish, labelMark, openingIn, ourOpenings, unjudgedCauses, type Word
 
 /** The last line up to "ref.". The mark may have any label or none, and either decimal sign. */
 const anyClosing = String.raw`\((?:(?:[^()]*\s)?(?<mark>\d+(?:[.,]\d+)?), )?`;
-const lastLine = new RegExp(String.raw`${anyClosing}ref\. [\da-f]{6}\)`, "g");
 
 /** An earlier run may have had another release or language. */
 function ownPart(opening: string): RegExp {
@@ -22,10 +21,17 @@ function ownPart(opening: string): RegExp {
 
 const literally = (text: string) => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
 
-/** The mark that an earlier run has written beside this comment. */
-export function earlierMark(cell: string): number | null {
-  return parseMark([...cell.matchAll(lastLine)].at(-1)?.groups!["mark"]);
-}
+/** The mark that the last line of our part names. */
+export const earlierMark = (cell: string, t = inEnglish): number | null =>
+  parseMark(findOwnParts(cell, t).at(-1)?.["mark"]);
+
+/** Whether somebody has edited our part, and so perhaps the mark in it. */
+export const isEdited = (cell: string, t: Wording): boolean =>
+  findOwnParts(cell, t).some((part) => checksumOf(part["text"]!) !== part["checksum"]);
+
+/** Whether our part says that a correction has set the total. */
+export const isCorrected = (cell: string, t: Wording): boolean =>
+  withAnyNumbers(t("totalChanged", { earned: 0 })).test(plainText(cell));
 
 const parseMark = (text: string | undefined) => (text === undefined ? null : Number(text.replace(",", ".")));
 
@@ -75,7 +81,7 @@ export function isSameFeedback(cell: string, other: string, t: Wording): boolean
 export const hasTutorText = (cell: string, t: Wording): boolean =>
   plainText(cell)
     .replace(ownPart(openingIn(t)), "")
-    .trim() !== "" || findOwnParts(cell, t).some((part) => checksumOf(part["text"]!) !== part["checksum"]);
+    .trim() !== "" || isEdited(cell, t);
 
 const findOwnParts = (cell: string, t: Wording) =>
   [...plainText(cell).matchAll(ownPart(openingIn(t)))].map(({ groups }) => groups!);

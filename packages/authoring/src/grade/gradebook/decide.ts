@@ -1,9 +1,9 @@
 /** Decides what happens to each row of the gradebook. The upload and its summary both follow from these decisions. */
-import type { Mark } from "../marks.ts";
+import { isWithheld, type Mark } from "../marks.ts";
 import { inEnglish, type Wording } from "../wording.ts";
 import { earlierMark, hasTutorText, isSameFeedback, withFeedback } from "./comments.ts";
 import type { Enrolled, Gradebook } from "./gradebook.ts";
-import { isNumber } from "./layouts.ts";
+import { readMarkText, type Origin } from "./own-marks.ts";
 
 /** Only a mark that is `new` goes into the upload. */
 export type MarkOutcome =
@@ -13,7 +13,9 @@ export type MarkOutcome =
   | "notJudged"
   | "unclearOwner"
   | "hasText"
-  | "changedByTutor"
+  | "withheld"
+  | "notOurs"
+  | "restored"
   | "locked"
   | "maybeLocked"
   | "aboveMaximum"
@@ -40,21 +42,34 @@ type Comment = {
 /** Any other text, such as `EX`, is a decision of the instructor and stays. */
 const ungraded = /^(-?|(Needs (Grading|Marking)|In Progress).*)$/i;
 
+type Options = {
+  /** Without it, no mark in the gradebook counts as ours. */
+  readonly findOrigin?: (row: Enrolled) => Origin;
+  /** Whether other people's marks are replaced too. */
+  readonly replacesMarks?: boolean | undefined;
+  readonly commentOn?: (mark: Mark) => readonly string[];
+  readonly t?: Wording;
+};
+
 /** The points of `marks` are out of `possible`. */
 export function decideRows(
   book: Gradebook,
   marks: readonly Mark[],
   possible: number,
-  commentOn: (mark: Mark) => readonly string[] = () => [],
-  t = inEnglish,
+  { findOrigin = () => "other", replacesMarks = false, commentOn = () => [], t = inEnglish }: Options = {},
 ): Decision[] {
   const decisions = marks.flatMap((each): Decision | [] => {
     const { row } = each;
     if (row === undefined) return [];
+    if (isWithheld(each)) return { row, mark: null, outcome: "withheld" };
     const mark = scaleMark(each.points, possible, book);
-    const outcome = mark === null ? whyUnmarked(each) : compareMark(book, row, mark);
-    if (isWithheld({ row, mark, outcome })) return { row, mark, outcome };
-    const comment = planComment(book.commentFor(row), commentOn(each), mark, t);
+    const origin = findOrigin(row);
+    const outcome = mark === null ? whyUnmarked(each) : compareMark(book, row, mark, origin, replacesMarks);
+    if (isLeftOut({ row, mark, outcome })) return { row, mark, outcome };
+    const cell = book.commentFor(row);
+    // A comment that names a mark claims it as ours. A tutor's mark stays theirs, even if we agree with it.
+    const namesMark = outcome === "new" || typeof origin === "number" || earlierMark(cell ?? "", t) === mark;
+    const comment = planComment(cell, commentOn(each), namesMark ? mark : null, t);
     const decision = { row, mark, outcome, comment };
     const obstacle = isUploaded(decision) ? findObstacle(book, row) : null;
     return obstacle === null ? decision : { row, mark, outcome: obstacle };
@@ -66,7 +81,7 @@ export const isUploaded = ({ outcome, comment }: Decision): boolean =>
   outcome === "new" || comment?.isNew === true;
 
 /** Whether the student has earned a mark that the gradebook does not get. */
-export const isWithheld = ({ mark, outcome }: Decision): boolean =>
+export const isLeftOut = ({ mark, outcome }: Decision): boolean =>
   mark !== null && outcome !== "new" && outcome !== "unchanged";
 
 /** Moodle replaces the comment of every row in a file with that column, and an empty cell erases it. */
@@ -86,22 +101,23 @@ function whyUnmarked({ isAbsent, student, group }: Mark): MarkOutcome {
   return student || group ? "notJudged" : "unclearOwner";
 }
 
-function compareMark(book: Gradebook, row: Enrolled, mark: number): MarkOutcome {
-  const { cell } = row;
+function compareMark(
+  book: Gradebook,
+  row: Enrolled,
+  mark: number,
+  origin: Origin,
+  replacesMarks: boolean,
+): MarkOutcome {
   // The cell of a locked mark does not show the mark that overrides it.
   if (row.isLocked) return "locked";
   const change = book.platform === "Moodle" && mark > book.possible ? "aboveMaximum" : "new";
-  if (ungraded.test(cell)) return change;
-  if (!isNumber(cell)) return "hasText";
-  const earlier = earlierMark(book.commentFor(row) ?? "");
-  // Moodle rounds the marks in its worksheet to the decimals of the gradebook.
-  const decimals = /[.,](\d+)$/.exec(cell)?.[1]!.length ?? 0;
-  const shows = (number: number) => Math.abs(book.numberIn(cell) - number) < 0.501 / 10 ** decimals;
-  if (earlier !== null && !shows(earlier) && !shows(mark)) return "changedByTutor";
-  // A 63 may be a rounded 62.5. Sending a mark that Moodle already has is harmless.
-  if (book.platform === "Moodle" && earlier === null && decimals < 2) return change;
-  const present = earlier !== null && shows(earlier) ? earlier : book.numberIn(cell);
-  return present === mark ? "unchanged" : change;
+  const text = readMarkText(row);
+  if (text === null) return ungraded.test(row.cell) ? change : "hasText";
+  const present = typeof origin === "number" ? origin : book.numberIn(text);
+  // An attempt that waits in Blackboard needs its mark, even if that is the same.
+  if (present === mark) return text === row.cell ? "unchanged" : change;
+  if (typeof origin === "number" || replacesMarks) return change;
+  return origin === "restored" ? origin : "notOurs";
 }
 
 /** Canvas takes a column for one of its totals if these words are anywhere in the title. */

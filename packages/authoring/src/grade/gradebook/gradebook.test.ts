@@ -33,7 +33,7 @@ function fills(
   return encodings.map((encode) => {
     const book = readGradebook(encode(lines.join("\n")), column);
     const marks = marksOf(students, book);
-    const decisions = decideRows(book, marks, 10);
+    const decisions = decideRows(book, marks, 10, { replacesMarks: true });
     const encodeUpload = book.platform === "Canvas" ? encodings[0] : encode;
     const lineEnd = book.platform === "Canvas" && encode === encodings[1] ? "\r\n" : "\n";
     expect(formatUpload(book, decisions, downloadedAt)?.toString("latin1")).toBe(
@@ -277,7 +277,9 @@ test("each mark stays beside its student, whatever the other cells contain", () 
       const book = readGradebook(Buffer.from([header, ...rows].map((row) => row.join(delimiter)).join("\n")));
       const marks = book.students.map((row, at) => ({ row, points: at }));
       expect(
-        parse(formatUpload(book, decideRows(book, marks, 100)), { delimiter: delimiter === ";" ? ";" : "," }),
+        parse(formatUpload(book, decideRows(book, marks, 100, { replacesMarks: true })), {
+          delimiter: delimiter === ";" ? ";" : ",",
+        }),
       ).toEqual([
         header,
         ...names.map((name, at) => [

@@ -1,7 +1,6 @@
 /** Names each student whose mark the upload does not deliver, and everything that it replaces. */
 import type { Mark } from "../marks.ts";
 import { fullName } from "../submissions/owners.ts";
-import { earlierMark } from "./comments.ts";
 import {
   isUploaded,
   needsCommentColumn,
@@ -11,7 +10,7 @@ import {
   type MarkOutcome,
 } from "./decide.ts";
 import type { Gradebook } from "./gradebook.ts";
-import { isNumber } from "./layouts.ts";
+import { readMarkText } from "./own-marks.ts";
 
 /** The lines under each heading. */
 type Lists = Record<string, readonly string[]>;
@@ -19,8 +18,6 @@ type Lists = Record<string, readonly string[]>;
 const MAX_LINE_LENGTH = 110;
 
 export function listDecisions(book: Gradebook, decisions: readonly Decision[]): Lists {
-  const isSentAgain = ({ outcome, row, mark }: Decision) =>
-    outcome === "new" && isNumber(row.cell) && book.numberIn(row.cell) === mark;
   const byOutcome: Record<MarkOutcome, [heading: string, list: (group: Decision[]) => string[]]> = {
     locked: [
       "Left out, because Moodle does not allow this mark to be changed; enter it in the gradebook, or unlock it and grade a new worksheet",
@@ -43,17 +40,18 @@ export function listDecisions(book: Gradebook, decisions: readonly Decision[]): 
       listMarks,
     ],
     hasText: [
-      "Left out, because the gradebook has a text in place of the mark; to replace it, empty its cell in the download",
+      "Left out, because the gradebook has a text in place of the mark; to replace it, remove it there, and export again",
       (group) => group.map(({ row, mark }) => `${fullName(row)} keeps "${row.cell}" instead of ${mark}.`),
     ],
-    changedByTutor: [
-      "Left out, because somebody has changed the mark in Moodle; to replace it, empty its cell in the worksheet",
-      (group) =>
-        group.map(
-          ({ row, mark }) =>
-            `${fullName(row)} keeps ${row.cell} instead of ${mark}. The earlier mark was ${earlierMark(book.commentFor(row) ?? "")}.`,
-        ),
+    notOurs: [
+      "Left out, because this command has not written the present mark, or has no record of it; to replace all such marks, add --replace",
+      listKept,
     ],
+    restored: [
+      "Left out, because the last upload had another mark, and somebody may have changed it back; to replace all such marks, add --replace",
+      listKept,
+    ],
+    withheld: ["No new mark, because it is withheld (see above)", listNames],
     unclearOwner: ["No new mark, because it is unclear whether a file is theirs", listNames],
     notJudged: ["No new mark, because none of their files could be judged", listNames],
     noFile: ["No new mark, because no file was found", listNames],
@@ -62,7 +60,7 @@ export function listDecisions(book: Gradebook, decisions: readonly Decision[]): 
       "The upload replaces an earlier mark",
       (group) =>
         group
-          .filter((decision) => isNumber(decision.row.cell) && !isSentAgain(decision))
+          .filter(({ row }) => readMarkText(row) !== null)
           .map(({ row, mark }) => `${fullName(row)}: ${mark} instead of ${row.cell}`),
     ],
   };
@@ -76,8 +74,6 @@ export function listDecisions(book: Gradebook, decisions: readonly Decision[]): 
         list(decisions.filter((decision) => decision.outcome === outcome)),
       ]),
     ),
-    "In the upload, although Moodle may already have the mark, because the worksheet shows fewer than two decimals":
-      listNames(decisions.filter(isSentAgain)),
     [`Brightspace lowers these marks to ${book.possible}, unless the item has the setting "Can Exceed"`]:
       listMarks(decisions.filter(mayBeCapped)),
     "A tutor's comment keeps its words, but loses any links and formatting; to avoid that, grade without --comments":
@@ -98,6 +94,9 @@ export const listUnmatched = (book: Gradebook, marks: readonly Mark[], possible:
 
 export const listNames = (group: readonly Decision[]): string[] =>
   fillLines(group.map(({ row }) => fullName(row)));
+
+const listKept = (group: readonly Decision[]) =>
+  group.map(({ row, mark }) => `${fullName(row)} keeps ${row.cell} instead of ${mark}.`);
 
 const listMarks = (group: readonly Decision[]) =>
   fillLines(group.map(({ row, mark }) => fullName(row) + (mark === null ? "" : `, mark ${mark}`)));

@@ -7,8 +7,8 @@ import { parse } from "csv-parse/sync";
 import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { openGradebook } from "../inputs.ts";
 import { openOutputs } from "../outputs.ts";
+import { inEnglish } from "../wording.ts";
 import { withFeedback } from "./comments.ts";
-import { decideRows } from "./decide.ts";
 import { listDecisions } from "./upload-lists.ts";
 import { writeUpload } from "./write-upload.ts";
 
@@ -44,17 +44,20 @@ function download(rows, maximum = "100,00") {
 }
 
 /** Gives each row its points out of 100, or null for no file. */
-async function grade(points, { writesComments = false, file = "a.csv", column, lacksCorrections } = {}) {
-  const opened = await openGradebook({ gradebook: { file, column, writesComments } }, folder);
+async function grade(
+  points,
+  { writesComments = false, file = "a.csv", column, lacksCorrections, replacesMarks } = {},
+) {
+  const opened = await openGradebook({ gradebook: { file, column, writesComments, replacesMarks } }, folder);
   const { book } = opened;
   const marks = book.students.map((row, at) => ({ row, points: points[at], isAbsent: points[at] === null }));
-  const decisions = decideRows(book, marks, 100, (mark) =>
-    writesComments && !mark.isAbsent ? linesFor(mark.points) : [],
-  );
   const outputs = openOutputs(folder);
   const lines = [];
   const say = (line) => lines.push(line);
-  await writeUpload(opened, decisions, {
+  const decisions = await writeUpload(opened, marks, {
+    cwd: folder,
+    commentOn: (mark) => (writesComments && !mark.isAbsent ? linesFor(mark.points) : []),
+    t: inEnglish,
     assignment: "one",
     possible: 100,
     outputs,
@@ -84,8 +87,9 @@ test("the summary counts the marks in the file, and names every other student", 
     {},
     { time: morning, comment: "Where is your file?" },
     { mark: "70,00", time: morning, comment: passage(40) },
+    { mark: "40,00", time: morning, comment: passage(40) },
   ]);
-  const { text } = await grade([62.5, 50, 50, 50, 50, 110, null, 50]);
+  const { text } = await grade([62.5, 50, 50, 50, 50, 110, null, 50, 50]);
   expect(text.replace(/Dec .* GMT[^.]*/, "MOMENT")).toMatchInlineSnapshot(`
     "a-graded.csv has 3 marks for Moodle.
     The marks are in the column "Grade".
@@ -93,16 +97,16 @@ test("the summary counts the marks in the file, and names every other student", 
     When you have read this summary, upload a-graded.csv to Moodle.
     Left out, because Moodle does not allow this mark to be changed; enter it in the gradebook, or unlock it and grade a new worksheet: Student (4), mark 50
     Left out, because Moodle takes no mark above 100; lower your correction: Student (6), mark 110
-    Left out, because somebody has changed the mark in Moodle; to replace it, empty its cell in the worksheet: Student (8) keeps 70,00 instead of 50. The earlier mark was 40.
+    Left out, because this command has not written the present mark, or has no record of it; to replace all such marks, add --replace: Student (2) keeps 10,00 instead of 50. Student (8) keeps 70,00 instead of 50.
     No new mark, because no file was found: Student (7)
     The gradebook already has the right mark: Student (3)
-    The upload replaces an earlier mark: Student (2): 50 instead of 10,00"
+    The upload replaces an earlier mark: Student (9): 50 instead of 40,00"
   `);
   expect(read("a-graded.csv").split("\n")).toEqual([
     "Id,Name,Grade,Time (grade)",
     `P1,Student,"62,5","${timeCell}"`,
-    `P2,Student,"50","${timeCell}"`,
     `P5,Student,"50","${timeCell}"`,
+    `P9,Student,"50","${timeCell}"`,
     "",
   ]);
 });
@@ -193,17 +197,19 @@ test("the upload of one column is kept if it is named as the table for another",
   expect(read("a-graded-graded.csv")).toContain("Two (8)");
 });
 
-test("a mark that may be shown rounded is sent again", async () => {
-  download([{ mark: "63" }, { mark: "63,0" }, { mark: "63,00" }]);
-  const { text } = await grade([63, 63, 63]);
-  expect(text).toContain("fewer than two decimals: Student (1); Student (2)");
-  expect(text).not.toContain("instead of");
-  expect(uploadedRows().map(([id]) => id)).toEqual(["P1", "P2"]);
+test("our mark that Moodle shows rounded is compared by its record, and a tutor's is left alone", async () => {
+  download([{}, {}, {}], "100");
+  await grade([62.5, 62.5, null]);
+  download([{ mark: "63" }, { mark: "63" }, { mark: "63" }], "100");
+  await grade([62.5, 63, 63]);
+  expect(uploadedRows().map(([id, , mark]) => [id, mark])).toEqual([["P2", "63"]]);
 });
 
 test("every zero is a millionth, because Moodle may take 0 for no mark", async () => {
   download([{ time: morning }, {}, { mark: "5,00", time: morning }]);
-  expect((await grade([0, 0, 0])).text).toContain("A mark of 0 is written as a millionth");
+  expect((await grade([0, 0, 0], { replacesMarks: true })).text).toContain(
+    "A mark of 0 is written as a millionth",
+  );
   expect(uploadedRows().map(([, , mark]) => mark)).toEqual(["0,000001", "0,000001", "0,000001"]);
 });
 
@@ -293,20 +299,20 @@ describe("after an earlier upload", () => {
     expect((await grade([5])).text).not.toMatch(/If you have uploaded|Warning/);
   });
 
-  test("an older download gets a warning instead of the advice to upload", async () => {
+  test("an older download is refused", async () => {
     setTime("a.csv", "2024-12-02T00:00:00Z");
-    expect((await grade([5])).text).toMatch(/Warning: a.csv is older than.*grade again\.$/);
+    await expect(grade([5])).rejects.toThrow(/a.csv is older than.*grade again\.$/);
   });
 
-  test("an older download of other students gets no warning", async () => {
+  test("an older download of other students is graded", async () => {
     write("a.csv", read("a.csv").replace("P1", "P2"));
     setTime("a.csv", "2024-12-02T00:00:00Z");
-    expect((await grade([5])).text).not.toContain("Warning");
+    expect((await grade([5])).text).toContain("has 1 mark");
   });
 
   test("a new download is not older because its times are in a zone further west", async () => {
     download([{ time: morning.replace("09:30", "03:30") }]);
-    expect((await grade([5])).text).not.toContain("Warning");
+    expect((await grade([5])).text).toContain("has 1 mark");
   });
 
   test("that upload stands for its download, unless it was edited", async () => {
@@ -341,18 +347,20 @@ describe("the local times that release 1.3.0 has stored", () => {
 
   test("reveal an older download, also after the file was written again", async () => {
     store("2024-12-04 00:01");
-    for (let run = 0; run < 2; run++)
-      expect((await grade([5])).text).toContain("Warning: a.csv is older than");
+    const outputs = openOutputs(folder);
+    await outputs.write("marks.csv", "");
+    await outputs.close();
+    await expect(grade([5])).rejects.toThrow("a.csv is older than");
     setTime("a.csv", "2024-12-05T00:00:00Z");
-    expect((await grade([5])).text).not.toContain("Warning");
+    expect((await grade([5])).text).toContain("has 1 mark");
   });
 
   test.each([
     ["the time of the download in the zone that is furthest east", "2024-12-04 00:00"],
     ["a year of the Thai calendar", "2567-12-01 09:30"],
     ["a damaged time", "soon"],
-  ])("give no warning for %s", async (_, time) => {
+  ])("refuse no download for %s", async (_, time) => {
     store(time);
-    expect((await grade([5])).text).not.toContain("Warning");
+    expect((await grade([5])).text).toContain("has 1 mark");
   });
 });

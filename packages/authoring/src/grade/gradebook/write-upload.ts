@@ -1,33 +1,49 @@
 /** Writes the upload, or removes an earlier one if nothing changes, and says what the platform will take. */
+import { dirname, resolve } from "node:path";
+import { Refusal } from "../../command/refusal.ts";
 import { uploadName, type Download } from "../inputs.ts";
+import type { Ledger } from "../ledger.ts";
+import type { Mark } from "../marks.ts";
 import type { Outputs } from "../outputs.ts";
 import { counted } from "../sentence.ts";
-import type { Decision } from "./decide.ts";
+import type { Wording } from "../wording.ts";
+import { decideRows, type Decision } from "./decide.ts";
 import type { Gradebook } from "./gradebook.ts";
+import { openOwnMarks } from "./own-marks.ts";
 import { formatUpload } from "./upload-file.ts";
 
 type Options = {
   readonly assignment: string;
   readonly possible: number;
+  readonly cwd: string;
   readonly outputs: Outputs;
   readonly lacksCorrections: boolean;
-
+  readonly commentOn: (mark: Mark) => readonly string[];
+  readonly t: Wording;
   readonly say: (line: string) => void;
 };
 
+/** @throws {Refusal} if the download is outdated. */
 export async function writeUpload(
   download: Download,
-  decisions: readonly Decision[],
-  { assignment, possible, outputs, lacksCorrections, say }: Options,
-): Promise<void> {
+  marks: readonly Mark[],
+  { assignment, possible, cwd, outputs, lacksCorrections, commentOn, t, say }: Options,
+): Promise<Decision[]> {
   const { book, request, file, downloadedAt } = download;
   const { commentsAt, assumedYes } = book.source.layout;
   // An earlier upload that was given in place of its download is replaced, unless it may have the marks of another column.
   const name = uploadName(request.column === undefined ? file : request.file);
   const isMoodle = book.platform === "Moodle";
-  // A worksheet may have only one group, so its age is compared student by student.
-  const students = book.students.map(({ id }) => `${assignment} ${id}`);
-  const isOutdated = isMoodle && (await outputs.recordDownload(name, students, downloadedAt));
+  const ledger = await outputs.findLedger(name);
+  const own = await openOwnMarks(download, { ledger, folder: resolve(cwd, dirname(name)), assignment, t });
+  recordDownload(ledger, download, assignment);
+  const { replacesMarks } = request;
+  const decisions = decideRows(book, marks, possible, {
+    findOrigin: own.findOrigin,
+    replacesMarks,
+    commentOn,
+    t,
+  });
 
   if (download.notice) say(download.notice);
   const bytes = formatUpload(book, decisions, downloadedAt);
@@ -37,6 +53,7 @@ export async function writeUpload(
   const result = formatUpload(book, decisions, new Date(0));
   const isRevised = await outputs.recordUpload(name, source, result ?? "");
   const written = bytes && (await outputs.write(name, bytes));
+  own.record(decisions);
   if (written === null) say(`There is nothing to upload to ${book.platform}.`);
   else say(`${written} has ${describeChanges(book, decisions, possible)}.`);
   for (const removed of await outputs.removeVersions(name, written))
@@ -55,18 +72,31 @@ export async function writeUpload(
     say(
       `Warning: "${assumedYes}" in ${file} is taken to mean yes. If it means no, all marks are locked, so do not upload.`,
     );
-  if (isOutdated)
-    say(
-      `Warning: ${file} is older than a worksheet that you have graded before. Download a new worksheet, and grade again.`,
-    );
-  else if (isRevised)
+  if (isRevised)
     say(
       `If you have uploaded an earlier result of ${file}, download that table anew and grade again, or ${book.platform} may miss today's changes.`,
     );
   if (written !== null && lacksCorrections)
     say("Before you upload it, see the corrections below that were not read or not applied.");
-  else if (written !== null && !isOutdated)
-    say(`When you have read this summary, upload ${written} to ${book.platform}.`);
+  else if (written !== null) say(`When you have read this summary, upload ${written} to ${book.platform}.`);
+  return decisions;
+}
+
+/** An older table lacks the marks that tutors have entered since. A table may have only one group, so each student has a moment. */
+function recordDownload(
+  { downloads }: Ledger,
+  { book, file, downloadedAt }: Download,
+  assignment: string,
+): void {
+  const students = book.students.map(({ id }) => `${assignment} ${id}`);
+  const time = downloadedAt.toISOString();
+  // A moment in the future comes from a wrong clock, and would make every table look outdated.
+  const now = new Date().toISOString();
+  if (students.map((student) => downloads.get(student) ?? "").some((seen) => time < seen && seen <= now))
+    throw new Refusal(
+      `${file} is older than a table that you have graded before, so it may lack marks that were entered since. Download it anew, and grade again.`,
+    );
+  for (const student of students) downloads.set(student, time);
 }
 
 /** Like `Dec 3, 2026, 22:59:20 GMT+01:00`, in this computer's zone. */

@@ -12,9 +12,11 @@ import { modulesOf } from "../../modules/course-modules.ts";
 import { refuse, loaded } from "../../command/command.ts";
 import { judgeAnswers, ownAnswer, pointsOf, takesCode } from "../judge-answers.ts";
 import { Refusal } from "../../command/refusal.ts";
+import { addPrivateSeeds } from "../seeds/private-seeds.ts";
+import { openSecret } from "../seeds/secret.ts";
 import { counted } from "../sentence.ts";
-import { assignedSubjects, findAssignment, openRun, withSeeds } from "../subjects.ts";
-import { seedWarnings, verdictsOf } from "../verdicts.ts";
+import { assignedSubjects, findAssignment, openRun } from "../subjects.ts";
+import { verdictsOf } from "../verdicts.ts";
 import { runOf, type Plan } from "./plan.ts";
 import { scripts } from "./scripts.ts";
 
@@ -26,7 +28,8 @@ async function write({ assignment, out, seeds, minutes }: GradescopeCommand, giv
   const { course, cwd, print, locate, stallSeconds } = given;
   const reader = openCourseAt(course, given);
   const assigned = await assignedSubjects(reader, findAssignment(loaded(await reader.course()), assignment));
-  const subjects = await withSeeds(assigned, await openRun(reader, given), seeds);
+  const secret = await openSecret(reader, cwd, seeds);
+  const { subjects, notices } = await addPrivateSeeds(assigned, await openRun(reader, given), secret);
   const library = await wholeBundle(locate(join(reader.folder, libraryFile)));
   const modules = [...(await modulesOf(reader)).scripts];
   const plan = JSON.stringify({ subjects, library, modules, stallSeconds, minutes } satisfies Plan);
@@ -42,7 +45,7 @@ async function write({ assignment, out, seeds, minutes }: GradescopeCommand, giv
     `${out} grades "${assignment}". Keep it private: it contains the hidden tests and the solutions.`,
     `In Gradescope, give the autograder ${counted(points, "point")} and ${counted(minutes, "minute")}.`,
     `The reference solutions took ${Math.ceil(seconds)} s here. Gradescope's default of half a CPU doubles that.`,
-    ...subjects.flatMap(seedWarnings),
+    ...notices,
   ];
   print(`${lines.join("\n")}\n`);
   return 0;

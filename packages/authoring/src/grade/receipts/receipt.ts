@@ -1,10 +1,13 @@
 import { resolve } from "node:path";
 import { LibraryError } from "../../execute/run-in-thread.ts";
 import { judgeAnswers } from "../judge-answers.ts";
+import { addPrivateSeeds } from "../seeds/private-seeds.ts";
+import { openSecret } from "../seeds/secret.ts";
 import { openRun, subjectFinder } from "../subjects.ts";
 import { verdictsOf } from "../verdicts.ts";
 import { openCourseAt } from "../../course/load.ts";
 import type { CommandContext } from "../../command/arguments.ts";
+import { Refusal } from "../../command/refusal.ts";
 import { readReceipt } from "./read-receipt.ts";
 
 /**
@@ -28,17 +31,20 @@ export async function checkReceipt(
     const subject = await subjectFinder(reader)(receipt);
     if (typeof subject === "string") return refuse(subject);
     const run = await openRun(reader, { stallSeconds, locate, cache: undefined });
-    const judged = (await judgeAnswers([{ subject, given: receipt }], run)).flatMap(verdictsOf);
+    const { subjects, notices } = await addPrivateSeeds([subject], run, await openSecret(reader, cwd));
+    const judged = (await judgeAnswers([{ subject: subjects[0]!, given: receipt }], run)).flatMap(verdictsOf);
     for (const { lesson, exercise, changes, verdict } of judged) {
       const { isSame, text, details } = verdict;
       const lines = [...details, ...changes.sentences].map((line) => `  ${line}\n`);
       const answer = `the answer to "${exercise}" of "${lesson}"`;
       say(`${isSame ? "✓" : "✗"} ${file}: ${answer} ${text}\n${lines.join("")}`);
     }
+    for (const notice of notices) say(`${notice}\n`);
     return judged.every(({ verdict }) => verdict.isSame) ? 0 : 1;
   } catch (error) {
     if (error instanceof LibraryError)
       return refuse(`the library of the cells cannot be loaded: ${error.message}`);
+    if (error instanceof Refusal) return refuse(error.message);
     throw error;
   }
 }

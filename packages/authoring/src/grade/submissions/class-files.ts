@@ -91,9 +91,9 @@ const isWorthReading = (entry: Entry) =>
     ? entry.size <= limits.zip.megabytes * 1e6
     : entry.size <= mostFileBytes && !/\.(pdf|docx|png|jpe?g|heic|mp4|mov)$/i.test(entry.file);
 
-/** Hidden files, additions of macOS and Windows, and installed packages. A student without a first name may have a dot instead. */
+/** Hidden files, additions of macOS and Windows, installed packages, and the secret of grading. A student without a first name may have a dot instead. */
 const isSystemFile = (name: string) =>
-  /^\._|^(__MACOSX|node_modules|Thumbs\.db|desktop\.ini)$/.test(name) ||
+  /^\._|^(__MACOSX|node_modules|Thumbs\.db|desktop\.ini|grading-secret)$/.test(name) ||
   (name.startsWith(".") && labelsOf(name).length === 0);
 
 /** The reader stops at an entry's declared size, so the limits hold even if that size is false. */
