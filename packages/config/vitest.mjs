@@ -45,7 +45,8 @@ const shared = defineConfig({
     ],
     // Only stops a test that hangs. It is long because the machine may be busy, and a deep run tries more.
     testTimeout: isDeep ? 3_600_000 : 120_000,
-    server: { deps: { external: [/\/cli\/dist\//] } }, // the built command needs no compiler
+    // The built command needs no compiler, and the modules that it compiles must find that build.
+    server: { deps: { external: [/\/cli\/dist\//, /\/lightcone-\w+\/\w+\.mjs$/] } },
     isolate: false, // test files share loaded modules, which saves half of the time; no test may change global state
     expect: { poll: { timeout: 60_000 } }, // also only for hangs: a browser is slow on a busy machine
     hookTimeout: 120_000,

@@ -13,7 +13,7 @@ const exportsIn = (source: string) =>
 
 test("the entry point has the same names, from the same modules, as the root of cells", async () => {
   const source = readFileSync(join(import.meta.dirname, "root.ts"), "utf8");
-  expect(exportsIn(source)).toEqual(exportsIn(rootSource()));
+  expect(exportsIn(source.replaceAll("@lightcone/", "lightcone/"))).toEqual(exportsIn(rootSource()));
   const root = await import(builtFile("index"));
   expect(Object.keys(root).sort()).toEqual(rootValues.toSorted());
   for (const [name, module] of [

@@ -4,12 +4,12 @@ import { pathToFileURL } from "node:url";
 import { explore } from "@lightcone/checkers";
 import { deep } from "@lightcone/config/covered";
 import { expect, test } from "vitest";
+import { builtFile } from "@lightcone/authoring/built";
 import { compileModule } from "@lightcone/authoring/course";
-import { built } from "../../test/built.ts";
 import { broken, correct } from "../../test/fixtures/explorations.ts";
 import { exploreOverCores as fromSources } from "./explore-over-cores.ts";
 
-const { exploreOverCores } = built;
+const { exploreOverCores } = await import(pathToFileURL(builtFile("node")).href);
 
 const source = join(import.meta.dirname, "../../test/fixtures/explorations.ts");
 const module = pathToFileURL(compileModule(source)).href;

@@ -3,12 +3,12 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { builtFile } from "@lightcone/authoring/built";
 import { compileModule } from "@lightcone/authoring/course";
-import { built } from "../../test/built.ts";
 import { rallies } from "../../test/fixtures/experiments.ts";
 import { sweepOverCores as fromSources } from "./sweep-over-cores.ts";
 
-const { sweepOverCores } = built;
+const { sweepOverCores } = await import(pathToFileURL(builtFile("node")).href);
 
 const source = join(import.meta.dirname, "../../test/fixtures/experiments.ts");
 const module = pathToFileURL(compileModule(source)).href;

@@ -138,7 +138,7 @@ test.each([
   ["it hides a global", { a: "const rate = 2;", b: "Math.abs(1);" }, "Math", "1 in cell “b”"],
   [
     "an import captures a use",
-    { a: "const rate = 2;", b: 'import { half } from "@lightcone/toy";\nrate;' },
+    { a: "const rate = 2;", b: 'import { half } from "lightcone/toy";\nrate;' },
     "half",
     "2 in cell “b”",
   ],
