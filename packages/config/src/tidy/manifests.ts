@@ -120,7 +120,7 @@ export function presetProblems(files: readonly File[]): string[] {
 
 /**
  * A pure package is compiled without the types of the browser and of Node: its tsconfig.json extends pure.json, adds no
- * options, and excludes the tests, which may use both.
+ * options except `paths`, which only names modules, and excludes the tests, which may use both.
  */
 export function purityProblems(files: readonly File[]): string[] {
   const texts = new Map(files.map(({ path, text }) => [path, text]));
@@ -139,7 +139,7 @@ export function purityProblems(files: readonly File[]): string[] {
       ...(base === "packages/config/tsconfig/pure.json"
         ? []
         : [`${path}: it must extend config's pure.json`]),
-      ...("compilerOptions" in config
+      ...(Object.keys(config.compilerOptions ?? {}).some((option) => option !== "paths")
         ? [`${path}: remove compilerOptions, which could add browser or Node types`]
         : []),
       ...(hasTests && !excludesTests
