@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { releases, withReleasedFiles } from "@lightcone/config/releases";
 import { textsOf, writtenProblemsOf } from "@lightcone/lessons";
+import { renameImports } from "@lightcone/notebook/former-names";
 import { expect, test } from "vitest";
 import { course as folder } from "../../src/course/folders.ts";
 import { openCourseAt } from "../../src/course/load.ts";
@@ -37,7 +38,7 @@ async function printableIn(reader) {
 async function sheetOf(name, reader) {
   const entry = await findEntry(name, reader, folder);
   if (entry.kind === "problem") return entry.task;
-  if (entry.kind === "drill") return entry.seedName + entry.drill.source;
+  if (entry.kind === "drill") return entry.seedName + renameImports(entry.drill.source);
   const order = [...entry.question.options.keys()];
   return entry.seedName + (await printQuiz(wordingOf(undefined), entry, order, reader)).sheet;
 }
