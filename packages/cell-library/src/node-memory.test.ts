@@ -54,6 +54,40 @@ test.each([
   expect(outputs).toEqual(ownCounts);
 });
 
+test.each([
+  ["a number", "let n = 0; function hit() { n += 1; }", "(hit(), n)"],
+  ["a shorthand property", "let n = 0; function hit() { n += 1; }", "(hit(), { n }).n"],
+  ["a name that is also a parameter", "let n = 0; function hit() { n++; }", "(hit(), ((n) => n)(n))"],
+  ["a list that is replaced", "let n = []; function hit() { n = [...n, 0]; }", "(hit(), n.length)"],
+  ["a list that could be replaced", "let n = []; function reset() { n = []; }", "n.push(0)"],
+  ["a function", "let n = () => 0; function hit() { const k = n() + 1; n = () => k; }", "(hit(), n())"],
+  ["code that needs a node", "let n = 0; setInterval(() => {}, 99); function hit() { n++; }", "(hit(), n)"],
+  ["a variable that needs no function first", "let n = 1; function hit() { n++; }", "[n, hit()][0]"],
+])("a route reads its node's current value of a variable: %s", (_, answer, result) => {
+  const { error, outputs } = run(answer, { table: `{ "POST /visits": () => ${result} }` });
+  expect(error).toBeNull();
+  expect(outputs).toEqual(ownCounts);
+});
+
+test("outside of nodes, a variable can be read only until a service changes it", () => {
+  const scene = (before, after) => `${before}\n${sceneWith(usualTable)};\n${after}`;
+  expect(run(counter, { scene: scene("const start = count;", "start") }).outputs).toEqual([
+    { kind: "value", text: "0" },
+  ]);
+  expect(run(counter, { scene: scene("", "count") }).error).toMatchObject({
+    cell: "scene",
+    line: 10,
+    message: expect.stringContaining("reads `count` outside of a service"),
+  });
+  const settled = `let size = 1; size += 1; ${counter}`;
+  expect(run(settled, { scene: scene("", "size") }).outputs).toEqual([{ kind: "value", text: "2" }]);
+});
+
+test("an error after such a variable keeps its column", () => {
+  const scene = 'import { simulateServices } from "lightcone/services";\n[count, count, null.x]';
+  expect(run(counter, { scene }).error).toMatchObject({ cell: "scene", line: 2, column: 21 });
+});
+
 const instance =
   "class Counter { #n = 0; count() { return ++this.#n; } get n() { return this.#n; } set n(n) { this.#n = n; } }\nconst it = new Counter();";
 

@@ -124,7 +124,11 @@ function runCells(prepared: Prelude, given: readonly Prepared[], context: Contex
         })
       : null,
   );
-  const cells = given.map((cell, place) => nodeMemories[place]?.cell ?? cell);
+  const cells = given.map((cell, place) =>
+    nodeMemories
+      .slice(0, place)
+      .reduce((each, earlier) => earlier?.unbox(each) ?? each, nodeMemories[place]?.cell ?? cell),
+  );
   const functionOf: typeof functionIn = (realm, ...code) =>
     warmRealm === null || marks !== null ? functionIn(realm, ...code) : warmRealm.body(...code);
   // The same cell has other values when it is compiled for services.

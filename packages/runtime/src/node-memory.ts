@@ -4,14 +4,16 @@
  *
  * All other code, such as the handler of a protocol, uses the cell's first evaluation. That one is read-only, because all
  * nodes and all runs share it.
+ *
+ * A variable that the cell assigns to reaches later cells in a box, from which they read the running node's value.
  */
-import { type TopLevel, topLevelOf } from "@lightcone/services/compile";
+import { type TopLevel, topLevelOf, unboxNames } from "@lightcone/services/compile";
 import type { Body } from "./compile.ts";
-import { freezeDeeply } from "./freeze.ts";
+import { freezeDeeply, isObject } from "./freeze.ts";
 import type { Prepared } from "./prepare.ts";
 import { valuesOf } from "./pristine.ts";
 import type { ServicesHelper } from "./services.ts";
-import { isStandIn, withStandIns } from "./stand-ins.ts";
+import { isStandIn, type Names, withStandIns } from "./stand-ins.ts";
 import { rewritten, type Transpiled } from "./transpile.ts";
 
 /** The name under which the code of such a cell gets its `Hooks`. */
@@ -28,9 +30,14 @@ export type NodeMemory = {
   /** The cell, with code that needs the hooks. */
   readonly cell: Prepared;
   readonly hooks: Hooks;
+  /** A later cell, with code that reads the boxes. */
+  unbox(later: Prepared): Prepared;
   /** Evaluates the cell with `run`, and returns its value and the names for later cells. `inputs` are its imports and the values of earlier cells. */
   evaluate(run: () => ReturnType<Body>, inputs: readonly unknown[]): ReturnType<Body>;
 };
+
+/** A node's evaluation of the cell: the values of its names at the end, and a function that reads its variables now. */
+type Copy = { readonly names: Names; readonly read: () => readonly unknown[] };
 
 type Surroundings = {
   readonly later: readonly Prepared[];
@@ -44,14 +51,21 @@ export function openNodeMemory(
   cell: Prepared,
   { later, helper, intrinsics, freeze }: Surroundings,
 ): NodeMemory {
-  const { transpiled, functions, objects } = withHooks(cell.transpiled);
+  const { transpiled, variables, functions, objects, assignments } = withHooks(cell.transpiled);
   const used = namesUsedBy(later, cell);
+  const boxed = used.filter((name) => helper !== undefined && assignments.some((one) => one.name === name));
+  const changed = new Set<string>();
+  const copies = new WeakMap<object, Copy>();
   let readVariables: (() => readonly unknown[]) | null = null;
-  let isEvaluated = false;
+  let isEvaluating = true;
   const hooks: Hooks = Object.freeze({
-    declare: (read) => void (readVariables ??= read),
+    declare: (read) => void (readVariables = read),
     assign(name) {
-      if (!isEvaluated || helper?.owner()) return same;
+      if (isEvaluating) return same;
+      if (helper?.owner()) {
+        changed.add(name);
+        return same;
+      }
       throw new TypeError(
         `The code changes \`${name}\`, a variable at the top of the answer, so all nodes and all runs would share it. Keep this value in the node's state.`,
       );
@@ -65,18 +79,46 @@ export function openNodeMemory(
       return result;
     } catch (error) {
       // A cell that begins with `setInterval` or `crypto.randomUUID()` can run only inside a node.
-      const hasStandIns = used.every((name) => functions.includes(name) || objects.includes(name));
+      const hasStandIns = used.every((name) => [...functions, ...objects, ...boxed].includes(name));
       if (!helper?.needsNode(error) || !hasStandIns) throw error;
       const entries = used.map((name) => [name, unmade(functions.includes(name) ? () => {} : {}, error)]);
       return [undefined, Object.fromEntries(entries)];
     } finally {
-      isEvaluated = true;
+      isEvaluating = false;
     }
+  }
+
+  function getCopy(node: object, run: () => ReturnType<Body>): Copy {
+    const known = copies.get(node);
+    if (known !== undefined) return known;
+    isEvaluating = true;
+    try {
+      const names = run()[1];
+      const copy = { names, read: readVariables! };
+      copies.set(node, copy);
+      return copy;
+    } finally {
+      isEvaluating = false;
+    }
+  }
+
+  /** `first` is the variable's first value, or the stand-in for it. */
+  function readVariable(name: string, first: unknown, run: () => ReturnType<Body>): unknown {
+    const node = helper!.owner();
+    if (node === null && changed.has(name))
+      throw new TypeError(
+        `The code reads \`${name}\` outside of a service, but each node has its own value of this variable of the answer. Let a route return it, or keep it in the node's state.`,
+      );
+    if (node === null) return first;
+    const { names, read } = getCopy(node, run);
+    const value = read()[variables.indexOf(name)];
+    return value === names[name] && isObject(value) && isObject(first) ? first : value;
   }
 
   return {
     cell: { ...cell, transpiled },
     hooks,
+    unbox: (other) => unboxIn(other, boxed),
     evaluate(run, inputs) {
       const first = evaluateFirst(run);
       if (helper === undefined) return first;
@@ -84,12 +126,27 @@ export function openNodeMemory(
       const entries = Object.entries(first[1]).filter(([name]) => used.includes(name));
       const standIns = withStandIns(Object.fromEntries(entries), {
         helper,
-        evaluate: () => run()[1],
+        evaluate: () => getCopy(helper.owner()!, run).names,
         isCommon: (value) => foreign.has(value) || helper.hasIdentity(value),
       });
-      return [first[0], { ...first[1], ...standIns }];
+      const names = { ...first[1], ...standIns };
+      for (const name of boxed)
+        names[name] = {
+          get value() {
+            return readVariable(name, standIns[name], run);
+          },
+        };
+      return [first[0], names];
     },
   };
+}
+
+function unboxIn(cell: Prepared, boxed: readonly string[]): Prepared {
+  const { transpiled } = cell;
+  const names = boxed.filter((name) => transpiled.cell.references.some((use) => use.name === name));
+  if (names.length === 0) return cell;
+  const { code, changes } = unboxNames(transpiled.code, names);
+  return { ...cell, transpiled: rewritten(transpiled, code, changes) };
 }
 
 /** The built-in objects, and all that these frozen values refer to. */
@@ -104,7 +161,7 @@ function objectsIn(values: readonly unknown[], intrinsics: readonly object[]): R
 
 const same = Object.freeze((value: unknown) => value);
 
-type Hooked = Pick<TopLevel, "functions" | "objects"> & { readonly transpiled: Transpiled };
+type Hooked = TopLevel & { readonly transpiled: Transpiled };
 
 const remembered = new WeakMap<Transpiled, Hooked>();
 
@@ -116,7 +173,8 @@ function withHooks(transpiled: Transpiled): Hooked {
 
 function addHooks(transpiled: Transpiled): Hooked {
   const { code } = transpiled;
-  const { variables, functions, objects, assignments } = topLevelIn(code);
+  const topLevel = topLevelIn(code);
+  const { variables, assignments } = topLevel;
   const additions = [
     { offset: 0, text: `${hooksName}.declare(()=>[${variables.join()}]);` },
     ...assignments.flatMap(({ name, start, end }) => [
@@ -129,7 +187,7 @@ function addHooks(transpiled: Transpiled): Hooked {
   );
   const changes = additions.map(({ offset, text }) => [offset, offset, text.length] as const);
   const withAdditions = pieces.join("") + code.slice(additions.at(-1)!.offset);
-  return { transpiled: rewritten(transpiled, withAdditions, changes), functions, objects };
+  return { ...topLevel, transpiled: rewritten(transpiled, withAdditions, changes) };
 }
 
 function topLevelIn(code: string): TopLevel {

@@ -27,6 +27,7 @@ export { helperName };
 export { type Change, originalOffset } from "./edits.ts";
 export { placeInStack } from "./place-in-stack.ts";
 export { type TopLevel, topLevelOf } from "./top-level.ts";
+export { unboxNames } from "./unbox-names.ts";
 
 export type CompileOptions = {
   /** The words for a line in the user's code, such as "line 7 of front"; null for the code of a package. */

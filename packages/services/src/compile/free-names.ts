@@ -13,8 +13,8 @@ export type FreeName = { readonly name: string; readonly line: number; readonly 
 export type Rewriting = {
   /** The names that stay as they are. */
   readonly declared: readonly string[];
-  /** A member expression that replaces the name. */
-  readonly replace: (name: FreeName) => string;
+  /** A member expression that replaces the name; null keeps it. */
+  readonly replace: (name: FreeName) => string | null;
 };
 
 /** For the option `rewrite` of `compile`. The result has the same lines. */
@@ -47,6 +47,7 @@ export function rewriteFreeNames(code: string, program: Node, { declared, replac
       line: positionOf(node.start).line,
       accesses: accessesOf(node, ancestors, [name]),
     });
+    if (text === null) return;
     const isShorthand = ancestors.slice(-2).some((one) => one["shorthand"] && one.start === node.start);
     // The object of the member expression must not become the `this` of a call.
     const isCalled = parent.type === "CallExpression" && isAt(parent["callee"], node);
