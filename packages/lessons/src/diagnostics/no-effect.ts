@@ -9,7 +9,7 @@ export type IneffectiveSetting = {
   readonly hint: string;
 };
 
-/** It is never an error, because released courses have such settings. */
+/** A warning is enough if the lesson is right without the setting. */
 export const noEffectWarning = (
   file: string,
   { at, setting, reason, hint }: IneffectiveSetting,

@@ -28,7 +28,6 @@ test.each([
 });
 
 test.each([
-  ["draft", "ture", ["true", "false", ""]],
   ["needs", "clocks", ["[clocks]", "[]", "\nauthor: A"]],
   ["objectives", "\n- Raft: elections", ["\n- Raft"]],
   ["formerAnchors", "[old]", ["{}"]],
@@ -36,4 +35,11 @@ test.each([
   const warnings = (value: string) => warningsIn(`---\n${key}: ${value}\n---\n\ndraft: text\n`, "a.md");
   expect(warnings(dropped)).toEqual([`2 \`${key}\` has no effect`]);
   expect(others.flatMap(warnings)).toEqual([]);
+});
+
+test("a note that may be a draft is refused, so that no site publishes it", () => {
+  const read = (value: string) =>
+    parseLesson(`---\ndraft: ${value}\n---\n\ndraft: text\n`, { file: "a.md", slug: "a" });
+  expect(read("ture").problems).toMatchObject([{ line: 2, message: "`draft` is neither true nor false" }]);
+  expect(["true", "false", ""].map((value) => read(value).ok)).toEqual([true, true, true]);
 });

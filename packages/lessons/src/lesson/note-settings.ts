@@ -3,7 +3,7 @@ import type { readNoteHead } from "../markdown/note-head.ts";
 import type { LessonProblem } from "../model/ir.ts";
 import { noEffectWarning } from "../diagnostics/no-effect.ts";
 
-export function noteHeadWarnings(
+export function findNoteHeadProblems(
   text: string,
   head: ReturnType<typeof readNoteHead>,
   file: string,
@@ -28,8 +28,17 @@ export function noteHeadWarnings(
       )
     )
       return [];
+    const at = { line: index + 1, column: 1 };
+    // The site would publish a note that its author meant to hold back.
+    if (key === "draft")
+      return {
+        file,
+        ...at,
+        message: "`draft` is neither true nor false",
+        hint: "Write `draft: true` to keep this note out of the site, or `draft: false` to publish it.",
+      };
     return noEffectWarning(file, {
-      at: { line: index + 1, column: 1 },
+      at,
       setting: key,
       reason: "its value cannot be read",
       hint: `Write it like \`${key}: ${example}\`, and put each text of the front matter that contains a colon in quotes.`,

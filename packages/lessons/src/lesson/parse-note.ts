@@ -10,7 +10,7 @@ import { readingMinutes } from "../text/reading-time.ts";
 import { nameLanguages, showAlerts, showEmoji } from "../markdown/github-marks.ts";
 import { notationField, prepareFormulas, type Formula } from "../text/notation.ts";
 import { readTheorems } from "../text/theorems.ts";
-import { noteHeadWarnings } from "./note-settings.ts";
+import { findNoteHeadProblems } from "./note-settings.ts";
 import { readNoteHead } from "../markdown/note-head.ts";
 import { parseNoteText, warnIn } from "../markdown/note-text.ts";
 import { readOutline } from "../markdown/outline.ts";
@@ -39,7 +39,7 @@ function readNote(text: string, { file, slug, translation }: LessonSource): Less
   const problems: LessonProblem[] = [];
   const warn = warnIn(file, problems);
   const { rest, isDraft, ...head } = readNoteHead(text);
-  problems.push(...noteHeadWarnings(text, { ...head, rest, isDraft }, file));
+  problems.push(...findNoteHeadProblems(text, { ...head, rest, isDraft }, file));
   const { tree, body, cells, prepared } = parseNoteText(
     rest,
     file,

@@ -24,7 +24,7 @@ const isTakenOut = (element: string, attribute: string) =>
   /^(?:Exercise|Drill|Slider|Choice|Toggle|SeedStepper|Editors|Quiz|Predict)$/.test(element) &&
   /^(?:title|label|unit)$/.test(attribute);
 
-/** Changes the tree of the lesson too. A broken formula is only a warning, because earlier releases showed it as text. */
+/** Changes the tree of the lesson too. A broken formula is only a warning, because the page shows it as text. */
 export function withLabels(lesson: LessonIR): LessonIR {
   const { file, notation } = lesson;
   const options = optionsWith(notation?.macros, lesson.format);

@@ -1,4 +1,4 @@
-/** Finds markup that a page would show as it is. Releases have accepted it, so it causes only warnings. */
+/** Finds markup that a page would show as it is. The message stays readable, so it causes only warnings. */
 import { asWarning } from "../diagnostics/problem.ts";
 import type { LessonProblem } from "../model/ir.ts";
 import { formsOf } from "./catalog.ts";
