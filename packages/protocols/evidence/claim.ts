@@ -73,9 +73,9 @@ export type Judgement = {
 /** Checks the parameters' type inside the claim, and hides it from users of the claim. */
 export const claim = <Known extends Parameters>(itself: Claim<Known>): Claim => itself;
 
-/** Whether a figure is as claimed: within its tolerance or, for a claim that does not reproduce, outside it. */
-export const isAsClaimed = ({ doesNotReproduce }: Claim, { holds }: Judgement): boolean =>
-  holds === (doesNotReproduce !== true);
+/** Whether a figure is as claimed: within its tolerance or, for a claim that does not reproduce, outside it. A missing figure is neither. */
+export const isAsClaimed = ({ doesNotReproduce }: Claim, { holds, ours, allowed }: Judgement): boolean =>
+  !Number.isNaN(ours) && Number.isFinite(allowed) && holds === (doesNotReproduce !== true);
 
 /** Computes all published figures. `changed` overrides parameters, for example for more trials or another seed. */
 export const judge = (claim: Claim, changed: Parameters = {}): readonly Judgement[] =>

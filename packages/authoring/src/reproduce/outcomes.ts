@@ -65,14 +65,7 @@ export async function outcomesOf(
 }
 
 function judged(claim: Claim, judgement: Judgement): ClaimResult {
-  const { figure, at, published, ours, allowed, holds, checked } = judgement;
-  const ordinary = holds ? "holds" : "fails";
-  const odd = holds ? "reproduces, against what is said" : "does not reproduce, as said";
-  const verdict: Verdict = claim.doesNotReproduce ? odd : ordinary;
-  if (
-    (verdict === "fails" || verdict === "reproduces, against what is said") === isAsClaimed(claim, judgement)
-  )
-    throw new Error(`${claim.id}: the verdict contradicts the claim`);
+  const { figure, at, published, ours, allowed, checked } = judgement;
   return {
     claim: claim.id,
     at,
@@ -80,9 +73,14 @@ function judged(claim: Claim, judgement: Judgement): ClaimResult {
     published,
     ours: finite(ours),
     allowed: finite(allowed),
-    verdict,
+    verdict: chooseVerdict(claim, judgement),
     seeds: checked,
   };
+}
+
+function chooseVerdict(claim: Claim, judgement: Judgement): Verdict {
+  if (isAsClaimed(claim, judgement)) return claim.doesNotReproduce ? "does not reproduce, as said" : "holds";
+  return claim.doesNotReproduce && judgement.holds ? "reproduces, against what is said" : "fails";
 }
 
 const finite = (number: number) => (Number.isFinite(number) ? number : null);

@@ -37,6 +37,20 @@ test("claims that do not hold are reported and not recorded", async () => {
   await expect(recorded()).rejects.toThrow("ENOENT");
 });
 
+test.each([
+  ["no published row", /published: \[.*\]/, "published: []", "has nothing to compare"],
+  ["a row without figures", "{ spots: 22 }", "{}", "has nothing to compare"],
+])("a claim with %s does not hold", async (_, from, to, words) => {
+  await edit("lessons/dice/claims.ts", from, to);
+  expect(await recordClaims({ root, start })).toMatchObject([{ hint: expect.stringContaining(words) }]);
+});
+
+test("a figure that is never computed does not count as one that does not reproduce", async () => {
+  await edit("lessons/dice/claims.ts", "spots: 22", "dots: 22");
+  await edit("lessons/dice/claims.ts", "published:", "doesNotReproduce: true, published:");
+  expect(await recordClaims({ root, start })).toMatchObject([{ message: expect.stringContaining("NaN") }]);
+});
+
 test("results of claims are recorded, and later checks compare them", async () => {
   await edit("lessons/dice/claims.ts", "spots: 22", "spots: 21");
   expect(await recordClaims({ root, start })).toEqual([]);

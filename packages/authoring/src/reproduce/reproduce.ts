@@ -62,6 +62,8 @@ function byClaim(claims: readonly Claim[], outcomes: readonly ClaimResult[][]): 
 function summary(claims: number, outcomes: readonly ClaimResult[]): string {
   const failures = outcomes.filter(isFailure);
   const counted = `${number(claims, "claim")}, ${number(outcomes.length, "figure")}`;
+  if (outcomes.every(({ published }) => published === null))
+    return `${counted}: nothing was published for these parameters, so nothing was compared.`;
   if (failures.length === 0) return `${counted}: all are as claimed.`;
   const names = [...new Set(failures.map(({ claim }) => claim))].join(", ");
   return `${counted}: ${failures.length} not as claimed, in ${names}.`;
