@@ -91,6 +91,11 @@ describe("the command", () => {
     expect(await checkedWith()).toEqual([...lessons, ...claims]);
   });
 
+  test("does not pass if there is nothing to check", async () => {
+    const { status, printed } = await courseIn(sound, ["check", "--claims"]);
+    expect([status, printed[0]]).toEqual([2, expect.stringContaining("Nothing was checked")]);
+  });
+
   test("finds the same problems from its build as from the sources", { tags: "deep" }, async () => {
     const bench = { root: sound, typeCheck: createTypeCheck(), stallSeconds: 60 };
     const lesson = { slug: "broken-throws", path: "lessons/broken-throws/lesson.mdx", formerSlugs: [] };

@@ -105,10 +105,17 @@ export { withHeartbeat } from "./trace/heartbeat.ts";
 export { rememberFailedStep } from "./engine/stopped-runs.ts";
 export {
   coverageOf,
+  isCutOff,
   emptyCoverage,
   type FaultPlan,
   kindOfOperation,
   mergeCoverage,
 } from "./sweep/coverage.ts";
-export { describeCoverage, gapsIn, gapsOfSweep, undecidedIn } from "./sweep/coverage-words.ts";
+export {
+  describeCoverage,
+  describeCutOff,
+  gapsIn,
+  gapsOfSweep,
+  undecidedIn,
+} from "./sweep/coverage-words.ts";
 export { sharedClasses } from "./runs/shared-classes.ts";

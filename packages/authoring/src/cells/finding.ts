@@ -6,7 +6,7 @@ import { inCell } from "./in-cell.ts";
 import type { Problem } from "../course/problem.ts";
 
 /** A problem of a scene. `at` leads to its place in the source: an option, and optionally a quoted name after it. */
-export type Finding = Pick<Problem, "message" | "hint" | "details" | "cause" | "stage"> & {
+export type Finding = Pick<Problem, "message" | "hint" | "details" | "cause" | "stage" | "severity"> & {
   readonly at: readonly [option: string, name?: string];
 };
 

@@ -19,6 +19,7 @@ export function openReport(print: (text: string) => void) {
   const unrecorded: RunSummary["unrecorded"][number][] = [];
   let hasErrors = false;
   let endsWell = false;
+  let isEmpty = true;
 
   function takeNew(problems: readonly Problem[]): Problem[] {
     const added = problems.filter((problem) => !printed.has(placeAndMessage(problem)));
@@ -33,6 +34,7 @@ export function openReport(print: (text: string) => void) {
       found: readonly Problem[],
       { facts = "", remarks = "", isPartial = false }: Extras = {},
     ) {
+      isEmpty = false;
       const missing = found.filter(({ isUnrecorded }) => isUnrecorded);
       if (missing.length > 0) unrecorded.push({ subject, isError: missing.some(isError) });
       const others = found.filter(({ isUnrecorded }) => !isUnrecorded);
@@ -47,7 +49,7 @@ export function openReport(print: (text: string) => void) {
       else print(`${lacksRecording ? "-" : "✓"} ${subject}${summary && `  ${summary}`}\n${remarks}`);
       if (problems.length > 0) print(formatProblems(problems));
     },
-    summary: (): RunSummary => ({ status: hasErrors ? 1 : 0, unrecorded, endsWell }),
+    summary: (): RunSummary => ({ status: hasErrors ? 1 : 0, unrecorded, endsWell, isEmpty }),
   };
 }
 

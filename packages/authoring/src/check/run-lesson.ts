@@ -122,7 +122,7 @@ export async function runLesson(
         problems.push(...(await surveyProblems(drill, options, quick)));
     if (problems.length === 0) await preview?.onOutputs({ results, choices, drills });
     const judging = { ...options, signal: preview?.signal };
-    const { judged, problems: inAnswers } = await judgeExercises(course, lesson, judging, {
+    const { judged, problems: inAnswers } = await judgeExercises(lesson, judging, {
       only: sound.exercises.filter((exercise) => sourcesOf(exercise).every(isSoundFile)),
       recorded: recorded?.judged ?? [],
       quick,

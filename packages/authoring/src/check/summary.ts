@@ -8,6 +8,8 @@ export type RunSummary = {
   readonly unrecorded: readonly { readonly subject: string; readonly isError: boolean }[];
   /** Whether the last verdict found no mistake, so that the end of the output looks like a pass. */
   readonly endsWell?: boolean | undefined;
+  /** Whether no lesson, lab or claim got a verdict. */
+  readonly isEmpty?: boolean;
 };
 
 const maxNames = 5;
@@ -17,10 +19,14 @@ const maxNames = 5;
  * until then. `scope` has the options with which `record` covers what was checked.
  */
 export function concludeCheck(
-  { status, unrecorded, endsWell }: RunSummary,
+  { status, unrecorded, endsWell, isEmpty }: RunSummary,
   scope: readonly string[],
   print: (text: string) => void,
 ): number {
+  if (status === 0 && isEmpty) {
+    print("? Nothing was checked. Add a lesson, a lab or a claim, or name a draft with --lesson.\n");
+    return 2;
+  }
   if (status === 1 && endsWell) print("✗ The check has failed. Correct the problems above.\n");
   if (status !== 0 || unrecorded.length === 0) return status;
   const names = [...new Set(unrecorded.map(({ subject }) => subject))];

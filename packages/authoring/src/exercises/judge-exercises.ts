@@ -1,17 +1,16 @@
 import type { LessonExercise, LessonIR } from "@lightcone/lessons";
-import type { CourseReader } from "@lightcone/lessons/load";
-import { reasonsIn, testId, untestedChecks } from "@lightcone/notebook/exercises";
+import { reasonsIn, testId } from "@lightcone/notebook/exercises";
 import type { CellResult } from "@lightcone/runtime";
 import type { ExecuteOptions } from "../execute/execute.ts";
 import { execute } from "../execute/execute.ts";
-import { asError, type Problem, type Stage } from "../course/problem.ts";
+import { type Problem, type Stage } from "../course/problem.ts";
 import type { Aside, TypeProblem } from "../types/type-check.ts";
 import { problemOf, variantsOf, type Variant } from "./answer-problem.ts";
 import { withFinalTest } from "./final-test.ts";
 import { answerId } from "../cells/answer-id.ts";
 import { judgeRequest, judgingNotebook } from "./judge-request.ts";
 import { judgmentIn } from "./judgment.ts";
-import { missingNameWarnings } from "./missing-names.ts";
+import { findMissingNames } from "./missing-names.ts";
 import { isJudgedByScene } from "./test-place.ts";
 import { untestedProblem } from "./untested-problem.ts";
 import { errorOrigin, failureAtOrigin } from "../cells/cell-problems.ts";
@@ -24,8 +23,6 @@ export type JudgedExercise = {
   readonly solution: string;
   /** The reason for failing that the feedback of each wrong answer explains, by the answer's name. */
   readonly wrong: Readonly<Record<string, string>>;
-  /** The ids of the checks that the reference solution leaves untested, if there are any. */
-  readonly untested?: readonly string[];
   /** The sentences of the checks that each wrong answer fails. Only for an exercise that is recorded in the first format. */
   readonly failing?: Readonly<Record<string, readonly string[]>>;
 };
@@ -99,7 +96,6 @@ type Scope = {
  * the reason that its own feedback explains.
  */
 export async function judgeExercises(
-  course: CourseReader,
   lesson: LessonIR,
   options: ExecuteOptions,
   { recorded = [], quick = false, only = lesson.exercises }: Scope = {},
@@ -124,50 +120,28 @@ export async function judgeExercises(
   const judged: JudgedExercise[] = [];
   const problems: Problem[] = [];
   for (const { exercise, before } of exercises) {
-    const first = results.filter((one) => one.exercise === exercise);
-    const own = await withExcuses(first);
+    const own = results.filter((one) => one.exercise === exercise);
     const wrong = reasonsOf(exercise, own, before?.wrong);
-    const final = await withExcuses(await runFinalTest(lesson, exercise, own, options));
+    const final = await runFinalTest(lesson, exercise, own, options);
     const decided = own.map((one) => final.find(({ variant }) => variant === one.variant) ?? one);
     const failing = before?.failing && { ...(quick && before.failing), ...failingChecks(own) };
     const inVerdicts = verdictProblems(lesson, decided, failing ? null : wrong);
     const isNew = ({ message }: Problem) => !inVerdicts.some((problem) => problem.message === message);
-    problems.push(...missingNameWarnings(exercise).filter(isNew), ...inVerdicts);
+    problems.push(...findMissingNames(exercise).filter(isNew), ...inVerdicts);
     const solved = judgmentIn(solutionIn(own)!.result);
-    const untested = untestedChecks(solved);
     judged.push({
       id: exercise.id,
       solution: solved?.verdict ?? "",
       wrong,
-      ...(untested.length > 0 && { untested }),
       ...(failing && { failing }),
     });
   }
   return { judged, problems };
 
-  async function run(trials: readonly Trial[], excusedChecks?: readonly string[]): Promise<Tried[]> {
-    const requests = trials.map(({ exercise, variant }) => ({
-      ...judgeRequest(lesson, exercise, variant.text),
-      ...(excusedChecks && { excusedChecks }),
-    }));
+  async function run(trials: readonly Trial[]): Promise<Tried[]> {
+    const requests = trials.map(({ exercise, variant }) => judgeRequest(lesson, exercise, variant.text));
     const outcomes = requests.length === 0 ? [] : await execute(requests, options);
     return trials.map((trial, place) => ({ ...trial, result: outcomes[place]! }));
-  }
-
-  /** If the reference solution leaves checks of a test untested, judges all answers again with these checks excused. */
-  async function withExcuses(all: readonly Tried[]): Promise<readonly Tried[]> {
-    const solution = solutionIn(all);
-    if (solution === undefined || isJudgedByScene(solution.exercise)) return all;
-    const { exercise } = solution;
-    const judgment = judgmentIn(solution.result);
-    const advice = `Until then, it costs no points. For the page to know that, run \`npx --no lightcone record --lesson ${lesson.slug}\`.`;
-    const test = { file: exercise.test.file, subject: `\`${exercise.id}\``, advice };
-    const problem = untestedProblem(course, test, judgment);
-    if (problem === null) return all;
-    const again = await run(all, untestedChecks(judgment));
-    // A failing solution may be the reason why it does not get that far.
-    if (judgmentIn(solutionIn(again)!.result)?.passes) problems.push(problem);
-    return again;
   }
 }
 
@@ -185,6 +159,8 @@ function verdictProblems(
   wrong: JudgedExercise["wrong"] | null,
 ): Problem[] {
   const solution = solutionIn(tried)!;
+  const untested = findUntestedChecks(solution);
+  if (untested !== null) return [untested];
   const isSolved = judgmentIn(solution.result)?.passes === true;
   const failureOf = ({ result }: Tried) => result.error?.message ?? judgmentIn(result)?.signature;
   return tried
@@ -195,6 +171,14 @@ function verdictProblems(
     });
 }
 
+/** If the solution also fails a check, that may be why it does not get to the others. A scene has messages of its own. */
+function findUntestedChecks({ exercise, result }: Tried): Problem | null {
+  const judgment = judgmentIn(result);
+  const hasFailure = judgment?.findings.some(({ passes, untested }) => !passes && !untested);
+  if (hasFailure || isJudgedByScene(exercise)) return null;
+  return untestedProblem(exercise.test.file, `\`${exercise.id}\``, judgment);
+}
+
 function verdictProblem(
   lesson: LessonIR,
   { exercise, variant, result }: Tried,
@@ -203,8 +187,8 @@ function verdictProblem(
   const { error } = result;
   const problem = problemOf(lesson, exercise, variant, result, wrong);
   if (problem === null || error === null || error.cell === exercise.id) return problem;
-  const missing = missingNameWarnings(exercise).find(({ file }) => file === variant.file);
-  if (missing !== undefined) return asError(missing);
+  const missing = findMissingNames(exercise).find(({ file }) => file === variant.file);
+  if (missing !== undefined) return missing;
   return (
     failureAtOrigin(lesson, error, `the test of ${variant.file}`) ?? { ...problem, cause: errorOrigin(error) }
   );

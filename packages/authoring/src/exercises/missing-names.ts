@@ -4,10 +4,10 @@ import { valuesDefinedBy } from "../cells/starter-names.ts";
 import type { Problem } from "../course/problem.ts";
 
 /**
- * Warns about wrong answers that lack a value which a test takes from the solution, for example after a renaming. Such an answer
- * fails whatever its mistake is. This is not an error, so that the courses of earlier releases still pass.
+ * Finds wrong answers that lack a value which a test takes from the solution, for example after a renaming. Such an answer
+ * fails whatever its mistake is, so it does not show that the test catches that mistake.
  */
-export function missingNameWarnings({ id, solution, test, finalTest, wrong }: LessonExercise): Problem[] {
+export function findMissingNames({ id, solution, test, finalTest, wrong }: LessonExercise): Problem[] {
   const used = [test, ...(finalTest ? [finalTest] : [])].flatMap(valuesUsedBy);
   const needed = (valuesDefinedBy(solution) ?? []).filter((name) => used.includes(name));
   return wrong.flatMap((answer) => {
@@ -21,7 +21,6 @@ export function missingNameWarnings({ id, solution, test, finalTest, wrong }: Le
         column: 1,
         message: `this wrong answer of \`${id}\` does not define \`${name}\`, which the test uses`,
         hint: "Use the same names as solution.ts, so that the answer fails because of its mistake.",
-        severity: "warning",
       }));
   });
 }

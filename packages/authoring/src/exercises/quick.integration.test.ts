@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { compileModule } from "../built/compile-module.ts";
-import { loadLesson, openCourseAt } from "../course/load.ts";
+import { loadLesson } from "../course/load.ts";
 import { judgeExercises } from "./judge-exercises.ts";
 
 const root = join(import.meta.dirname, "../../test/fixtures/arithmetic");
@@ -10,9 +10,8 @@ const loaded = await loadLesson(root, "sound");
 if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
 const lesson = loaded.value;
 
-const judge = (recorded?: Parameters<typeof judgeExercises>[3]) =>
+const judge = (recorded?: Parameters<typeof judgeExercises>[2]) =>
   judgeExercises(
-    openCourseAt(root),
     lesson,
     { library: compileModule(join(root, "content/library.ts")), stallSeconds: 60 },
     recorded,

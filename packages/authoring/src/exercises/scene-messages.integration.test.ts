@@ -280,7 +280,7 @@ test.each([
     expect(message).toContain("If this is intended, record");
     expect(others).toEqual([]);
     expect(await run("record")).toMatch(/^0 /);
-    expect(await run("check")).toMatch(/^0 [^]*warning: /);
+    expect(messagesIn(await run("check"))).toEqual([expect.stringMatching(cause)]);
   },
 );
 

@@ -17,7 +17,6 @@ export function refutationProblem(
   const scene = lesson.cells.find(({ id }) => id === exercise.scene)!;
   const { file } = failure;
   const broken = findings.filter(({ passes, untested }) => !passes && !untested);
-  // Unlike a test, a scene never excuses the checks that it leaves untested.
   if (broken.length === 0) {
     const untested = findings.filter(({ passes }) => !passes);
     const details = [...new Set(untested.flatMap(({ says }) => says ?? []))];

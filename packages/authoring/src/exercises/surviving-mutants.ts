@@ -29,24 +29,21 @@ const mostStallSeconds = 5;
 export async function judgeMutants(
   course: Pick<CourseReader, "pathOf">,
   lesson: LessonIR,
-  verdicts: readonly Pick<JudgedExercise, "id" | "untested">[],
+  verdicts: readonly Pick<JudgedExercise, "id">[],
   given: ExecuteOptions,
 ): Promise<MutatedExercise[]> {
   const runners: Runner[] = [];
   const options = { ...given, runners, stallSeconds: Math.min(given.stallSeconds, mostStallSeconds) };
   const judged: MutatedExercise[] = [];
   try {
-    for (const { id, untested: excusedChecks } of verdicts) {
+    for (const { id } of verdicts) {
       const exercise = lesson.exercises.find((each) => each.id === id)!;
       const mutants = mutantsOf(exercise.solution.text);
       let survivors = mutants;
       const stopped: Mutant[] = [];
       for (const tested of [exercise, withFinalTest(exercise)].filter((each) => each !== null)) {
         const quick = stoppingAtFailure(tested);
-        const requests = survivors.map(({ text }) => ({
-          ...judgeRequest(lesson, quick, text),
-          ...(tested === exercise && { excusedChecks }),
-        }));
+        const requests = survivors.map(({ text }) => judgeRequest(lesson, quick, text));
         const results = await execute(requests, options);
         stopped.push(...survivors.filter((_, place) => results[place]!.error?.kind === "timeout"));
         survivors = survivors.filter((_, place) => judgmentIn(results[place]!)?.passes);

@@ -1,4 +1,4 @@
-/** A test whose situation never arises, even with the reference solution, costs no student a point. */
+/** A test whose situation never arises, even with the reference solution, is an error that costs no student a point. */
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -20,7 +20,7 @@ const files = {
   "lessons/sound/exercises/double/test.ts": `import { judge } from "lightcone/checkers/judge";
 import { asynchronous, defineProtocol, pause, simulate, systemModel } from "lightcone/simulation";
 
-const _idle = defineProtocol<number>({ name: "idle", init: () => [0], onMessage: {}, onTimer: {} });
+const _idle = defineProtocol<number>({ name: "idle", init: () => [0], always: { "it is 0": ([a]) => a!.state === 0 } });
 const _model = systemModel({ timing: asynchronous() });
 const _pausedIf = (isDue: boolean) =>
   simulate(_idle, { nodes: 1, model: _model, faults: [pause("A", { when: () => isDue, forMs: 1 })] });
@@ -50,14 +50,12 @@ test("grade excuses the check that the reference solution leaves untested, but n
   expect(printed).toMatch(/^bob,double,fails,"?The solution gets here: The pause of A/im);
 });
 
-test("check warns, and record tells the page", { tags: "deep" }, async () => {
+test("record and check refuse the test", async () => {
   const { folder } = courseWith(files);
-  const warning = /warning: a check of `double` tests nothing.*\n {2}\? nobody gets here/;
+  const error = /test.ts:1:1 {2}a check of `double` tests nothing.*\n {2}\? nobody gets here/;
   for (const command of ["record", "check"])
     expect(await run(folder, command, "--lesson", "sound")).toEqual({
-      status: 0,
-      printed: expect.stringMatching(warning),
+      status: 1,
+      printed: expect.stringMatching(error),
     });
-  const recorded = await readFile(join(folder, "lessons/sound/recorded/exercises/double.json"), "utf8");
-  expect(JSON.parse(recorded).untested).toEqual(["check 1"]);
 });

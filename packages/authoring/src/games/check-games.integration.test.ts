@@ -73,16 +73,18 @@ function courseAfter(edits: Edits) {
 const runners: Runner[] = [];
 afterAll(() => Promise.all(runners.map((runner) => runner.end())));
 
-/** In a course other than ours, no finding may block `record` or fail `check`. */
-async function warningsAfter(edits: Edits, quick = false): Promise<string[]> {
+/** No finding may block `record`. Only those about a button or the layout are warnings, and the others fail `check`. */
+async function problemsAfter(edits: Edits, quick = false): Promise<string[]> {
   const { folder, open } = courseAfter(edits);
   const context = { root: folder, typeCheck: () => [], stallSeconds: 60, runners, quick };
   expect(await recordLesson({ ...context, course: open() }, entry)).toEqual(
     expect.objectContaining({ ok: true, warnings: [] }),
   );
   const outcome = await checkLesson({ ...context, course: open() }, entry);
-  expect(outcome.problems).toBeUndefined();
-  return outcome.warnings.map(formatProblem);
+  const problems = outcome.problems ?? outcome.warnings;
+  for (const problem of problems)
+    expect(isError(problem)).toBe(!/has worked in no play|does not fit/.test(problem.message));
+  return problems.map(formatProblem);
 }
 
 /** The same game with only checks. */
@@ -111,7 +113,7 @@ test.each<[string, Edits]>([
         show({ runs: { first: until("A"), second: until("B") } })`,
     },
   ],
-])("%s has no finding", async (_, edits) => expect(await warningsAfter(edits)).toEqual([]));
+])("%s has no finding", async (_, edits) => expect(await problemsAfter(edits)).toEqual([]));
 
 test.each<[string, Edits, RegExp]>([
   [
@@ -228,23 +230,23 @@ test.each<[string, Edits, RegExp]>([
     /:21:3 .*`narrate` fails in the play \["Tell"\]/,
   ],
   ["a caption of a win that throws", { '"B knows it well."': "copies.a.b" }, /:31:5 .*`won` fails/],
-])("the check reports %s", async (_, edits, warning) =>
-  expect(await warningsAfter(edits)).toEqual([expect.stringMatching(warning)]),
+])("the check reports %s", async (_, edits, problem) =>
+  expect(await problemsAfter(edits)).toEqual([expect.stringMatching(problem)]),
 );
 
 test("a search that reaches its limit says so", { tags: "deep" }, async () =>
-  expect(await warningsAfter({ [solution]: "inputs: [],", "moves: 2": "moves: 9", "=== 2": "< 0" })).toEqual([
+  expect(await problemsAfter({ [solution]: "inputs: [],", "moves: 2": "moves: 9", "=== 2": "< 0" })).toEqual([
     expect.stringContaining("The search did not finish"),
   ]),
 );
 
 test("a quick check replays the solution, and searches nothing", async () =>
-  expect(await warningsAfter({ "=== 2": "=== 7" }, true)).toEqual([
+  expect(await problemsAfter({ "=== 2": "=== 7" }, true)).toEqual([
     expect.stringContaining("the solution does not win"),
   ]));
 
 test("a solution cannot press buttons in runs side by side, because the page shows none", async () =>
-  expect(await warningsAfter({ "show(game)": "show({ runs: { a: game, b: game } })" }, true)).toContainEqual(
+  expect(await problemsAfter({ "show(game)": "show({ runs: { a: game, b: game } })" }, true)).toContainEqual(
     expect.stringMatching(/does not win\n.*“Tell” is impossible/),
   ));
 
@@ -264,7 +266,7 @@ test("a course with its own labels learns that a solution needs the fixed names"
   expect(problems).toMatchObject([{ hint: expect.stringContaining("fixed English names of moves") }]);
 });
 
-test("in our own course, findings are errors, and every game needs a solution", async () => {
+test("in our own course, every game needs a solution", async () => {
   const { folder, open } = courseAfter({ [solution]: "", "## The proof": "## Why" });
   const context = { root: folder, typeCheck: () => [], stallSeconds: 60, runners, quick: true };
   const { lesson, results } = await recordLesson({ ...context, course: open() }, entry);

@@ -7,7 +7,7 @@ import { cellRequests } from "../cells/cell-requests.ts";
 import { executeOptions, type OpenContext } from "../cells/context.ts";
 import { warningProblem } from "../cells/run-warnings.ts";
 import { isOwnCourse } from "../course/own-course.ts";
-import type { Problem } from "../course/problem.ts";
+import { asError, type Problem } from "../course/problem.ts";
 import { piecesOf } from "../exercises/judge-request.ts";
 import { endingLines } from "./ending-lines.ts";
 import { type Finding, placed } from "../cells/finding.ts";
@@ -81,8 +81,7 @@ export async function checkGames(
     if (spoiled !== null) found.push({ ...spoiled, stage: "targets" });
     for (const one of found) {
       const problem: Problem = { stage: "plays", scene: cell, ...one };
-      // A course that passed with an earlier release must still pass.
-      problems.push(isOwn ? problem : { ...problem, severity: "warning" });
+      problems.push(isOwn ? asError(problem) : problem);
     }
   }
   return { problems, endings, unheard };

@@ -109,6 +109,8 @@ export function buttonFindings({ moves }: Game, trials: readonly Trial[]): Findi
       message: `the button ${JSON.stringify(name)} has worked in no play`,
       details: [tried[0]!.reason!, `The search ${extent} after ${counted(plays, "play")}.`],
       hint: "Correct the move, allow it in the model or with more `moves` in the goal, or remove it.",
+      // The button may work in a play that the search has not reached, and it changes no verdict.
+      severity: "warning",
     };
   });
 }

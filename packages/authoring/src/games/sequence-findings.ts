@@ -16,5 +16,6 @@ export const sequenceFindings = (outputs: CellResult["outputs"]): Finding[] =>
       at: ["as"],
       message: "the scene does not fit into a sequence diagram, so it is drawn in another layout",
       hint: `End the run earlier, use fewer nodes or fewer fields in \`view\`, or remove \`as\`.${other}`,
+      severity: "warning",
     };
   });

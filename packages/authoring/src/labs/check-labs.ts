@@ -1,4 +1,4 @@
-import { isIncluded, isError, type Course, type Lab } from "@lightcone/lessons";
+import { isIncluded, type Course, type Lab } from "@lightcone/lessons";
 import { isCheckedByRelease } from "../course/course-files.ts";
 import type { GradingContext } from "../command/command.ts";
 import { foldByCause, type Problem } from "../course/problem.ts";
@@ -50,7 +50,7 @@ async function codeProblems(lab: Lab, context: Context): Promise<Problem[]> {
   const outcomes: (Problem | null)[] = [];
   const inTrials = await runTrials(lab, chosen, context, ({ problem }) => outcomes.push(problem));
   const [inReference] = outcomes;
-  if (inReference && isError(inReference)) return [...problems, inReference];
+  if (inReference) return [...problems, inReference];
   const inScenes = context.quick || mistyped.length > 0 ? [] : await sceneProblems(lab, context);
   return [...problems, ...inScenes, ...inTrials];
 }

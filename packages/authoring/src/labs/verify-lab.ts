@@ -77,15 +77,7 @@ export async function runTrials(
   const scripts = [...(await modulesOf(context.course)).scripts];
   const paths = (stages: readonly (LabStage | undefined)[]) => stages.map((stage) => stage?.checks);
   const untestedIn = ({ stage, judgment }: StageResult) =>
-    untestedProblem(
-      context.course,
-      {
-        file: lab.folder + stage.checks,
-        subject: `stage ${stage.number}`,
-        advice: "Until then, it costs no points, but the page of a graded lab shows the stage as unfinished.",
-      },
-      judgment,
-    );
+    untestedProblem(lab.folder + stage.checks, `stage ${stage.number}`, judgment);
   async function outcomeOf(trial: Trial): Promise<TrialResult> {
     const key = {
       ...trial,
@@ -153,7 +145,8 @@ async function attempt(
           : "It should pass: correct the solution or the check.",
       );
     passed.push(timed(result));
-    const problem = trial.isReference ? untestedIn(result) : null;
+    // A sample of the seeds need not reach every situation.
+    const problem = trial.isReference && (seeds.seedFactor ?? 1) >= 1 ? untestedIn(result) : null;
     if (problem) untested.push(problem);
   }
   if (passed.length > 0) parts.unshift(`passes ${plural(passed.length, "stage")} ${passed.join(", ")}`);

@@ -27,7 +27,6 @@ async function read(course: CourseReader, lesson: LessonIR, id: string) {
         id,
         solution: value.solution,
         wrong: value.wrong,
-        ...(value.untested && { untested: value.untested }),
         test: value.test,
       }
     : null;
@@ -36,11 +35,11 @@ async function read(course: CourseReader, lesson: LessonIR, id: string) {
 
 export function recordingOf(
   lesson: LessonIR,
-  { id, solution, wrong, untested }: JudgedExercise,
+  { id, solution, wrong }: JudgedExercise,
   before: Recorded | null,
 ): Recorded {
   const { test } = lesson.exercises.find((exercise) => exercise.id === id)!;
-  return { id, solution, wrong, ...(untested && { untested }), test: wordingsOf(test.text, before?.test) };
+  return { id, solution, wrong, test: wordingsOf(test.text, before?.test) };
 }
 
 /** The recorded verdicts on the exercises of a lesson. */
@@ -85,13 +84,10 @@ export async function judgedDrift(
     const { position } = exercise;
     const { recorded, release, problems: unread } = await read(course, lesson, one.id);
     problems.push(...unread);
-    // Earlier releases recorded no untested checks. Their own warning asks for a new recording.
-    const { untested: _, ...withoutUntested } = one;
-    const knowsUntested = release === thisRelease || recorded?.untested !== undefined;
     const [before, now] =
       recorded && one.failing
         ? [failingIn(recorded), one.failing]
-        : [recorded, recordingOf(lesson, knowsUntested ? one : withoutUntested, recorded)];
+        : [recorded, recordingOf(lesson, one, recorded)];
     if (unread.length > 0 || isDeepStrictEqual(before, now)) continue;
     if (recorded?.test && isDeepStrictEqual({ ...before, test: null }, { ...now, test: null })) {
       const message = testChange(exercise, recorded.test);

@@ -2,12 +2,13 @@ import type { Meter, NodeView, Protocol } from "@lightcone/simulation";
 import type { AnyProtocol, Tagged } from "@lightcone/simulation/parts";
 import type { Exploration } from "./exploration.ts";
 import { exploreSpace, type Task } from "./explore-space.ts";
-import { withExplored } from "./explored.ts";
+import { type Explored, withExplored } from "./explored.ts";
 import { protocolTask } from "./protocol/explore-protocol.ts";
 import type { ExploreOptions } from "./protocol/plan/options.ts";
 import { watchingOutside } from "./purity/outside.ts";
 import { systemTask, type ExploreSystemOptions } from "./transition-system/explore-system.ts";
 import type { TransitionSystem } from "./transition-system/transition-system.ts";
+import { findProtocolGaps, findSystemGaps } from "./untested.ts";
 
 /**
  * Explores every possible behavior: everything that a system model allows to happen to a protocol within bounds, or
@@ -53,10 +54,15 @@ export function readTask(
   subject: object,
   options: object,
   meter: Meter | null,
-): { readonly task: Task<unknown, unknown>; readonly explored: object } {
-  if ("next" in subject || "initial" in subject)
-    return { task: systemTask(subject as TransitionSystem<unknown>, options, meter), explored: subject };
-  const { history } = options as ExploreOptions<never>;
-  const task = protocolTask(subject as AnyProtocol, options as ExploreOptions<never>, meter);
-  return { task: task as Task<unknown, unknown>, explored: { ...subject, history } };
+): { readonly task: Task<unknown, unknown>; readonly explored: Explored } {
+  if ("next" in subject || "initial" in subject) {
+    const system = subject as TransitionSystem<unknown>;
+    return { task: systemTask(system, options, meter), explored: { subject, gaps: findSystemGaps(system) } };
+  }
+  const protocol = subject as AnyProtocol;
+  const given = options as ExploreOptions<never>;
+  return {
+    task: protocolTask(protocol, given, meter) as Task<unknown, unknown>,
+    explored: { subject: { ...protocol, history: given.history }, gaps: findProtocolGaps(protocol, given) },
+  };
 }

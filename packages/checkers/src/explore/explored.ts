@@ -7,11 +7,17 @@ import type { Exploration } from "./exploration.ts";
  */
 const explored = Symbol.for("lightcone.explored");
 
-/** Attaches the explored protocol or transition system to an exploration. */
-export function withExplored<Found extends Exploration<unknown>>(exploration: Found, subject: object): Found {
-  return Object.defineProperty(exploration, explored, { value: subject });
+export type Explored = {
+  /** The protocol or transition system. */
+  readonly subject: object;
+  /** The reasons why the search leaves a check untested, even if it finds no violation. */
+  readonly gaps: readonly string[];
+};
+
+export function withExplored<Found extends Exploration<unknown>>(exploration: Found, value: Explored): Found {
+  return Object.defineProperty(exploration, explored, { value });
 }
 
-/** The protocol or transition system that was explored; undefined for a copy of an exploration. */
-export const exploredIn = (exploration: Exploration<unknown>): object | undefined =>
-  (exploration as { readonly [explored]?: object })[explored];
+/** Undefined for a copy of an exploration. */
+export const exploredIn = (exploration: Exploration<unknown>): Explored | undefined =>
+  (exploration as { readonly [explored]?: Explored })[explored];

@@ -2,11 +2,9 @@ import { isObject } from "@lightcone/base";
 import { type Verdict, wrongAnswerWords } from "@lightcone/histories";
 import { type Execution, type HistoryEvent, Mistake, Run } from "@lightcone/simulation";
 import {
-  coverageOf,
   describeException,
   describeServices,
   failurePictureOf,
-  gapsIn,
   type Origin,
   originOf,
   type Thrown,
@@ -17,7 +15,9 @@ import { shrinkForAnswer } from "../shrink/for-answer.ts";
 import type { shrink as shrinkRun } from "../shrink/shrink.ts";
 import { accountOfCounterexample, accountOfRun, type Checked, type Told } from "./account.ts";
 import type { Finding, Judgment, Shown, Tested } from "./judgment.ts";
+import { isObservation, withoutObservations } from "./observations.ts";
 import { propertyCode } from "./property-code.ts";
+import { findRunGaps } from "./run-gaps.ts";
 
 /** A failure that a test reports. Call `fails` to create one. */
 export class Failure {
@@ -205,7 +205,7 @@ function wordsOfFailure(
 function wordsOfRun(run: Run, shrink: typeof shrinkRun): Words {
   const { violations, exception } = run;
   if (violations.length === 0) {
-    const gaps = gapsIn(coverageOf(run, { common: run.options.faults }));
+    const gaps = findRunGaps(run);
     const remarks = run.services ? describeServices({ ...run.services, statuses: {} }) : [];
     return gaps.length === 0 ? passed(remarks.join(" ") || null) : wordsOfUntested(untested(gaps));
   }
@@ -230,7 +230,8 @@ function wordsOfJudgment({ findings }: Judgment): Words {
 
 function wordsOfExploration(exploration: Exploration<unknown>): Words {
   const { verdict, checked, unreached } = exploration;
-  const codeOf = (property: string) => propertyCode(exploredIn(exploration), property);
+  const { subject, gaps = [] } = exploredIn(exploration) ?? {};
+  const codeOf = (property: string) => propertyCode(subject, property);
   if (verdict.kind === "unknown")
     return failed(`The exploration did not finish: ${verdict.limit}.`, "no end");
   if (verdict.kind === "illegal") {
@@ -244,7 +245,7 @@ function wordsOfExploration(exploration: Exploration<unknown>): Words {
         : `An order of events violates “${property}”: ${path} there.${told}`;
     const shown = execution && ({ type: "execution", data: execution, story } as const);
     const account = execution && {
-      account: accountOfCounterexample(exploredIn(exploration) ?? {}, verdict.counterexample, execution),
+      account: accountOfCounterexample(subject ?? {}, verdict.counterexample, execution),
     };
     return { ...failed(says, property, shown, codeOf(property)), ...account };
   }
@@ -259,7 +260,7 @@ function wordsOfExploration(exploration: Exploration<unknown>): Words {
       ),
       untested: true,
     };
-  return passed(checked);
+  return gaps.length === 0 ? passed(checked) : wordsOfUntested(untested(gaps));
 }
 
 /** The labels of the last 20 steps. The first entry is the initial state, which is not a step. */
@@ -269,10 +270,11 @@ function lastLabels(steps: readonly { readonly label: string }[]): string {
 }
 
 function wordsOfHistory({ history, verdict }: Checked): Words {
-  if (verdict.kind === "ok")
-    return history.some(({ kind }) => kind === "ok")
-      ? passed()
-      : wordsOfUntested(untested(["No operation succeeded, so the history has nothing to check."]));
+  if (verdict.kind === "ok") {
+    if (history.some(isObservation)) return passed();
+    if (history.some(({ kind }) => kind === "ok")) return wordsOfUntested(untested([withoutObservations]));
+    return wordsOfUntested(untested(["No operation succeeded, so the history has nothing to check."]));
+  }
   if (verdict.kind === "unknown") return failed(verdict.why, "no end");
   return {
     ...failed(verdict.evidence.why, "not linearizable", pictureOf(history, verdict)),

@@ -18,13 +18,14 @@ import {
   withHeartbeat,
 } from "@lightcone/simulation/parts";
 import { shrink } from "../shrink/shrink.ts";
-import { Failure, type FailureDetails, type Outcome } from "./finding.ts";
+import { Failure, type FailureDetails, type Outcome, untested } from "./finding.ts";
 import { overFaultsWith } from "./generated/over-faults.ts";
 import { overInputsWith } from "./generated/over-inputs.ts";
 import type { Finding, Judgment } from "./judgment.ts";
 import { judgmentOf } from "./judgment-of.ts";
 import { overSeedsWith } from "./over-seeds.ts";
 import { runCheck } from "./run-check.ts";
+import { findNeverDecided } from "./scenarios/never-decided.ts";
 import type { ServiceOptions } from "./scenarios/options.ts";
 import { readScenarios } from "./scenarios/read-scenarios.ts";
 import { runScenario } from "./scenarios/run-scenario.ts";
@@ -83,7 +84,8 @@ const functionsFor = (verbs: Host) => ({
 
   /**
    * Runs a range of seeds. It fails with the first seed whose run is wrong, or if a `sometimes` was never reached.
-   * The check is also untested if its runs leave a gap in their coverage; with `wrong`, only faults that never struck count.
+   * The check is also untested if its runs leave a gap in their coverage. With `wrong`, only faults that never struck and
+   * runs that were cut off count.
    *
    * @example
    * const options = { nodes: 2, model: systemModel({ timing: asynchronous() }), until: { timeMs: 500 } };
@@ -160,8 +162,7 @@ const functionsFor = (verbs: Host) => ({
   testService: <State, Message extends Tagged, Timer extends string>(
     protocol: Protocol<State, Message, Timer>,
     options: ServiceOptions<NoInfer<State>>,
-  ): Judgment =>
-    runChecks(checksOfService(protocol as never, options as never, verbs), { stopAtFailure: true }, verbs),
+  ): Judgment => runServiceTest(protocol as never, options as never, verbs),
 
   /**
    * The checks of `testService`, one for each scenario, so that a test can put other checks beside them.
@@ -209,6 +210,16 @@ export const verbs = { simulate, sweep, shrink, merge, summaryToJson, summaryFro
 export const { judge, overFaults, overInputs, overSeeds, privateSeed, serviceChecks, testService } =
   judging(verbs);
 
+function runServiceTest(protocol: AnyProtocol, options: ServiceOptions<unknown>, host: Host): Judgment {
+  const judgment = runChecks(checksOfService(protocol, options, host), { stopAtFailure: true }, host);
+  if (!judgment.passes) return judgment;
+  const scenarios = readScenarios(options, surroundingsOf(protocol));
+  const gaps = findNeverDecided(protocol, scenarios, judgment.findings);
+  if (gaps.length === 0) return judgment;
+  const decided = { sentence: "the scenarios decide every property", check: () => untested(gaps) };
+  return judgmentOf([...judgment.findings, ...runChecks({ "all-decided": decided }, {}, host).findings]);
+}
+
 function checksOfService(
   given: AnyProtocol,
   options: ServiceOptions<unknown>,
@@ -250,7 +261,7 @@ function runChecks(checks: Checks, options: JudgeOptions, host: Host): Judgment 
         ? [`check ${(unnamed += 1)}`, { sentence: name, check: given }]
         : [name, given];
     // An untested check has found nothing, so the others still run.
-    if (options.stopAtFailure && failing.some(({ untested }) => !untested))
+    if (options.stopAtFailure && failing.some((each) => !each.untested))
       return { id, check: sentence, ...notRun };
     score.set(place - failing.length, length);
     score.meter?.spend(0, sentence);

@@ -47,7 +47,7 @@ export type Account = {
 
 /** What the runs of a check have tested. */
 export type Tested = Pick<Coverage, "faults" | "operations" | "services"> & {
-  /** The protocol's `eventually` properties that were not decided, and its `sometimes` properties that never held. */
+  /** The `eventually` properties that were not decided, the `sometimes` properties that never held, and "linearizability" if nothing was read. */
   readonly undecided: readonly string[];
   /** The other fields in words. */
   readonly says: string;
@@ -89,8 +89,8 @@ export type Finding = {
   /** The check did not run, because an earlier one failed. It does not count as passed. */
   readonly skipped?: true;
   /**
-   * The situation of the check arose in none of its runs. The check then does not pass, unless it is part of an exercise
-   * or lab whose reference solution does not reach the situation either.
+   * The situation of the check arose in none of its runs. The check then does not pass, unless a lab or `grade` excuses
+   * it because the reference solution does not reach the situation either.
    */
   readonly untested?: true;
   /** Present if the check ran all its seeds without finding a failure. */

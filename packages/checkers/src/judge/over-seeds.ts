@@ -13,7 +13,6 @@ import {
 import {
   checkedOptions,
   describeException,
-  gapsIn,
   isSameException,
   requireNumber,
   requireRanges,
@@ -25,6 +24,7 @@ import {
 import { toldByException } from "./account.ts";
 import { Failure, Passed, untested } from "./finding.ts";
 import { propertyCode, type WithProperties } from "./property-code.ts";
+import { findSweepGaps } from "./run-gaps.ts";
 import { anySeed } from "./seed-choice.ts";
 import { testedBy } from "./tested.ts";
 
@@ -56,7 +56,7 @@ const wrongSeeds = "the seeds of wrong executions";
 
 /**
  * A check over many seeds. It fails with the first execution that is wrong. It is untested if a `sometimes` property, a
- * planned fault, the success of an operation or a deadline occurred in no execution.
+ * planned fault, the success of an operation or a deadline occurred in no execution, or if nothing judges the runs.
  */
 export const overSeedsWith =
   ({ simulate, sweep, meter }: Verbs) =>
@@ -102,7 +102,7 @@ export const overSeedsWith =
       const passed = new Passed(`In all ${count} executions.`, origin, testedBy(summary.coverage));
       // Private seeds may miss a rare case by chance. The public ones have reached it.
       if (offset !== 0) return passed;
-      const gaps = gapsOfRuns(summary, wrong !== undefined);
+      const gaps = findSweepGaps(summary, wrong !== undefined);
       return (
         unreachedIn(protocol, summary, count) ?? (gaps.length > 0 ? untested(gaps, passed.tested) : passed)
       );
@@ -171,10 +171,6 @@ function violatedOf({ failed }: Summary): Found {
     .sort((a, b) => a.seed - b.seed || b.hits - a.hits);
   return first ?? null;
 }
-
-/** With its own function `wrong`, a test decides itself which operations and properties matter. */
-const gapsOfRuns = ({ coverage }: Summary, hasWrong: boolean): string[] =>
-  gapsIn(coverage && hasWrong ? { ...coverage, expectedOperations: {}, decided: {} } : coverage);
 
 function unreachedIn(
   { sometimes = {} }: WithProperties,

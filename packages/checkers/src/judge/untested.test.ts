@@ -1,4 +1,4 @@
-import { checkLinearizability, counter } from "@lightcone/histories";
+import { checkLinearizability, counter, register } from "@lightcone/histories";
 import {
   asynchronous,
   closedLoop,
@@ -12,11 +12,13 @@ import {
   partiallySynchronous,
   restart,
   simulate,
+  steady,
   synchronous,
   systemModel,
   uniform,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
+import { explore } from "../explore/explore.ts";
 import { tally } from "./fixtures/tally.ts";
 import { judge, judging, judgmentText, overSeeds, serviceModel, testService, verbs } from "./index.ts";
 
@@ -72,11 +74,16 @@ describe("a scenario is untested", () => {
     expect(resultOf({ progress: false, faults }, readOnly)).toMatchObject(untested("No add succeeded"));
   });
 
-  it("but not if one seed is repeated", () => {
-    expect(resultOf({ faults: [crash("B", { when: never })] }, tally, { seed: 4 })).toMatchObject({
-      passes: true,
-      says: expect.stringContaining("never struck"),
-    });
+  it.each([{ seed: 4 }, { seedFactor: 0.5 }])("also with %j", (sample) => {
+    const idle = { faults: [crash("B", { when: never })] };
+    expect(resultOf(idle, tally, sample)).toMatchObject(untested("never struck"));
+    expect(resultOf({}, tally, sample).passes).toBe(true);
+  });
+
+  it("if no run reaches a deadline, although other checks judge the runs", () => {
+    const late = { ...tally, eventually: { "it ends": { withinMs: 1e9, holds: never } } };
+    expect(resultOf({}, late)).toMatchObject(untested("the deadline of “it ends”"));
+    expect(resultOf({ progress: false }, late).passes).toBe(true);
   });
 
   it("but not if it expects refusals", () => {
@@ -101,13 +108,39 @@ describe("a service test", () => {
   it("says what a pass has tested, and what it has not decided", () => {
     const promising = {
       ...tally,
-      eventually: { "it ends": { withinMs: 1e9, holds: never } },
       sometimes: { "it counts": ([a]) => a.state.sum > 0, "it overflows": never },
     };
     const scenarios = { restart: { faults: [crash("A", { atMs: 100 }), restart("A", { atMs: 200 })] } };
     expect(judgmentText(testService(promising, { ...usual, scenarios }))).toMatch(
-      /^✓ restart\n {2}In 1 run. Faults that struck: crashes, restarts. Successful operations: add \d+, read \d+. Not decided: “it ends”, “it overflows”.$/,
+      /^✓ restart\n {2}In 1 run. Faults that struck: crashes, restarts. Successful operations: add \d+, read \d+. Not decided: “it overflows”.$/,
     );
+  });
+
+  it("is untested unless some scenario keeps the assumptions that an eventually property needs", () => {
+    const fragile = {
+      ...tally,
+      assumes: { "no node crashes": ({ faults }) => faults.length === 0 },
+      eventually: { "it counts": { withinMs: 500, holds: ([a]) => a.state.sum > 0 } },
+    };
+    const reboot = { faults: [crash("B", { atMs: 100 }), restart("B", { atMs: 200 })] };
+    const testWith = (scenarios) => testService(fragile, { ...usual, scenarios });
+    expect(testWith({ reboot })).toMatchObject({
+      passes: false,
+      findings: [{ passes: true }, untested("No run decided “it counts”")],
+    });
+    expect(testWith({ reboot, calm: {} }).passes).toBe(true);
+    expect(testWith({ reboot: { ...reboot, progress: false } }).passes).toBe(true);
+  });
+
+  it("is untested if no scenario reads a value", () => {
+    const mute = { ...tally, onRequest: (state, { id }) => [state, reply(id, null)] };
+    const mix = [{ operation: { f: "write", value: 1 } }];
+    const testWith = (scenarios) => testService(mute, { specification: register, seeds: 0, scenarios });
+    expect(testWith({ writes: { mix } }).findings).toMatchObject([
+      { passes: true },
+      untested("No operation read a value"),
+    ]);
+    expect(testWith({ writes: { mix }, reads: { mix: [{ operation: { f: "read" } }] } }).passes).toBe(true);
   });
 
   it("claims only faults of the network if there are no targets", () =>
@@ -215,24 +248,80 @@ describe("a check is untested if it returns", () => {
   const workload = closedLoop({ clients: 1, operations: 3, mix: [{ operation: { f: "add" } }] });
   const options = { nodes: 2, model: serviceModel(2), workload, until: { timeMs: 500 } };
   const idle = { ...options, faults: [crash("B", { when: never })] };
+  const always = { "the sum is not negative": ([a]) => a.state.sum >= 0 };
+  const safe = { ...tally, always };
+  const useless = { ...readOnly, always };
   const late = { ...tally, eventually: { "it ends": { withinMs: 9_000, holds: never } } };
   const short = { ...options, until: { events: 5 } };
   const historyOf = ({ history }) => ({ history, verdict: checkLinearizability(counter, history) });
+  const writeOnly = { ...tally, onRequest: (state, { id }) => [state, reply(id, null)] };
+  const storm = defineProtocol({
+    name: "storm",
+    init: ({ self }) => [0, send(self, { type: "Again" })],
+    onMessage: { Again: (state, _, { self }) => [state, send(self, { type: "Again" })] },
+    always: { "it stays 0": ([a]) => a.state === 0 },
+  });
+  const fast = { nodes: 1, model: steady({ latencyMs: 0.01 }) };
+  const anyOrder = { nodes: 1, model: systemModel({ timing: asynchronous() }) };
+  const promising = { ...late, always };
 
   it.each([
-    ["a run whose fault never struck", () => simulate(tally, idle)],
-    ["a run that ends before a deadline", () => simulate(late, short)],
-    ["a run without a success", () => simulate(readOnly, options)],
-    ["a history without a success", () => historyOf(simulate(readOnly, options))],
-    ["seeds whose fault never struck", () => overSeeds(tally, idle, { count: 2, wrong: () => null })],
-    ["seeds that end before a deadline", () => overSeeds(late, short, { count: 2 })],
-    ["seeds without a success", () => overSeeds(readOnly, options, { count: 2 })],
+    ["a run whose fault never struck", () => simulate(safe, idle), "never struck"],
+    ["a run that ends before a deadline", () => simulate(late, short), "deadline"],
+    ["a run without a success", () => simulate(useless, options), "No add succeeded"],
+    ["a run without a property", () => simulate(tally, options), "no property"],
+    ["a run that was cut off", () => simulate(storm, fast), "cut off 1 run"],
+    ["a history without a success", () => historyOf(simulate(readOnly, options)), "No operation"],
+    ["a history without a read", () => historyOf(simulate(writeOnly, options)), "No operation read"],
+    [
+      "seeds whose fault never struck",
+      () => overSeeds(tally, idle, { count: 2, wrong: () => null }),
+      "never struck",
+    ],
+    ["seeds that end before a deadline", () => overSeeds(late, short, { count: 2 }), "deadline"],
+    ["seeds without a success", () => overSeeds(useless, options, { count: 2 }), "No add succeeded"],
+    ["seeds without a property", () => overSeeds(tally, options, { count: 2 }), "no property"],
+    [
+      "seeds that were cut off",
+      () => overSeeds(storm, fast, { count: 1, wrong: () => null }),
+      "cut off 1 run",
+    ],
     [
       "seeds that miss a situation",
-      () => overSeeds({ ...tally, sometimes: { never } }, options, { count: 2 }),
+      () => overSeeds({ ...safe, sometimes: { never } }, options, { count: 2 }),
+      "In none",
     ],
-  ])("%s", (_, check) => {
-    expect(judge({ check }).findings).toMatchObject([{ passes: false, untested: true }]);
-    expect(judge({ check: () => overSeeds(tally, options, { count: 2 }) }).passes).toBe(true);
+    [
+      "a search that skips an eventually property",
+      () => explore(promising, anyOrder),
+      "did not check “it ends”",
+    ],
+    ["a search without a property", () => explore(tally, anyOrder), "no property"],
+    [
+      "a search of safety without such a property",
+      () => explore(late, { ...anyOrder, liveness: false }),
+      "no property",
+    ],
+    [
+      "a transition system without a property",
+      () => explore({ initial: [0], next: () => [] }),
+      "no property",
+    ],
+  ])("%s", (_, check, words) => {
+    expect(judge({ check }).findings).toMatchObject([untested(words)]);
+  });
+
+  it.each([
+    ["a run with a property", () => simulate(safe, options)],
+    ["seeds with a property", () => overSeeds(safe, options, { count: 2 })],
+    ["a run with its own limit of events", () => simulate(storm, { ...fast, until: { events: 50 } })],
+    ["a search that asks only for safety", () => explore(promising, { ...anyOrder, liveness: false })],
+  ])("but not %s", (_, check) => {
+    expect(judge({ check }).passes).toBe(true);
+  });
+
+  it("but a search of liveness decides the property", () => {
+    const check = () => explore(promising, { ...anyOrder, liveness: true });
+    expect(judge({ check }).findings).toMatchObject([{ passes: false, reason: "it ends" }]);
   });
 });

@@ -71,6 +71,15 @@ describe("M1 mutants are caught, with the property and the length", () => {
     expect(mutantTable(report)).toContain("WRONG: at most one node leads");
   });
 
+  it("a base whose search was cut off does not pass, even if every mutant is caught", () => {
+    const suite = [
+      bySweep(options, { count }),
+      byExploration({ nodes, model, bounds, limits: { states: 20 } }),
+    ];
+    const report = checkMutants({ base: oneVote, mutants: { twice: mutants["votes twice"]! }, suite });
+    expect(report).toMatchObject({ survivors: [], passes: false });
+  });
+
   it("a limit is reported and is not a verdict", () => {
     const report = checkMutants({
       base: oneVote,

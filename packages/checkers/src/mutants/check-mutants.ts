@@ -40,7 +40,7 @@ export type MutantsReport = {
   readonly mutants: readonly MutantReport[];
   /** The names of the mutants that no check caught. */
   readonly survivors: readonly string[];
-  /** Whether the base passed and every mutant was caught. */
+  /** Whether every check of the base finished without a catch, and every mutant was caught. */
   readonly passes: boolean;
 };
 
@@ -74,7 +74,7 @@ export function checkMutants<Protocol>(options: {
     base: ofBase,
     mutants: reports,
     survivors,
-    passes: ofBase.catches.length === 0 && survivors.length === 0,
+    passes: ofBase.catches.length === 0 && ofBase.limits.length === 0 && survivors.length === 0,
   };
 }
 

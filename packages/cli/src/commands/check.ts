@@ -49,7 +49,9 @@ export const check = command({
     });
     const unrecorded = summaries.flatMap((summary) => summary.unrecorded);
     const endsWell = summaries.at(-1)?.endsWell;
-    return concludeCheck({ status, unrecorded, endsWell }, scopeOptions(request, call.chosen), call.print);
+    const isEmpty = summaries.every((summary) => summary.isEmpty);
+    const scope = scopeOptions(request, call.chosen);
+    return concludeCheck({ status, unrecorded, endsWell, isEmpty }, scope, call.print);
   },
 });
 

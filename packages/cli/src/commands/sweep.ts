@@ -49,7 +49,7 @@ export const sweep = command({
   },
   options,
   notes:
-    "The exit status is 1 if a run violates a property, and 2 if there is no result, or if a fault, a deadline or another situation arose in no run. A finished part always has status 0.",
+    "The exit status is 1 if a run violates a property, and 2 if there is no result, or if the sweep is untested, for example because a fault never struck. A finished part always has status 0.",
   parse: (args) => parseOptions(args, options),
   read({ positionals: [module, ...more], values }): SweepCommand {
     if (!module) throw new Error("The module is missing: write sweep MODULE.");

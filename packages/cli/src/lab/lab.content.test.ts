@@ -47,7 +47,7 @@ test("the status says whether the stages pass, and the reports show the failure"
 });
 
 test(
-  "a check that the solution leaves untested warns its author, and stops no student",
+  "a check that the solution leaves untested fails for its author, and stops no student",
   { tags: "deep" },
   async () => {
     const file = "labs/set/stages/01-requests/checks.ts";
@@ -55,7 +55,7 @@ test(
     onTestFinished(() => write(file, original));
     write(file, original.replace("seeds: 5", 'seeds: 5, sometimes: { "pigs fly": () => false }'));
     expect(await lightcone("lab verify set --only solution --stage 1")).toEqual(
-      saying(0, /^\? .*warning: a check of stage 1 tests nothing/),
+      saying(1, /^✗ .* a check of stage 1 tests nothing/),
     );
     expect(await lightcone("lab check set first.ts --stage 1")).toEqual(
       saying(0, /\? reads return all added numbers \(untested\)\n.*does not count against you/),

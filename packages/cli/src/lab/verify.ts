@@ -28,7 +28,7 @@ export async function verify({ only, seedFactor }: VerifyLab, context: LabContex
     .filter(({ passes, fails }) => passes.length > 0 || fails !== undefined);
   if (chosen.length === 0) return refuse("Nothing matches both --only and --stage.");
   const found = await runTrials(lab, chosen, grading, ({ text, problem }) =>
-    print(problem === null ? `✓ ${text}\n` : `${isError(problem) ? "✗" : "?"} ${formatProblem(problem)}\n`),
+    print(problem === null ? `✓ ${text}\n` : `✗ ${formatProblem(problem)}\n`),
   );
   return [...problems, ...found].some(isError) ? 1 : 0;
 }

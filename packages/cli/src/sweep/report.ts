@@ -1,4 +1,4 @@
-import { mean, quantile, type Summary, summaryToJson, type Tally } from "@lightcone/simulation";
+import { mean, noExceptions, quantile, type Summary, summaryToJson, type Tally } from "@lightcone/simulation";
 import { describeCoverage, factGapsIn, gapsIn, gapsOfSweep, undecidedIn } from "@lightcone/simulation/parts";
 import { writeAtomically } from "./output.ts";
 import type { Identity } from "./part-file.ts";
@@ -11,10 +11,11 @@ type Output = { readonly path: string; readonly name: string; readonly print: (t
 export async function report({ sweep, summary }: Result, { path, name, print }: Output): Promise<number> {
   await writeAtomically(path, summaryToJson(summary));
   const gaps = gapsOfSweep(summary);
+  if (isEmpty(summary))
+    gaps.push("The sweep checks and measures nothing: give it a property, holds or measure.");
   const isViolated = Object.values(summary.failed).some(({ hits }) => hits > 0);
   const isUnreached = Object.values(summary.reached).some(({ hits }) => hits === 0);
-  // One seed is repeated to look at its run, which need not reach everything.
-  const isUntested = !isViolated && summary.runs > 1 && (gaps.length > 0 || isUnreached);
+  const isUntested = !isViolated && (gaps.length > 0 || isUnreached);
   const lines = [
     `${sweep.module}, ${describeSeeds(sweep)}`,
     ...Object.entries(summary.failed).map(([property, tally]) => describeProperty(property, tally, summary)),
@@ -29,28 +30,31 @@ export async function report({ sweep, summary }: Result, { path, name, print }: 
         ? `  ${measure}: no samples`
         : `  ${measure}: min ${samples.min}, median ${quantile(samples, 0.5)}, mean ${mean(samples)?.toFixed(2)}, 99th percentile ${quantile(samples, 0.99)}, max ${samples.max}`,
     ),
-    ...(isUntested ? ['The sweep is untested: the situations marked "?" arose in no run.'] : []),
+    ...(isUntested ? ['The sweep is untested: the lines with "?" say what is missing.'] : []),
     `The summary is in ${name}.`,
   ];
   print(`${lines.join("\n")}\n`);
   return isViolated ? 1 : isUntested ? 2 : 0;
 }
 
-function describeProperty(property: string, tally: Tally, { coverage }: Summary): string {
+const isEmpty = ({ failed, reached, measures }: Summary): boolean =>
+  Object.keys({ ...failed, ...reached, ...measures }).every((name) => name === noExceptions);
+
+function describeProperty(property: string, tally: Tally, { coverage, counts }: Summary): string {
   if (tally.hits > 0) return `✗ ${property}: violated ${describe(tally)}`;
   if (undecidedIn(coverage).includes(property)) return `? ${property}: never decided`;
   // A fault that never struck, or an operation that never succeeded, may be what the property is about.
-  if (gapsIn(coverage && { ...coverage, decided: {} }).length + factGapsIn(coverage?.services).length > 0)
-    return `? ${property}: never violated, but untested`;
+  const gaps = [...gapsIn(coverage && { ...coverage, decided: {} }), ...factGapsIn(coverage?.services)];
+  if (gaps.length > 0 || counts["cutOff"]) return `? ${property}: never violated, but untested`;
   const decided =
     coverage && Object.hasOwn(coverage.decided, property) ? coverage.decided[property]! : tally.runs;
   return `✓ ${property}: never violated${decided < tally.runs ? `, but decided in only ${decided} of ${tally.runs} runs` : ""}`;
 }
 
-const describeEventLimit = ({ runs, counts: { atEventLimit } }: Summary): string[] =>
-  atEventLimit
+const describeEventLimit = ({ runs, counts: { atEventLimit, cutOff } }: Summary): string[] =>
+  atEventLimit && !cutOff
     ? [
-        `? ${atEventLimit} of ${runs} runs ended at the event limit: raise until.events for longer runs, or look for messages that trigger each other without end`,
+        `  ${atEventLimit} of ${runs} runs ended at the event limit: raise until.events for longer runs, or look for messages that trigger each other without end`,
       ]
     : [];
 

@@ -39,27 +39,37 @@ export const seeds = { from: 1, count: 3 };
 const options = { nodes: 3, model: systemModel({ timing: asynchronous() }), until: { events: 4 } };
 export default (range) => sweep(ping(), options, range);`);
   expect((await run("sweep rally.ts --workers 1")).printed).toContain(
-    "? 3 of 3 runs ended at the event limit",
+    "  3 of 3 runs ended at the event limit",
   );
 });
 
-test(
-  "a sweep that decides nothing has status 2, except for one seed or a part",
-  { tags: "deep" },
-  async () => {
-    const { run } = project(`import { ping } from "lightcone/protocols/ping";
+test.each([
+  ["checks and measures nothing", "{}", "{ events: 4 }"],
+  ["cut off 1 run", '{ "it is 0": ([a]) => a.state === 0 }', "{}"],
+])("status 2 comes with the words “%s”", async (words, always, until) => {
+  const { run } = project(`import { defineProtocol, effects, steady, sweep } from "lightcone/simulation";
+export const seeds = { from: 1, count: 1 };
+const again = effects().send("A", { type: "Again" });
+const storm = defineProtocol({ name: "storm", init: () => [0, again], onMessage: { Again: () => [0, again] }, always: ${always} });
+export default (range) => sweep(storm, { nodes: 1, model: steady({ latencyMs: 0.01 }), until: ${until} }, range);`);
+  const { status, printed } = await run("sweep rally.ts --workers 1");
+  expect([status, printed]).toEqual([2, expect.stringContaining(words)]);
+  expect(printed).not.toContain("✓");
+});
+
+test("a sweep that decides nothing has status 2, except for a part", { tags: "deep" }, async () => {
+  const { run } = project(`import { ping } from "lightcone/protocols/ping";
 import { asynchronous, sweep, systemModel } from "lightcone/simulation";
 export const seeds = { from: 1, count: 3 };
 const late = { ...ping(), eventually: { "it ends": { withinMs: 900, holds: () => false } } };
 const options = { nodes: 3, model: systemModel({ timing: asynchronous() }), until: { events: 4 } };
 export default (range) => sweep(late, options, range);`);
-    const untested = { status: 2, printed: expect.stringContaining("? it ends: never decided") };
-    expect(await run("sweep rally.ts --workers 1")).toEqual(untested);
-    expect((await run("sweep rally.ts --workers 1 --count 1")).status).toBe(0);
-    expect((await run("sweep rally.ts --workers 1 --part 1/1")).status).toBe(0);
-    expect(await run("merge rally.parts")).toEqual(untested);
-  },
-);
+  const untested = { status: 2, printed: expect.stringContaining("? it ends: never decided") };
+  expect(await run("sweep rally.ts --workers 1")).toEqual(untested);
+  expect((await run("sweep rally.ts --workers 1 --count 1")).status).toBe(2);
+  expect((await run("sweep rally.ts --workers 1 --part 1/1")).status).toBe(0);
+  expect(await run("merge rally.parts")).toEqual(untested);
+});
 
 test(
   "tasks of Slurm and Kubernetes in different folders give the output and the file of a single run",

@@ -159,8 +159,8 @@ function headlineOf(runs: number, shares: readonly SweepShare[], gaps: readonly 
   return `Violation: “${worst.name}” is ${worst.outcome}.${more}`;
 }
 
-const describeEventLimit = ({ counts: { atEventLimit } }: Summary): string =>
-  atEventLimit
+const describeEventLimit = ({ counts: { atEventLimit, cutOff } }: Summary): string =>
+  atEventLimit && !cutOff
     ? ` ${counted(atEventLimit, "run")} ended at the event limit: raise until.events for longer runs.`
     : "";
 

@@ -14,6 +14,7 @@ import { readVersions, type Versions } from "./versions.ts";
 import { nameNodes } from "../protocol/node-names.ts";
 
 export const DEFAULT_SEED = 1;
+export const defaultMaxEvents = 100_000;
 
 /** The options of a run. */
 export type SimulateOptions = {
@@ -97,7 +98,7 @@ export function readOptions(options: SimulateOptions): ReadOptions {
   checkedOptions("simulate", options, rules);
   const { model, faults = [], seed = DEFAULT_SEED, until = {}, trace = true, workload = null } = options;
   checkedOptions("simulate({ until })", until, ["timeMs", "events"]);
-  const { timeMs = 10_000, events = 100_000 } = until;
+  const { timeMs = 10_000, events = defaultMaxEvents } = until;
   requireNumber(timeMs, "simulate({ until: { timeMs } })", 0);
   requireNumber(events, "simulate({ until: { events } })", 1);
   const { choiceSeed } = options;

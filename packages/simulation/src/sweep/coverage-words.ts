@@ -1,5 +1,6 @@
 /** Says what runs have tested, and what they have not. */
-import { groupDigits } from "@lightcone/base";
+import { counted, groupDigits } from "@lightcone/base";
+import { defaultMaxEvents } from "../engine/options.ts";
 import type { FaultKind } from "../faults/fault.ts";
 import { type Coverage, emptyCoverage } from "./coverage.ts";
 import type { Named } from "./named.ts";
@@ -62,8 +63,18 @@ export function gapsIn(coverage: Coverage = emptyCoverage): string[] {
   ];
 }
 
-/** The same for a sweep. If it has no properties, it may well measure how often operations fail. */
-export const gapsOfSweep = ({ failed, coverage = emptyCoverage }: Summary): string[] =>
-  Object.keys(failed).length > 0
-    ? [...gapsIn(coverage), ...factGapsIn(coverage.services)]
-    : gapsIn({ ...coverage, expectedOperations: {} });
+/** The gap of runs that the default limit of events has cut off, given their number. */
+export function describeCutOff(runs = 0): string[] {
+  if (runs === 0) return [];
+  return [
+    `The default limit of ${groupDigits(defaultMaxEvents)} events cut off ${counted(runs, "run")}: raise until.events, or look for messages that trigger each other without end.`,
+  ];
+}
+
+/** The gaps of a sweep. If it has no properties, it may well measure how often operations fail. */
+export function gapsOfSweep({ failed, counts, coverage = emptyCoverage }: Summary): string[] {
+  const cutOff = describeCutOff(counts["cutOff"]);
+  if (Object.keys(failed).length === 0)
+    return [...gapsIn({ ...coverage, expectedOperations: {} }), ...cutOff];
+  return [...gapsIn(coverage), ...factGapsIn(coverage.services), ...cutOff];
+}

@@ -1,4 +1,5 @@
 /** What runs have tested. A property that nothing put to the test is never violated, so every verdict comes with this. */
+import { defaultMaxEvents } from "../engine/options.ts";
 import { type Fault, isMessageFault, kindOfFault, type StruckFault } from "../faults/fault.ts";
 import { nameOf } from "../faults/legality.ts";
 import type { Run } from "../runs/run.ts";
@@ -71,6 +72,10 @@ export function coverageOf(run: Run, plan: FaultPlan, history = run.history): Co
     ...(run.services && { services: run.services }),
   };
 }
+
+/** Whether the default limit of events has ended the run, although its author asked for a longer time. */
+export const isCutOff = ({ endedBy, options }: Run): boolean =>
+  endedBy === "events" && options.maxEvents === defaultMaxEvents;
 
 /** Describes each fault. Faults with the same description stand in for each other: it is enough if one of them strikes. */
 function namesOf({ common = [], varying = [] }: FaultPlan): Map<Fault, string> {

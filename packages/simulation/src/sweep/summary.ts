@@ -25,7 +25,7 @@ export type Tally = { readonly runs: number; readonly hits: number; readonly fir
 /** The result of a sweep: how often each property failed or was reached, and the distributions of the measures. */
 export type Summary = {
   readonly runs: number;
-  /** The sums over all runs. If runs of a sweep ended at `until.events`, `atEventLimit` is their number. */
+  /** The sums over all runs. If runs of a sweep ended at `until.events`, `atEventLimit` is their number; `cutOff` counts those that ended at its default. */
   readonly counts: Readonly<Record<string, number>>;
   /** For each property, the runs that violated it. */
   readonly failed: Readonly<Record<string, Tally>>;

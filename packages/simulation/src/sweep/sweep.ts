@@ -8,7 +8,7 @@ import { Mistake } from "../values/mistake.ts";
 import { checkedOptions } from "../values/options.ts";
 import { orInfinity, requireRanges, whole } from "../values/ranges.ts";
 import { integer } from "../values/shape.ts";
-import { coverageOf, isEmpty } from "./coverage.ts";
+import { coverageOf, isCutOff, isEmpty } from "./coverage.ts";
 import { addRun, emptySummary, type RunReport, type Summary } from "./summary.ts";
 
 /** The seeds of a sweep, and what it measures in each run. */
@@ -50,7 +50,7 @@ const endedByProgress = orInfinity(counts, "if onProgress ends the sweep");
 /**
  * Runs a protocol with one seed after another and summarizes the results. The runs keep no trace unless the options say
  * `trace: true`. Summaries of different ranges can be merged, so a large sweep can be divided among workers.
- * `counts.atEventLimit` is the number of runs that ended at `until.events`.
+ * `counts.atEventLimit` is the number of runs that ended at `until.events`, and `counts.cutOff` of those that ended at its default.
  *
  * @example
  * sweep(
@@ -116,10 +116,13 @@ export function reportOf<State>(
   const { events, sent, delivered, lost } = run.metrics;
   const { faults } = run.options;
   const coverage = coverageOf(run as Run, faults === commonFaults ? { common: faults } : { varying: faults });
+  const counts: Record<string, number> = { events, sent, delivered, lost };
+  if (events >= run.options.maxEvents) counts["atEventLimit"] = 1;
+  if (isCutOff(run as Run)) counts["cutOff"] = 1;
   return {
     seed,
     ...(!isEmpty(coverage) && { coverage }),
-    counts: { events, sent, delivered, lost, ...(events >= run.options.maxEvents && { atEventLimit: 1 }) },
+    counts,
     failed: Object.fromEntries(checked.map((name) => [name, violated.has(name)])),
     reached: Object.fromEntries(
       Object.keys(sometimes ?? {}).map((name) => [name, !run.unreached.includes(name)]),

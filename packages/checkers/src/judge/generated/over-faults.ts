@@ -4,6 +4,7 @@ import { checkedOptions, requireRanges, whole } from "@lightcone/simulation/part
 import { minimize } from "../../shrink/minimize.ts";
 import { Failure, Passed, untested } from "../finding.ts";
 import { propertyCode } from "../property-code.ts";
+import { listProperties } from "../run-gaps.ts";
 import { failureOf } from "./failure-of.ts";
 import { type Picker, pickerOf, randomChoices } from "./picker.ts";
 import { type Strike, strikesOf } from "./strikes.ts";
@@ -135,10 +136,8 @@ function violationIn({ protocol, violations: [first] }: Run): Failure | null {
   );
 }
 
-function decidesProperty({ protocol: { always, onStep, monitors, eventually }, undecided }: Run): boolean {
-  const names = Object.keys({ ...always, ...onStep, ...monitors, ...eventually });
-  return names.some((name) => !undecided.includes(name));
-}
+const decidesProperty = ({ protocol, undecided }: Run): boolean =>
+  listProperties(protocol).some((name) => !undecided.includes(name));
 
 const struckKinds = ({ planned, run }: Trial): string[] =>
   planned

@@ -11,6 +11,7 @@ import {
   truth,
 } from "@lightcone/simulation/parts";
 import type { Tested } from "../judgment.ts";
+import { isObservation } from "../observations.ts";
 import { testedBy } from "../tested.ts";
 import type { FullScenario } from "./options.ts";
 import { onlyRefusedSince, withoutExcusedOperations } from "./refusals.ts";
@@ -28,6 +29,9 @@ const signOf: Readonly<Record<HarshKind, FaultKind>> = {
   pauses: "pause",
 };
 
+/** The name of the check against the specification, in the list of undecided properties. */
+export const linearizability = "linearizability";
+
 /** Collects what the runs of a scenario have tested, and finds the situations that arose in none of them. */
 export class ScenarioCoverage {
   private readonly protocol: AnyProtocol;
@@ -37,6 +41,7 @@ export class ScenarioCoverage {
   private situations: readonly (readonly [sentence: string, holds: (run: Run) => boolean])[];
   private unreached: readonly string[];
   private hasClients = false;
+  private hasObservation = false;
   private hasRecovered = false;
   private hasOperationAfterFault = false;
   /** The kinds of operation that were invoked after the faults and failed, and those that succeeded after the faults. */
@@ -65,6 +70,7 @@ export class ScenarioCoverage {
     this.situations = this.situations.filter(([sentence, holds]) => !truth("property", sentence, holds(run)));
     this.unreached = this.unreached.filter((name) => run.unreached.includes(name));
     this.hasClients ||= run.options.clients.length > 0;
+    this.hasObservation ||= run.history.some(isObservation);
     this.addOperations(history, 1000 * calmAtMs);
     if (calmAtMs > 0)
       for (const kind of onlyRefusedSince(1000 * calmAtMs, run.history, this.scenario))
@@ -89,6 +95,8 @@ export class ScenarioCoverage {
     const undecided = Object.keys(this.protocol.eventually ?? {}).filter(
       (name) => !this.coverage.decided[name],
     );
+    if (this.hasClients && this.scenario.specification && !this.hasObservation)
+      undecided.push(linearizability);
     const tested = testedBy(this.coverage, [...undecided, ...this.unreached]);
     const excuses = [...this.onlyRefused].map(
       ([kind, runs]) =>
@@ -120,7 +128,7 @@ export class ScenarioCoverage {
   get gaps(): string[] {
     const { coverage, expectsReplies } = this;
     const gaps = [
-      ...gapsIn({ ...coverage, decided: {}, ...(!expectsReplies && { expectedOperations: {} }) }),
+      ...gapsIn({ ...coverage, ...(!expectsReplies && { expectedOperations: {} }) }),
       ...this.harshGaps(),
       ...this.situations.map(([sentence]) => `In no run: “${sentence}”.`),
     ];

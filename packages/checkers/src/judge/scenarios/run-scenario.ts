@@ -61,14 +61,13 @@ export function runScenario(
     choice.seed === undefined ? `In ${plainCount(seeds.length, "run")}.` : `With seed ${choice.seed}.`;
   const { gaps, propertyGaps, tested } = coverage;
   if (propertyGaps.length > 0 && offset === 0) return untested([...gaps, ...propertyGaps], tested);
-  if (gaps.length === 0) return new Passed(tried, origin, tested);
-  // One of the seeds that were left out may close the gaps.
-  const isSample = choice.seed !== undefined || (choice.seedFactor ?? 1) < 1 || offset !== 0;
-  if (isSample) return new Passed([tried, ...gaps].join(" "), origin, tested);
-  return untested(
-    seeds.length > 1 ? gaps : [...gaps, "The scenario has one run: its option seeds adds more."],
-    tested,
-  );
+  // Private seeds may miss a rare case by chance. The public ones have reached it.
+  if (gaps.length === 0 || offset !== 0) return new Passed([tried, ...gaps].join(" "), origin, tested);
+  if (choice.seed !== undefined || (choice.seedFactor ?? 1) < 1)
+    return untested([tried, ...gaps, "The seeds that were left out may get further."], tested);
+  if (seeds.length === 1)
+    return untested([...gaps, "The scenario has one run: its option seeds adds more."], tested);
+  return untested(gaps, tested);
 }
 
 function failureOf(

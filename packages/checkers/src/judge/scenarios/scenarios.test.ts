@@ -171,7 +171,7 @@ describe("testService", () => {
     expect(failureOf(tally, { workload }).says).toContain("more operations or retries");
     for (const sample of [{ seed: 2 }, { seedFactor: 0.1 }])
       expect(testService(tally, { ...usual, workload, ...sample }).findings).toMatchObject([
-        { passes: true, says: expect.stringContaining("recovery was not tested") },
+        { passes: false, untested: true, says: expect.stringContaining("recovery was not tested") },
       ]);
   });
 

@@ -28,10 +28,10 @@ judge({
   },
 
   "in short runs, every finished job is counted, wherever the worker crashes, if no job is repeated": () =>
-    explore(_queue, { ...anyCrash, bounds: { ...anyCrash.bounds, timeouts: 0 } }),
+    explore(_queue, { ...anyCrash, bounds: { ...anyCrash.bounds, timeouts: 0 }, liveness: false }),
 
   "in short runs, every job is counted once, wherever the worker crashes, even if jobs are repeated": () =>
-    explore(_queue, anyCrash),
+    explore(_queue, { ...anyCrash, liveness: false }),
 
   "in 50 executions with lost messages, all jobs are eventually finished": () =>
     overSeeds(_queue, { nodes: anyCrash.nodes, model: _lossy }, { count: 50 }),

@@ -73,6 +73,9 @@ export type ExploreOptions<State> = SearchOptions & {
   readonly partialOrder?: boolean;
   /** Properties of what clients saw: `{ "is linearizable": (history) => ... }`. The history becomes part of a world. */
   readonly history?: HistoryProperties;
-  /** Whether to check the `eventually` properties on all fair runs, ignoring their deadlines. Default false. */
+  /**
+   * Whether to check the `eventually` properties on all fair runs, ignoring their deadlines. If the protocol has such
+   * properties and this option is missing, the search checks only safety, and a check that returns it is untested.
+   */
   readonly liveness?: boolean;
 };
