@@ -270,14 +270,13 @@ test.each([
   ["/ticket", "/tiket", /start.ts:2:1 +shop refuses/],
   ["await put()", 'JSON.parse("{");\n  await put()', /start.ts:\d:1 +app throws before any move/],
 ])(
-  "a starter with a slip in %s fails the check of its recording with the cause, but can be recorded",
+  "a starter with a slip in %s fails the check with the cause, even after it is recorded",
   async (from, to, cause) => {
     const { edit, run } = ticketCourse();
     await run("record");
     edit(startFile, from, to);
     const [message, ...others] = messagesIn(await run("check"));
     expect(message).toMatch(cause);
-    expect(message).toContain("If this is intended, record");
     expect(others).toEqual([]);
     expect(await run("record")).toMatch(/^0 /);
     expect(messagesIn(await run("check"))).toEqual([expect.stringMatching(cause)]);

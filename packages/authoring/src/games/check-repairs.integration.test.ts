@@ -106,11 +106,16 @@ test.each([
     solved,
     "needs the move “Crash”",
   ],
-  ['exercise: "more"', solved, "is an exercise"],
   ['cell: "game"', solved, "changes the rules"],
 ])("a round with %s refuses %j", async (round, files, error) =>
   expect(await errorsOf(files, { round })).toEqual([expect.stringContaining(error)]),
 );
+
+test("a round that names an exercise needs that exercise, and refuses a folder of repairs", async () =>
+  expect(await errorsOf(solved, { round: 'exercise: "more"' })).toEqual([
+    expect.stringContaining("unknown exercise"),
+    expect.stringContaining("is an exercise"),
+  ]));
 
 test("a quick check judges the solution and the first wrong repair", async () => {
   const files = {
