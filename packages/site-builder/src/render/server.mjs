@@ -3,11 +3,11 @@
  * Runs the compiled site in its own process, on a free port that only this machine can reach. `renderer.ts` starts it, sets the
  * course in environment variables, and gets the port and a key. The process ends with its parent, even if the parent crashes.
  */
-import { randomUUID } from "node:crypto";
 import { subscribe } from "node:diagnostics_channel";
 import { once } from "node:events";
 import { createServer } from "node:net";
 import { pathToFileURL } from "node:url";
+import { requireKey } from "./require-key.mjs";
 
 process.on("disconnect", () => process.exit());
 // The parent asks for an answer to be sure that it has all earlier messages: the reasons of failed pages.
@@ -33,22 +33,6 @@ subscribe("tracing:net.server.listen:asyncStart", (message) => {
   const key = requireKey(server);
   server.once("listening", () => process.send?.({ port, key }));
 });
-
-/**
- * Every program on this machine can reach the port, and pages may have drafts and solutions. So the server answers only requests
- * with the key that this function returns.
- * @param {import("node:http").Server} server
- */
-function requireKey(server) {
-  const key = randomUUID();
-  const listeners = server.listeners("request");
-  server.removeAllListeners("request").on("request", (request, response) => {
-    if (request.headers["lightcone-key"] !== key) response.writeHead(403).end();
-    else for (const listener of listeners) listener.call(server, request, response);
-  });
-  server.removeAllListeners("upgrade").on("upgrade", (_request, socket) => socket.destroy());
-  return key;
-}
 
 // On a busy machine, the default timeout closes a connection just as the next request uses it.
 Object.assign(process.env, { HOSTNAME: hostname, PORT: String(port), KEEP_ALIVE_TIMEOUT: "3600000" });
