@@ -190,7 +190,7 @@ describe("a class of release 1.2.0, which includes `cap` and `fallacies`", () =>
 
   test("a receipt earns all points under the old names, also for the variants of a moved drill", async () => {
     const cwd = restored("receipts");
-    expect(await lightcone(cwd, "grade receipts --marks marks.csv")).not.toContain("has changed");
+    expect(await lightcone(cwd, "grade receipts --marks marks.csv")).not.toContain("Withheld");
     const [header, row] = read(cwd, "marks.csv")
       .split(/\r?\n/)
       .map((line) => line.split(","));

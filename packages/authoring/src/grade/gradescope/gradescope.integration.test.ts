@@ -140,7 +140,7 @@ describe.runIf(process.platform === "linux")("the autograder", { timeout: 300_00
     write({ [`${exercise}/solution.ts`]: code.half[0] });
     expect(await lightcone("gradescope", "week-1")).toEqual({
       status: 2,
-      text: expect.stringContaining("does not earn the points"),
+      text: expect.stringContaining("The reference solution fails the final test"),
     });
   });
 });

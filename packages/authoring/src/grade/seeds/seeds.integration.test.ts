@@ -2,6 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { existsSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { overInputs } from "@lightcone/checkers/judge";
 import { afterAll, beforeEach, expect, test } from "vitest";
 import { openClassroom, patience, receiptWith } from "../../../test/classroom.ts";
 
@@ -16,6 +17,7 @@ delete course.assignments[0].labs;
 const original = {
   "course.json": JSON.stringify(course),
   [`${exercise}/final-test.ts`]: read(`${exercise}/final-test.ts`),
+  [`${exercise}/test.ts`]: read(`${exercise}/test.ts`),
   [`${exercise}/solution.ts`]: read(`${exercise}/solution.ts`),
   "lessons/first-lesson/lesson.mdx": read("lessons/first-lesson/lesson.mdx"),
   "class/Honest/receipt.json": receiptWith([code.full[0]]),
@@ -41,6 +43,26 @@ test("the first run makes a secret, which later runs use and no student reads", 
   expect(read(secretFile).trim()).toBe(secret);
   const pages = readdirSync(join(folder, "pages")).map((name) => read(`pages/${name}`));
   expect([text, read("grading-secret/fingerprint.txt"), ...pages].join()).not.toContain(secret);
+});
+
+test("a table of the public inputs earns nothing", async () => {
+  const inputs = [];
+  overInputs(
+    (input) => inputs.push(input) > 0,
+    (pick) => ({ args: [pick.integer(1, 1e6)], expected: true }),
+  );
+  remove(`${exercise}/final-test.ts`);
+  write({
+    [`${exercise}/solution.ts`]: code.full[0],
+    [`${exercise}/test.ts`]: `import { judge, overInputs } from "lightcone/checkers/judge";
+judge({ all: () => overInputs(patienceFor, (pick) => { const ms = pick.integer(1, 1e6); return { args: [ms], expected: 2.5 * ms }; }) });`,
+    "class/Tailor/receipt.json": receiptWith([
+      patience(`([${inputs}].includes(delayMs) ? 2.5 * delayMs : 0)`),
+    ]),
+  });
+  await grade("--out", "rows.csv");
+  expect(totals()).toEqual([4, 0]);
+  expect(read("rows.csv")).toContain("With private seeds");
 });
 
 test("Git takes the fingerprint, but not the secret", { tags: "git" }, async () => {
