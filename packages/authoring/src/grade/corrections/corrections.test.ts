@@ -31,6 +31,9 @@ describe("the table", () => {
     "assignment,student,change,same as\nhw,Li,7,5",
   ])("may have a number beside another: %j", (text) => expect(read(text)).toMatchObject([{ change: 7 }]));
 
+  test("may lack the cells of columns without a title", () =>
+    expect(read("assignment,student,points,,\nhw,Li,7")).toMatchObject([{ points: 7 }]));
+
   test("may be empty", () => expect(read("\n")).toEqual([]));
 
   test.each([
@@ -45,6 +48,8 @@ describe("the table", () => {
     ["assignment,student,points,change\nhw,Li,7,25", "Write 7.25"],
     ["assignment,student,points\nhw,Li,7,5", "Write 7.5"],
     ["assignment,student,change,same as,note\nhw,Li,-1,5", "Write -1.5"],
+    ["assignment,student,points,change\nhw,Li,2", "line 2 has 3 of 4 cells"],
+    ['assignment,student,note,comment\nhw,Bo,"a\r\nb",\n\nhw,Li,Good.\n', "line 5 has 3 of 4 cells"],
     ["assignment,student,points\nhw,Li,1.000", "at most two decimals"],
     ["assignment,student,points\nhw,Li,7/10", "Write a number"],
     ["assignment,student,points\nhw,Li,-2", 'in the column "change"'],
@@ -64,7 +69,7 @@ describe("corrections", () => {
     }));
     const book = table && readGradebook(Buffer.from(table), "HW");
     const corrections = read(
-      ["assignment,student,points,change,same as", ...rows.map((row) => `hw,${row}`)].join("\n"),
+      ["assignment,student,points,change,same as", ...rows.map((row) => `hw,${row},,`)].join("\n"),
     );
     const { marks, skipped } = applyCorrections(marksOf(students, book), corrections, book !== null);
     const points = Object.fromEntries(marks.map(({ name, id, points }) => [id || name, points]));

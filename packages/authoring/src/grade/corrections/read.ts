@@ -4,7 +4,7 @@ import { dirname, join, relative, resolve } from "node:path";
 import { listed } from "@lightcone/base";
 import { didYouMean, type Assignment } from "@lightcone/lessons";
 import type { HeaderFinder } from "../gradebook/cells.ts";
-import { readSheet } from "../gradebook/sheet.ts";
+import { readSheet, requireAllCells } from "../gradebook/sheet.ts";
 import { Refusal } from "../../command/refusal.ts";
 
 export type Correction = {
@@ -82,20 +82,28 @@ const findHeader: HeaderFinder = (rows) =>
 
 /** @throws {Refusal} at the first mistake. */
 export function correctionsIn(bytes: Buffer, assignments: readonly string[]): Correction[] {
-  const { rows, delimiter } = readSheet(bytes, findHeader);
+  const sheet = readSheet(bytes, findHeader);
+  const { rows, delimiter } = sheet;
   if (!rows.flat().some(Boolean)) return [];
   const top = findHeader(rows);
   const header = (rows[top] ?? rows.find((row) => hasColumn(row, "student")) ?? []).map(columnOf);
   checkHeader(header);
   return rows.flatMap((cells, index) => {
     if (index <= top || !cells.some(Boolean) || cells.map(columnOf).join() === header.join()) return [];
-    try {
-      if (delimiter === ",") checkDecimalCommas(cells, header);
-      return [{ row: index + 1, ...correctionOf(cells, header, assignments) }];
-    } catch (error) {
-      throw error instanceof Refusal ? new Refusal(`row ${index + 1}: ${error.message}`) : error;
-    }
+    const row = index + 1;
+    // A decimal comma comes first, because it would pass for two values once the row is filled up.
+    if (delimiter === ",") blameRow(row, () => checkDecimalCommas(cells, header));
+    requireAllCells(sheet, index, top, "Add the missing cells, even if they are empty.");
+    return [{ row, ...blameRow(row, () => correctionOf(cells, header, assignments)) }];
   });
+}
+
+function blameRow<Value>(row: number, read: () => Value): Value {
+  try {
+    return read();
+  } catch (error) {
+    throw error instanceof Refusal ? new Refusal(`row ${row}: ${error.message}`) : error;
+  }
 }
 
 function checkHeader(header: readonly string[]): void {

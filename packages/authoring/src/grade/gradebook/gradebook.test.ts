@@ -78,8 +78,8 @@ describe("Canvas", () => {
     });
   });
 
-  test("semicolons, decimal commas, thousands, split names and short rows", () => {
-    const table = ["LastName;FirstName;ID;Section;A (1);HW (8)", "Punkte;;;;1,00;1.005,00", "Li;Wei;1,0;A"];
+  test("semicolons, decimal commas, thousands and split names", () => {
+    const table = ["LastName;FirstName;ID;Section;A (1);HW (8)", "Punkte;;;;1,00;1.005,00", "Li;Wei;1,0;A;;"];
     expect(
       fills(table, "HW (8)", { liwei_1_9_r: 7.5 }, [
         "LastName;FirstName;ID;Section;HW (8)",
@@ -220,8 +220,8 @@ test("Blackboard matches usernames, unless an underscore allows two", () => {
   const table = [
     '"Last Name"\t"First Name"\t"Username"\t"HW [Total Pts: 20 Score] |1672899"\t"Essay |7"',
     '"Li"\t"Zoë"\t"ZLi"\t"Needs Grading"\t"3"',
-    '"de Vries"\t"Jo"\t"de_vries"\t""',
-    '"Vries"\t"Al"\t"vries"\t""',
+    '"de Vries"\t"Jo"\t"de_vries"\t""\t""',
+    '"Vries"\t"Al"\t"vries"\t""\t""',
   ];
   const upload = [
     '"Last Name"\t"First Name"\t"Username"\t"HW [Total Pts: 20 Score] |1672899"',

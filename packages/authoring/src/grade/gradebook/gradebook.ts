@@ -3,7 +3,7 @@ import { Refusal } from "../../command/refusal.ts";
 import type { Platform } from "../submissions/platforms.ts";
 import type { HeaderFinder } from "./cells.ts";
 import { isNumber, layoutOf, type Layout, type Listed } from "./layouts.ts";
-import { readSheet, type Sheet } from "./sheet.ts";
+import { readSheet, requireAllCells, type Sheet } from "./sheet.ts";
 
 /** A student of the table. `cell` is their present mark. */
 export type Enrolled = Listed & {
@@ -44,6 +44,9 @@ export function readGradebook(bytes: Buffer, columnName?: string): Gradebook {
   for (const [top, header] of sheet.rows.slice(0, mostRowsAbove).entries()) {
     const layout = layoutOf(header, sheet.rows.slice(top + 1));
     if (layout === null) continue;
+    for (const [row, cells] of sheet.rows.entries())
+      if (row > top && (cells === layout.pointsRow || layout.studentIn(cells) !== null))
+        requireAllCells(sheet, row, top, "Export the table again, or add the missing cells.");
     const column = findColumn(header, layout, columnName);
     const students = sheet.rows.flatMap((cells, row) => {
       const student = row > top && cells.join() !== header.join() ? layout.studentIn(cells) : null;

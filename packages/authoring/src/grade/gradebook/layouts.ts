@@ -29,6 +29,8 @@ export type Layout = {
   readonly assumedYes?: string | undefined;
   /** The column for comments that students read, if there is one. */
   readonly commentsAt?: number | undefined;
+  /** The row with the possible points, which only Canvas has. */
+  readonly pointsRow?: Row | undefined;
   /** The student in a row. Null for another kind of row. */
   studentIn(row: Row): Listed | null;
   /** The title of a column without the platform's additions, and its possible points, if known. Null if it takes no points. */
@@ -60,6 +62,7 @@ function canvas(header: Row, rows: readonly Row[]): Layout | null {
   return {
     platform: "Canvas",
     copiedColumns: [...header.keys()].slice(0, sectionAt + 1),
+    pointsRow: possible,
     studentIn(row) {
       const id = row[idAt]?.replace(/[.,]0+$/, ""); // a spreadsheet may have formatted it
       return id ? { id, name: row.slice(0, idAt).filter(Boolean).join(", "), keys: [id] } : null;

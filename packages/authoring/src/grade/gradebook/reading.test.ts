@@ -107,6 +107,22 @@ describe.each(Object.keys(tables))("no cell decides how a table of %s is read", 
   });
 });
 
+test.each(Object.keys(tables))("a short row in a table of %s is refused with its line", (platform) => {
+  const rows = tables[platform](["a", "b", "c"]);
+  const width = rows[0].length;
+  for (let row = 1; row < rows.length; row++)
+    for (let column = 2; column < width - Number(rows[row][0] === "Points Possible"); column++)
+      expect(() => readGradebook(save(rows.with(row, rows[row].toSpliced(column, 1))))).toThrow(
+        `line ${row + 1} has ${width - 1} of ${width} cells`,
+      );
+});
+
+test("a row that is not read may be short", () => {
+  const [header, ...rows] = tables.Canvas(["a"]);
+  const table = save([header, ["", "", "", "Manual Posting"], ...rows, [], ["Exported today"]]);
+  expect(readGradebook(table)).toMatchObject({ possible: 10, students: [{ cell: "7" }] });
+});
+
 test.each([...",;\t"])("3,000 students may paste code into a worksheet with %j", (delimiter) => {
   const code = "\tstate.count += f(a,b);\n";
   const texts = fc

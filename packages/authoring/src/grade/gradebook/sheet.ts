@@ -36,6 +36,24 @@ export function readSheet(bytes: Buffer, findHeader: HeaderFinder): Sheet {
   };
 }
 
+/**
+ * Nothing shows which cell a short row lacks, so all its cells may be in the wrong columns. Only the last columns may be left out, if
+ * they have no title.
+ * @throws {Refusal} if the row is short.
+ */
+export function requireAllCells(sheet: Sheet, row: number, headerAt: number, advice: string): void {
+  const width = sheet.rows[headerAt]!.findLastIndex(Boolean) + 1;
+  const { length } = sheet.rows[row]!;
+  if (length < width)
+    throw new Refusal(`line ${findLine(sheet, row)} has ${length} of ${width} cells. ${advice}`);
+}
+
+/** The line of the file on which a row begins. A cell may have several lines. */
+function findLine({ rows, exactText }: Sheet, row: number): number {
+  const above = rows.slice(0, row).flatMap((cells, at) => cells.map((_, column) => exactText(at, column)));
+  return row + above.join().split(/\r\n|\n|\r/).length;
+}
+
 /** Reads any legacy encoding as Latin-1, which preserves every byte when the file is written again. */
 function decoded(bytes: Buffer) {
   const found = encodingOf(bytes);
