@@ -74,6 +74,7 @@ const lesson = {
   "words/cards.tsx":
     'export const Card = ({ text }) => <p className="card">{text}</p>;\nexport const Cue = () => <p>canarycomponent</p>;\n',
   "words/note.svg": picture("canarynotepicture"),
+  "words/long.svg": picture("canaryfinalpicture"),
   "words/why.svg": picture("canaryexplanationpicture"),
   "words/exercises/word/start.ts": 'const word: string = ""; // canarypublicstart\n',
   "words/exercises/word/test.ts": judging("canarypublictest: () => word.length > 3"),
@@ -82,6 +83,8 @@ const lesson = {
   "words/exercises/word/solution.ts": `${importing("of-solution")}const word: string = ${computed("output")}; // canarysolution\nconsole.log(${computed("print")});\n`,
   "words/exercises/word/right-other.ts": `${importing("of-right")}const word: string = "canaryright";\n`,
   "words/exercises/word/wrong-short.ts": `/** canarypublicfeedback */\n${importing("of-wrong")}const word: string = "a"; // canarywrong\n`,
+  "words/exercises/word/wrong-canaryfinalname.ts":
+    '/** canaryfinalfeedback ![Long](../../long.svg) */\nconst word: string = "a".repeat(99);\n',
   "words/exercises/word/hints.md": "canarypublichint <!-- canaryhintcomment -->\n",
   "words/exercises/word/explanation.md": "canaryexplanation ![Why](../../why.svg)\n",
   "words/exercises/twice/start.ts": 'const twice = (): string => "";\n',

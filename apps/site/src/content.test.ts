@@ -110,10 +110,34 @@ test("a course has pages about terms and claims only if it has any, and the pict
     "/check/",
     "/licenses/",
   ]);
-  expect([...publishedFiles(read).keys()]).toEqual(["/lessons/a/figures/my%20ring.png"]);
+  expect([...(await publishedFiles(read)).keys()]).toEqual(["/lessons/a/figures/my%20ring.png"]);
   const picture = await publishedFile(["lessons", "a", "figures", "my ring.png"]);
   expect([picture.headers.get("Content-Type"), await picture.text()]).toEqual(["image/png", "picture"]);
   expect((await publishedFile(["lessons", "a", "secret.txt"])).status).toBe(404);
+});
+
+test("the site has the pictures of feedback only if the page's test fails its wrong answer", async () => {
+  await courseOf({
+    "course.json": table("a"),
+    "lessons/a/lesson.mdx": lesson(
+      "A",
+      '![Text](text.png)\n\n<Exercise id="e" title="E" graded>\n\nSolve it.\n\n</Exercise>',
+    ),
+    "lessons/a/exercises/e/start.ts": "1;",
+    "lessons/a/exercises/e/solution.ts": "2;",
+    "lessons/a/exercises/e/test.ts": "3;",
+    "lessons/a/exercises/e/final-test.ts": "4;",
+    "lessons/a/exercises/e/wrong-open.ts": "/** ![Open](../../open.png) */\n5;",
+    "lessons/a/exercises/e/wrong-secret.ts":
+      "/** ![Secret](../../secret.png) ![Open](../../open.png) ![Text](../../text.png) */\n6;",
+    "lessons/a/recorded/exercises/e.json": JSON.stringify({ id: "e", solution: "", wrong: { open: "[]" } }),
+    "lessons/a/text.png": "",
+    "lessons/a/open.png": "",
+    "lessons/a/secret.png": "",
+  });
+  const files = await publishedFiles(await course());
+  expect([...files.values()]).toEqual(["lessons/a/text.png", "lessons/a/open.png"]);
+  expect((await publishedFile(["lessons", "a", "secret.png"])).status).toBe(404);
 });
 
 test("the contents list a draft only in a preview, and a course without labs has no page for them", async () => {

@@ -34,7 +34,7 @@ export async function GET(): Promise<Response> {
       "/tasks.json",
       ...(origin() !== null || read.builtIn ? ["/cards/course.png", ...cards] : []),
       ...notebooks,
-      ...publishedFiles(read).keys(),
+      ...(await publishedFiles(read)).keys(),
       ...docs.files,
       ...embeds.files,
       ...new Set(

@@ -43,6 +43,7 @@ export function openLinker(folder: CourseFolder, course: Course, drafts: readonl
     addresses: readonly WrittenAddress[],
     place: Pick<AddressContext, "page" | "home">,
     isNote = false,
+    wrongAnswers: readonly string[] = [],
   ) {
     const around = { folder, pages, allowedHosts: course.allowedHosts ?? [], ...place };
     const targets: Record<string, Target> = {};
@@ -67,7 +68,9 @@ export function openLinker(folder: CourseFolder, course: Course, drafts: readonl
       const { published, mistake, ...target } = found;
       if (address.lacksDescription) report(undescribed(address.url));
       report(mistake, absent !== null || !isStrict);
-      if (published) files.set(published.address, published);
+      if (published && wrongAnswers.includes(file))
+        files.set(`${published.address} ${file}`, { ...published, wrongAnswer: file });
+      else if (published) files.set(published.address, published);
       if (target.url !== address.url || target.isLink) targets[targetKey(address)] = target;
     }
     return { targets, published: [...files.values()], problems, links };
@@ -96,6 +99,7 @@ export function openLinker(folder: CourseFolder, course: Course, drafts: readonl
         [...lesson.addresses, ...asides.flatMap(addressesOf)],
         { page: `/lessons/${lesson.slug}/`, ...(!isNote && { home }) },
         isNote,
+        exercises.flatMap(({ wrong }) => wrong.map(({ file }) => file)),
       );
       const warnings = inFileOrder([
         ...(lesson.warnings ?? []),

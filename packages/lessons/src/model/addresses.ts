@@ -21,6 +21,8 @@ export type PublishedFile = {
   readonly path: string;
   /** From the root of the site, with percent signs. */
   readonly address: string;
+  /** The file of the wrong answer whose feedback refers to it. The site serves it only together with that feedback. */
+  readonly wrongAnswer?: string;
 };
 
 export type Target = {
