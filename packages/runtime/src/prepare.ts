@@ -45,7 +45,9 @@ export function prepare(
       (source.imports && forbiddenImport(source.source, imports, source.imports)) ??
       forbiddenUse(references, source.forbids);
     if (forbidden) return { error: { kind: "name", cell: source.id, ...forbidden } };
-    const ownImports = imports.filter(({ module }) => Object.hasOwn(scripts, module));
+    const ownImports = imports.filter(
+      ({ module }) => Object.hasOwn(scripts, module) && !source.hiddenModules?.includes(module),
+    );
     const others = imports.filter((statement) => !ownImports.includes(statement));
     const linked = link(
       source.id,

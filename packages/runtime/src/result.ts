@@ -8,6 +8,8 @@ export type CellSource = {
   readonly privateNames?: readonly string[] | undefined;
   /** The only modules that it may import; missing if it may import all. */
   readonly imports?: readonly string[] | undefined;
+  /** The course's modules that do not exist for this cell, although other cells of the chain may import them. @internal */
+  readonly hiddenModules?: readonly string[] | undefined;
   /** The names of other cells that it may not use. */
   readonly forbids?: readonly string[] | undefined;
   /** Whether each node of a run of services evaluates the cell for itself, so that its variables are that node's memory. */

@@ -35,6 +35,8 @@ export type Subject = (FoundExercise | { readonly lab: Lab } | AssignedDrill) & 
   readonly tasks: readonly GradedTask[];
   /** The offset of the private seeds for each test; null if the test does not use them. */
   readonly seedOffsets?: readonly (number | null)[];
+  /** The course's modules that the site leaves out. Tests and reference solutions may import them, but students may not. */
+  readonly hiddenModules?: readonly string[];
 };
 
 export type Answer = { readonly subject: Subject; readonly given: Receipt | ReceiptAnswer | GivenDrill };
@@ -198,9 +200,28 @@ export function planOf(
       : { request, earlier: [] };
   }
   const exercise = test === 0 ? subject.exercise : withFinalTest(subject.exercise)!;
-  return uses === undefined
-    ? { request: judgeRequest(subject.lesson, exercise, answer), earlier: [] }
-    : judgingPlan(publishedCode(subject.lesson), exerciseTest(exercise), answer, uses);
+  const plan =
+    uses === undefined
+      ? { request: judgeRequest(subject.lesson, exercise, answer), earlier: [] }
+      : judgingPlan(publishedCode(subject.lesson), exerciseTest(exercise), answer, uses);
+  return hideModules(plan, [exercise.id, ...Object.keys(uses ?? {})], subject.hiddenModules ?? []);
+}
+
+/** Hides modules from the cells with these ids. */
+function hideModules(
+  plan: JudgingPlan,
+  ids: readonly string[],
+  hiddenModules: readonly string[],
+): JudgingPlan {
+  if (hiddenModules.length === 0) return plan;
+  const hide = (request: JudgingPlan["request"]) => ({
+    ...request,
+    chain: request.chain.map((cell) => (ids.includes(cell.id) ? { ...cell, hiddenModules } : cell)),
+  });
+  return {
+    earlier: plan.earlier.map((each) => ({ ...each, request: hide(each.request) })),
+    request: hide(plan.request),
+  };
 }
 
 /** Only an exercise with points gives partial credit. */
@@ -246,7 +267,8 @@ export function bestFirst(a: Judged, b: Judged): number {
 export function ownAnswer(subject: CodeSubject, which: "start" | "solution"): CodeAnswer {
   if ("exercise" in subject) {
     const { lesson, exercise } = subject;
-    return { subject, given: { lesson: lesson.slug, exercise: exercise.id, answer: exercise[which].text } };
+    const given = { lesson: lesson.slug, exercise: exercise.id, answer: exercise[which].text };
+    return { subject: { ...subject, hiddenModules: [] }, given };
   }
   const { name, start, solutions } = subject.lab;
   const answer = (which === "start" ? start : solutions[0]!).text;

@@ -10,6 +10,7 @@ import { libraryFile } from "../course/course-files.ts";
 import { findExercise } from "../exercises/find-exercise.ts";
 import { findLab } from "../labs/find-lab.ts";
 import { modulesOf } from "../modules/course-modules.ts";
+import { findHiddenModules } from "../modules/hidden-modules.ts";
 import { type GradingContext, loaded } from "../command/command.ts";
 import { isDrillOf, type Run, type Subject } from "./judge-answers.ts";
 import { Refusal } from "../command/refusal.ts";
@@ -44,7 +45,10 @@ export function subjectFinder(
     const lab = labOfSlug(lesson);
     if (!known.has(key)) {
       const found = await (lab === null ? findExercise(reader, lesson, exercise) : findLab([reader], lab));
-      known.set(key, typeof found === "string" ? found : { ...found, tasks: [] });
+      known.set(
+        key,
+        typeof found === "string" ? found : await addHiddenModules(reader, { ...found, tasks: [] }),
+      );
     }
     return known.get(key)!;
   };
@@ -72,7 +76,7 @@ export function findAssignment({ assignments = [] }: Course, id: string): Assign
 export async function assignedSubjects(reader: CourseReader, assignment: Assignment): Promise<Subject[]> {
   const course = loaded(await reader.course());
   const groups = groupBy(loaded(await loadTasks(reader, assignment)), ({ answer }) => JSON.stringify(answer));
-  return [...groups.values()].map((group) => {
+  const subjects = [...groups.values()].map((group): Subject => {
     const tasks = group.map(({ name, title, points, ...task }) => ({
       name,
       title,
@@ -94,4 +98,11 @@ export async function assignedSubjects(reader: CourseReader, assignment: Assignm
     const last = Math.max(...tasks.map(({ stages }) => stages!.at(-1)!.number));
     return { lab: { ...first.lab, stages: first.lab.stages.slice(0, last) }, tasks };
   });
+  return Promise.all(subjects.map((subject) => addHiddenModules(reader, subject)));
+}
+
+/** A lab needs no such list: it names all modules that an answer may import, and the site has these. */
+async function addHiddenModules(reader: CourseReader, subject: Subject): Promise<Subject> {
+  if (!("exercise" in subject)) return subject;
+  return { ...subject, hiddenModules: await findHiddenModules(reader, subject.lesson) };
 }

@@ -29,14 +29,9 @@ export function typesOfModules(files: ModuleFiles, cache: ResultCache | undefine
   const known = cached.get(key);
   if (known !== undefined) return known;
 
-  const compiled = openProgram({
-    roots: [...roots, ...globals.keys()],
-    files: globals,
-    modules: files.entries,
-  });
+  const { compiled, sources } = compileModules(files, globals);
   const { program, importsOf } = compiled;
   const own = program.getSourceFiles().filter(({ fileName }) => files.inside(fileName) !== null);
-  const sources = new Map([...files.entries.keys()].map((name) => [name, sourcesOf(name, files, compiled)]));
   const ofServices = [...sources.values()].filter(({ needs }) => needs.includes(servicesModule));
   const hasClock = ({ fileName }: ts.SourceFile) =>
     ofServices.some((module) => courseSources + files.inside(fileName) in module.files);
@@ -63,6 +58,17 @@ export function typesOfModules(files: ModuleFiles, cache: ResultCache | undefine
   const typed: Typed = problems.length > 0 ? { ok: false, problems } : { ok: true, value: sources };
   cached.set(key, typed, compiled);
   return typed;
+}
+
+/** The program of the modules, and the sources of each by its name. Type errors do not matter here. */
+export function compileModules(files: ModuleFiles, globals = globalsOf(files)) {
+  const compiled = openProgram({
+    roots: [...files.entries.values(), ...globals.keys()],
+    files: globals,
+    modules: files.entries,
+  });
+  const sources = new Map([...files.entries.keys()].map((name) => [name, sourcesOf(name, files, compiled)]));
+  return { compiled, sources };
 }
 
 /** The declarations of the globals of services, by paths beside the folder of the modules. No such files exist. */

@@ -20,7 +20,7 @@ test.each([
   ["", ["allowed", "cell", "hint", "inline", "listing", "solution", "start", "test"]],
 ])("with %j, readers get the modules %j", (graded, names) => {
   const lesson = read(
-    exercise("x", `${graded} imports={["course/allowed"]}`) +
+    exercise("x", `${graded} imports={["course/allowed: one, two"]}`) +
       cell("c", `${importing("cell")}// ${importing("line")}/*\n${importing("block")}*/\n"course/text";`) +
       `Write \`${importing("inline").trim()}\`, not \`course/named\`.\n\n~~~ts\n${importing("listing")}~~~\n\n` +
       `<div data-slide="notes">\n\n~~~ts\n${importing("notes")}~~~\n\n</div>`,

@@ -47,5 +47,6 @@ export function findCourseImports({ code, texts, allowed }: PublishedParts): str
     ...code.flatMap((source) => [...withoutComments(source).matchAll(importInCode)]),
     ...texts.flatMap((text) => [...text.replace(commentInText, "").matchAll(importInText)]),
   ];
-  return [...allowed, ...matches.map((match) => match[1]!)].filter(isCourseModule);
+  const permitted = allowed.map((permit) => permit.split(":")[0]!.trim()); // names may follow the module
+  return [...permitted, ...matches.map((match) => match[1]!)].filter(isCourseModule);
 }
