@@ -58,7 +58,9 @@ function canvas(header: Row, rows: readonly Row[]): Layout | null {
   const idAt = indexOf(header, "id");
   const sectionAt = indexOf(header, "section");
   if (idAt < 1 || sectionAt < idAt) return null;
-  const possible = rows.slice(0, 4).find((row) => row[idAt] === "" && row.some(isNumber));
+  const possible = rows
+    .slice(0, 4)
+    .find((row) => !row[idAt] && (row.some(isNumber) || row[0] === "Points Possible"));
   return {
     platform: "Canvas",
     copiedColumns: [...header.keys()].slice(0, sectionAt + 1),

@@ -111,10 +111,15 @@ test.each(Object.keys(tables))("a short row in a table of %s is refused with its
   const rows = tables[platform](["a", "b", "c"]);
   const width = rows[0].length;
   for (let row = 1; row < rows.length; row++)
-    for (let column = 2; column < width - Number(rows[row][0] === "Points Possible"); column++)
+    for (let column = 2; column < width; column++)
       expect(() => readGradebook(save(rows.with(row, rows[row].toSpliced(column, 1))))).toThrow(
         `line ${row + 1} has ${width - 1} of ${width} cells`,
       );
+});
+
+test("possible points that are no number are not taken for none", () => {
+  const table = "Student,ID,Section,HW (8)\n    Points Possible,,,1.0E+01\nLi,1,A,\n";
+  expect(() => readGradebook(Buffer.from(table))).toThrow("no column takes points");
 });
 
 test("a row that is not read may be short", () => {
