@@ -10,7 +10,7 @@ import { libraryFile } from "../course/course-files.ts";
 import { findExercise } from "../exercises/find-exercise.ts";
 import { findLab } from "../labs/find-lab.ts";
 import { modulesOf } from "../modules/course-modules.ts";
-import { findHiddenModules } from "../modules/hidden-modules.ts";
+import { findHiddenModules } from "./hidden-modules.ts";
 import { type GradingContext, loaded } from "../command/command.ts";
 import { isDrillOf, type Run, type Subject } from "./judge-answers.ts";
 import { Refusal } from "../command/refusal.ts";

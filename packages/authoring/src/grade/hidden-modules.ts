@@ -2,7 +2,7 @@ import { textsOf, type LessonIR } from "@lightcone/lessons";
 import { listPublishedModules, readablePart, type CourseReader } from "@lightcone/lessons/load";
 import { loaded } from "../command/command.ts";
 import { moduleFilesOf } from "../course/module-files.ts";
-import { compileModules } from "./module-types.ts";
+import { compileModules } from "../modules/module-types.ts";
 
 /**
  * The course's modules that the page of a lesson cannot import, because the site leaves them out. The lesson itself counts as
