@@ -169,8 +169,6 @@ const isSilent = ({ outputs, error }: CellResult) =>
 export type RecordedVerdicts = {
   /** The reason why each wrong answer fails, by the answer's name. */
   readonly wrong?: Readonly<Record<string, string>>;
-  /** The ids of the checks that the reference solution leaves untested. */
-  readonly untested?: readonly string[];
   /** The hashes of the test in all its wordings. */
   readonly test?: { readonly wordings: readonly string[] };
 };

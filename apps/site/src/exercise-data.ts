@@ -70,7 +70,6 @@ export async function exerciseData(
     start: start.text,
     test: test.text,
     testWordings: recorded?.test?.wordings ?? [],
-    ...(recorded?.untested && { excusedChecks: recorded.untested }),
     solution: publishedSolution(exercise),
     ...(explanation && !exercise.isGraded && { explanationHtml: html(explanation.text) }),
     ...(exercise.isGraded && {

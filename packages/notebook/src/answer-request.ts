@@ -11,8 +11,6 @@ export type ExerciseTest = {
   readonly budget: number;
   readonly imports?: readonly string[] | undefined;
   readonly forbids?: readonly string[] | undefined;
-  /** The ids of the checks that the reference solution leaves untested. */
-  readonly excusedChecks?: readonly string[] | undefined;
 };
 
 /** The code of a lesson as its site has it. */
@@ -32,7 +30,6 @@ export type AnswerRequest = {
   readonly chain: readonly JudgedCell[];
   readonly seed: number;
   readonly budget: number;
-  readonly excusedChecks?: readonly string[] | undefined;
 };
 
 const withAnswer = (pieces: readonly Piece[], id: string, source: string): Piece[] =>
@@ -52,7 +49,7 @@ export function answerRequest(
   exercise: ExerciseTest,
   answer: string,
 ): AnswerRequest {
-  const { seed, budget, id, imports, forbids, excusedChecks } = exercise;
+  const { seed, budget, id, imports, forbids } = exercise;
   const { cells, chainOf } = answerNotebook(pieces, exercise, answer);
   const chain = judgingOrder(chainOf, id).map((each) => {
     const { source, privateNames } = cells.find((cell) => cell.id === each)!;
@@ -65,7 +62,7 @@ export function answerRequest(
       ...(pieces.some((piece) => piece.id === each && piece.scene) && { isNodeMemory: true as const }),
     };
   });
-  return { chain, seed, budget, ...(excusedChecks && { excusedChecks }) };
+  return { chain, seed, budget };
 }
 
 export type JudgingPlan = {

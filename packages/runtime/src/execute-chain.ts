@@ -139,7 +139,6 @@ function runOnce(
       host.onSeedOffset?.();
       return request.seedOffset ?? 0;
     },
-    excusedChecks: () => request.excusedChecks ?? [],
   };
   const entryPoints = () => (host.warmRealm ?? host.library).doors(current, divide);
   let hasThrown = false;
@@ -181,7 +180,7 @@ function askingOf({ ask, budget: limit }: RunRequest, { library, onProgress }: H
 class Suspension extends Error {}
 
 function run(
-  { chain, compiled, seed, budget, failingSeeds, seedOffset, excusedChecks }: RunRequest,
+  { chain, compiled, seed, budget, failingSeeds, seedOffset }: RunRequest,
   host: Host,
   openEntryPoints: () => ReturnType<Library["doors"]>,
   context: Pick<
@@ -208,7 +207,7 @@ function run(
       ...context,
       answer,
       seed,
-      setting: JSON.stringify([budget, failingSeeds, seedOffset, excusedChecks]),
+      setting: JSON.stringify([budget, failingSeeds, seedOffset]),
       realm,
       entryPoints,
       scripts,

@@ -14,8 +14,6 @@ export type Meter = {
   failingSeeds?(): readonly number[];
   /** The offset that the tests of answers add to their seeds. It is 0, except in grading with private seeds. */
   seedOffset?(): number;
-  /** The ids of the checks that the reference solution leaves untested. */
-  excusedChecks?(): readonly string[];
 };
 
 export type Exports = Readonly<Record<string, unknown>>;

@@ -159,8 +159,6 @@ export type RunRequest = {
   readonly failingSeeds?: readonly number[] | undefined;
   /** For grading with private seeds: what the test adds to its seeds. */
   readonly seedOffset?: number | undefined;
-  /** The ids of the checks that the reference solution leaves untested. They do not count against an answer that does too. */
-  readonly excusedChecks?: readonly string[] | undefined;
   /** Whether the outputs also have the cell's values as data, because a component of the lesson draws them. */
   readonly sharesData?: boolean | undefined;
   /** Whether pictures list the errors of their services. A page asks for them if the reader has edited code; a recording never does. */

@@ -65,7 +65,6 @@ export function openWarmRealm(library: Library, realm: Realm, { keepsValues = tr
       left: () => meter.left?.() ?? Infinity,
       failingSeeds: () => meter.failingSeeds?.() ?? [],
       seedOffset: () => meter.seedOffset?.() ?? 0,
-      excusedChecks: () => meter.excusedChecks?.() ?? [],
     },
     (work) => divide(work),
   );

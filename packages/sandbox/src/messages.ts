@@ -224,7 +224,6 @@ const request = z.object({
   seed: z.number(),
   budget: count,
   failingSeeds: z.optional(z.array(z.number())),
-  excusedChecks: z.optional(z.array(z.string())),
   sharesData: z.optional(z.boolean()),
   listsHandlerErrors: z.optional(z.boolean()),
   sharesCode: z.optional(z.boolean()),

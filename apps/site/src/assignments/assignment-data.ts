@@ -9,7 +9,7 @@ import {
   type Task,
 } from "@lightcone/lessons";
 import { address } from "../address.ts";
-import { type ReadCourse, recordedVerdicts } from "../content.ts";
+import type { ReadCourse } from "../content.ts";
 import { labTitle } from "../labs/lab-title.ts";
 import { inLanguage } from "../language.ts";
 import { formerLessons } from "../moved.tsx";
@@ -18,16 +18,13 @@ import { packages } from "../release.ts";
 import { tasksIn } from "./assigned.ts";
 
 /** Everything that the page of an assignment needs to check answers. The pages of its lessons and labs publish the same code. */
-export async function assignmentData(assignment: Assignment, course: ReadCourse): Promise<AssignmentData> {
+export function assignmentData(assignment: Assignment, course: ReadCourse): AssignmentData {
   const tasks = tasksIn(assignment, course);
   const ofExercises = tasks.filter((task) => "exercise" in task);
   const ofLabs = tasks.filter((task) => "lab" in task);
   const labs = [...new Set(ofLabs.map(({ lab }) => lab))];
-  const tests = await Promise.all(
-    ofExercises.map(({ lesson, exercise }) => withExcuses(lesson, exerciseTest(exercise))),
-  );
-  const assigned = async (lesson: LessonIR) => ({
-    ...(await codeOf(lesson)),
+  const assigned = (lesson: LessonIR) => ({
+    ...publishedCode(lesson),
     formerLessons: formerLessons(course, lesson),
     questions: [...lesson.questions.map(({ id }) => id), ...lesson.inputs.map(({ name }) => inputId(name))],
   });
@@ -35,14 +32,14 @@ export async function assignmentData(assignment: Assignment, course: ReadCourse)
   return {
     id: assignment.id,
     parts: [
-      ...ofExercises.map(({ answer, title, points, lesson, exercise }, place) => ({
+      ...ofExercises.map(({ answer, title, points, lesson, exercise }) => ({
         ...answer,
         title,
         language: inLanguage(lesson.language),
         href: `${pageOf(lesson)}#exercise-${exercise.id}`,
         start: exercise.start.text,
         tasks: [{ points }],
-        test: tests[place]!,
+        test: exerciseTest(exercise),
         hasFinalTest: exercise.finalTest !== undefined,
       })),
       ...labs.map((lab) =>
@@ -66,25 +63,10 @@ export async function assignmentData(assignment: Assignment, course: ReadCourse)
         terms,
         ...(translation && { translation }),
       })),
-    lessons: Object.fromEntries(
-      await Promise.all(
-        ofExercises.map(async ({ lesson }) => [lesson.slug, await assigned(lesson)] as const),
-      ),
-    ),
+    lessons: Object.fromEntries(ofExercises.map(({ lesson }) => [lesson.slug, assigned(lesson)])),
     course: course.title,
     packages,
   };
-}
-
-/** Adds the checks that the reference solution leaves untested, so that they cost no points. */
-async function withExcuses(lesson: LessonIR, test: ReturnType<typeof exerciseTest>) {
-  const excusedChecks = (await recordedVerdicts(lesson, test.id))?.untested;
-  return { ...test, ...(excusedChecks && { excusedChecks }) };
-}
-
-async function codeOf(lesson: LessonIR) {
-  const { pieces, graded } = publishedCode(lesson);
-  return { pieces, graded: await Promise.all(graded.map((test) => withExcuses(lesson, test))) };
 }
 
 function labPart(tasks: readonly Extract<Task, { lab: unknown }>[], { translation }: ReadCourse): Part {

@@ -92,8 +92,8 @@ function forGrading(
     return stringify({ error: error ? errorText(error, cell) : "the test returns no judgment.", isSeeded });
   let room = mostEvidence;
   const findings = judgment.findings.map((finding) => {
-    const { id, check, passes, says, skipped, untested, phrased } = finding;
-    const plain = { check, passes, says, ...(skipped && { skipped }), ...(untested && { id, untested }) };
+    const { check, passes, says, skipped, untested, phrased } = finding;
+    const plain = { check, passes, says, ...(skipped && { skipped }), ...(untested && { untested }) };
     const details = passes ? phrased && { phrased } : finding;
     const evidence = request.withEvidence && details ? stringify(details) : null;
     if (evidence === null || evidence.length > room) return plain;

@@ -17,8 +17,6 @@ const findings = z.array(
     evidence: z.string().optional(),
     skipped: z.literal(true).optional(),
     untested: z.literal(true).optional(),
-    /** Only an untested check has its id. */
-    id: z.string().optional(),
   }),
 );
 /** The test has asked for the offset of its seeds, so private seeds change it. */

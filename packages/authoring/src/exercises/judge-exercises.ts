@@ -9,7 +9,7 @@ import { problemOf, variantsOf, type Variant } from "./answer-problem.ts";
 import { withFinalTest } from "./final-test.ts";
 import { answerId } from "../cells/answer-id.ts";
 import { judgeRequest, judgingNotebook } from "./judge-request.ts";
-import { judgmentIn } from "./judgment.ts";
+import { isOnlyUntested, judgmentIn } from "./judgment.ts";
 import { findMissingNames } from "./missing-names.ts";
 import { isJudgedByScene } from "./test-place.ts";
 import { untestedProblem } from "./untested-problem.ts";
@@ -174,8 +174,7 @@ function verdictProblems(
 /** If the solution also fails a check, that may be why it does not get to the others. A scene has messages of its own. */
 function findUntestedChecks({ exercise, result }: Tried): Problem | null {
   const judgment = judgmentIn(result);
-  const hasFailure = judgment?.findings.some(({ passes, untested }) => !passes && !untested);
-  if (hasFailure || isJudgedByScene(exercise)) return null;
+  if (judgment === null || !isOnlyUntested(judgment) || isJudgedByScene(exercise)) return null;
   return untestedProblem(exercise.test.file, `\`${exercise.id}\``, judgment);
 }
 

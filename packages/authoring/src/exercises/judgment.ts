@@ -13,12 +13,19 @@ export function judgmentIn({ outputs, error }: Pick<CellResult, "outputs" | "err
 export type Findings = {
   readonly findings: readonly (Pick<Finding, "check" | "passes" | "says"> & {
     readonly skipped?: true | undefined;
+    readonly untested?: true | undefined;
   })[];
 };
 
 /** The checks that ran and did not pass. */
 export const failuresIn = ({ findings }: Findings): Findings["findings"] =>
   findings.filter(({ passes, skipped }) => !passes && !skipped);
+
+/** Whether untested checks are the only reason why a judgment does not pass. */
+export function isOnlyUntested(judgment: Findings): boolean {
+  const failures = failuresIn(judgment);
+  return failures.length > 0 && failures.every(({ untested }) => untested);
+}
 
 /** One line for each check that an answer fails. */
 export const complaintsOf = (judgment: Findings, mark = "✗"): string[] =>

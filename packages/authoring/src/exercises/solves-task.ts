@@ -1,5 +1,4 @@
 import type { Lab, LessonExercise, LessonIR } from "@lightcone/lessons";
-import { judgeWithExcuses } from "@lightcone/notebook/exercises";
 import { executeOptions } from "../cells/context.ts";
 import type { GradingContext } from "../command/command.ts";
 import { execute } from "../execute/execute.ts";
@@ -20,14 +19,6 @@ export async function solvesTask(context: GradingContext, task: StarterTask, cod
   }
   const { lesson, exercise } = task;
   const options = await executeOptions(context);
-  async function judge(answer: string, excusedChecks?: readonly string[]) {
-    const [result] = await execute([{ ...judgeRequest(lesson, exercise, answer), excusedChecks }], options);
-    return judgmentIn(result!);
-  }
-  const judgment = await judgeWithExcuses(
-    (excused) => judge(code, excused),
-    () => judge(exercise.solution.text),
-    (judged) => judged,
-  );
-  return judgment?.passes === true;
+  const [result] = await execute([judgeRequest(lesson, exercise, code)], options);
+  return judgmentIn(result!)?.passes === true;
 }

@@ -1,4 +1,4 @@
-/** A test whose situation never arises, even with the reference solution, is an error that costs no student a point. */
+/** A test whose situation never arises, even with the reference solution, is an error, and gives nobody a mark. */
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -38,16 +38,30 @@ async function run(cwd: string, ...args: string[]) {
   return { status, printed };
 }
 
-test("grade excuses the check that the reference solution leaves untested, but no other", async () => {
-  const { folder, write } = courseWith(files);
-  const receipt = async (answer: string) => JSON.stringify(await receiptFor(folder, "sound", answer, ""));
-  write({
-    "class/ada.json": await receipt("const double = (n: number) => n + n;"),
-    "class/bob.json": await receipt("const double = (n: number) => n + 1;"),
-  });
-  const { printed } = await run(folder, "grade", "class");
-  expect(printed).toMatch(/^ada,double,passes/m);
-  expect(printed).toMatch(/^bob,double,fails,"?The solution gets here: The pause of A/im);
+const inService = `import { counter } from "lightcone/checkers";
+import { judge, serviceChecks } from "lightcone/checkers/judge";
+import { defineProtocol, effects } from "lightcone/simulation";
+
+const _zero = defineProtocol<number, never, never>({
+  name: "zero",
+  init: () => [0],
+  onRequest: (state, { id }) => [state, effects<never>().reply(id, double(0))],
+});
+const _scenario = { mix: [{ operation: { f: "read" } }], seeds: 1, sometimes: { "pigs fly": () => false } };
+judge(serviceChecks(_zero, { specification: counter, nodes: 1, seeds: 0, scenarios: { "nobody gets here": _scenario } }));
+`;
+
+test.each([
+  ["a run", {}],
+  ["a scenario that private seeds let pass", { "lessons/sound/exercises/double/test.ts": inService }],
+])("grade and receipt stop if the reference solution leaves %s untested", async (_, changed) => {
+  const { folder, write } = courseWith({ ...files, ...changed });
+  const receipt = await receiptFor(folder, "sound", "const double = (n: number) => n + n;", "");
+  write({ "class/ada.json": JSON.stringify(receipt) });
+  const error = /untested in the test of sound\/double, .* remove the check\.\n {2}\? nobody gets here/;
+  const refusal = { status: 2, printed: expect.stringMatching(error) };
+  expect(await run(folder, "grade", "class")).toEqual(refusal);
+  expect(await run(folder, "receipt", "class/ada.json")).toEqual(refusal);
 });
 
 test("record and check refuse the test", async () => {

@@ -7,7 +7,6 @@ import {
   labAnswer,
   labSlug,
   score,
-  untestedChecks,
   type Receipt,
   type ReceiptAnswer,
 } from "@lightcone/notebook/exercises";
@@ -139,53 +138,20 @@ export async function runTest(
   more: (subject: Subject) => Partial<TestRequest>,
 ): Promise<TestResult[]> {
   const plans = answers.map((answer) => planOf(answer, test));
-  const jobs = plans.flatMap((plan, index): Job[] => {
+  const requests = plans.flatMap((plan, index) => {
     if ("error" in plan) return [];
-    const { subject } = answers[index]!;
     return [
-      ...plan.earlier.map(({ id, request }) => ({ request, reference: () => earlierSolution(subject, id) })),
-      {
-        request: { ...plan.request, ...more(subject) },
-        reference: () => (planOf(ownAnswer(subject, "solution"), test) as JudgingPlan).request,
-      },
+      ...plan.earlier.map(({ request }) => request),
+      { ...plan.request, ...more(answers[index]!.subject) },
     ];
   });
-  const results = (await runWithExcuses(jobs, run)).values();
+  const results = (await run(requests)).values();
   return plans.map((plan) => {
     if ("error" in plan) return plan;
     const [failed] = plan.earlier.filter(() => !passes(results.next().value));
     const result = results.next().value!;
     return failed === undefined ? result : { error: failed.error };
   });
-}
-
-/** A request, and the one that runs the same test on the reference solution. */
-type Job = { readonly request: TestRequest; readonly reference: () => TestRequest };
-
-/** Runs all jobs side by side. Those that leave a check untested run again, if the reference solution does too. */
-async function runWithExcuses(jobs: readonly Job[], run: Run): Promise<TestResult[]> {
-  const untestedIn = (result: TestResult) => ("error" in result ? [] : untestedChecks(result));
-  const results = await run(jobs.map(({ request }) => request));
-  const doubtful = [...jobs.keys()].filter((index) => untestedIn(results[index]!).length > 0);
-  if (doubtful.length === 0) return results;
-  const references = await run(
-    doubtful.map((index) => ({ ...jobs[index]!.reference(), seedOffset: jobs[index]!.request.seedOffset })),
-  );
-  const excused = doubtful
-    .map((index, place) => ({ index, excusedChecks: untestedIn(references[place]!) }))
-    .filter(({ excusedChecks }) => excusedChecks.length > 0);
-  const again = await run(
-    excused.map(({ index, excusedChecks }) => ({ ...jobs[index]!.request, excusedChecks })),
-  );
-  for (const [place, { index }] of excused.entries()) results[index] = again[place]!;
-  return results;
-}
-
-/** Only the answer to an exercise builds on earlier ones. */
-function earlierSolution(subject: Subject, id: string): TestRequest {
-  const { lesson } = subject as FoundExercise;
-  const exercise = lesson.exercises.find((each) => each.id === id)!;
-  return judgeRequest(lesson, exercise, exercise.solution.text);
 }
 
 /** An answer without `uses` builds on the reference solutions, as receipts did before that field existed. */

@@ -2,13 +2,13 @@ import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import type { Judgment } from "@lightcone/checkers/judge";
 import type { Lab, LabStage } from "@lightcone/lessons";
-import { judgeWithExcuses, type SeedChoice } from "@lightcone/notebook/exercises";
+import type { SeedChoice } from "@lightcone/notebook/exercises";
 import { stageRequest, type OwnFiles } from "@lightcone/notebook/labs";
 import { compileChain, type CellError, type CaughtName } from "@lightcone/runtime";
 import { openRealmScripts } from "../contained/bundle.ts";
 import { libraryFile } from "../course/course-files.ts";
 import { Runner } from "../execute/execute.ts";
-import { judgmentIn } from "../exercises/judgment.ts";
+import { isOnlyUntested, judgmentIn } from "../exercises/judgment.ts";
 import type { GradingContext } from "../command/command.ts";
 import { modulesOf } from "../modules/course-modules.ts";
 import { withModules } from "../execute/with-modules.ts";
@@ -17,6 +17,8 @@ import { withModules } from "../execute/with-modules.ts";
 export type StageResult = {
   readonly stage: LabStage;
   readonly passes: boolean;
+  /** Whether the stage has found no mistake, but has left a check untested. */
+  readonly isUntested: boolean;
   readonly judgment: Judgment | null;
   readonly error: CellError | null;
   /** The globals and methods whose errors the code has caught. */
@@ -37,12 +39,6 @@ export type StageJudge = {
   ): Promise<StageResult>;
   /** Ends all threads. The results of unfinished calls mean nothing. */
   end(): Promise<unknown>;
-};
-
-type Task = {
-  readonly stage: LabStage;
-  readonly seeds: SeedChoice;
-  readonly onStatus: ((status: string) => void) | undefined;
 };
 
 /** Each thread may need a gigabyte. */
@@ -67,18 +63,20 @@ export async function openStageJudge(
   );
   const idle = [...runners];
   const waiting: ((runner: Runner) => void)[] = [];
-  async function judgeOnce(
+  async function judge(
     { answer, own }: LabAnswer,
-    { stage, seeds, onStatus }: Task,
-    excusedChecks?: readonly string[],
+    stage: LabStage,
+    seeds: SeedChoice,
+    onStatus?: (status: string) => void,
   ): Promise<StageResult> {
     const request = stageRequest(lab.tests, stage.checks, answer, seeds, own);
-    if ("error" in request) return { stage, passes: false, judgment: null, error: request.error, seconds: 0 };
+    if ("error" in request)
+      return { stage, passes: false, isUntested: false, judgment: null, error: request.error, seconds: 0 };
     const runner = idle.pop() ?? (await new Promise<Runner>((resolve) => waiting.push(resolve)));
     const compiled = isIsolated ? compileChain(request.chain) : undefined;
     const begun = performance.now();
     const result = await runner.run(
-      withModules({ ...request, compiled, excusedChecks, listsCaughtNames: true }, modules),
+      withModules({ ...request, compiled, listsCaughtNames: true }, modules),
       false,
       onStatus,
     );
@@ -88,17 +86,11 @@ export async function openStageJudge(
     const judgment = judgmentIn(result);
     const seconds = (performance.now() - begun) / 1000;
     const { error, caughtNames } = result;
-    return { stage, passes: judgment?.passes === true, judgment, error, caughtNames, seconds };
+    const isUntested = judgment !== null && isOnlyUntested(judgment);
+    return { stage, passes: judgment?.passes === true, isUntested, judgment, error, caughtNames, seconds };
   }
   return {
-    judge(answer, stage, seeds, onStatus) {
-      const task = { stage, seeds, onStatus };
-      return judgeWithExcuses(
-        (excused) => judgeOnce(answer, task, excused),
-        () => judgeOnce({ answer: lab.solutions[0]!.text }, task),
-        ({ judgment }) => judgment,
-      );
-    },
+    judge,
     end() {
       waiting.length = 0;
       return Promise.all(runners.map((runner) => runner.end()));

@@ -134,9 +134,16 @@ async function attempt(
     parts.push(failure);
   }
   const passed: string[] = [];
-  const untested: Problem[] = [];
+  const undecided: string[] = [];
   for (const stage of trial.passes) {
     const result = await judge({ answer: text }, stage, seeds);
+    // A sample of the seeds need not reach every situation.
+    if (result.isUntested && (seeds.seedFactor ?? 1) < 1) {
+      undecided.push(timed(result));
+      continue;
+    }
+    if (result.isUntested && trial.isReference)
+      return { text: `${name} leaves stage ${timed(result)} untested`, problem: untestedIn(result) };
     if (!result.passes)
       return unexpected(
         `fails stage ${timed(result)}: ${explanationOf(result)}`,
@@ -145,12 +152,11 @@ async function attempt(
           : "It should pass: correct the solution or the check.",
       );
     passed.push(timed(result));
-    // A sample of the seeds need not reach every situation.
-    const problem = trial.isReference && (seeds.seedFactor ?? 1) >= 1 ? untestedIn(result) : null;
-    if (problem) untested.push(problem);
   }
+  if (undecided.length > 0)
+    parts.unshift(`needs more seeds for ${plural(undecided.length, "stage")} ${undecided.join(", ")}`);
   if (passed.length > 0) parts.unshift(`passes ${plural(passed.length, "stage")} ${passed.join(", ")}`);
-  return { text: `${name} ${parts.join(", and ")}`, problem: untested[0] ?? null };
+  return { text: `${name} ${parts.join(", and ")}`, problem: null };
 }
 
 const timed = ({ stage, seconds }: StageResult) => `${stage.number} (${seconds.toFixed(1)} s)`;

@@ -63,9 +63,10 @@ type Source = {
 };
 
 /** The result of a check whose runs left these gaps. */
-export const untested = (gaps: readonly string[], tested?: Tested): Failure =>
+export const untested = (gaps: readonly string[], tested?: Tested, origin?: Origin): Failure =>
   new Failure(gaps.join(" "), { reason: "untested" }, "untested", {
     untested: { ...(tested && { tested }) },
+    ...(origin && { origin }),
   });
 
 export type FailureDetails = {
@@ -167,6 +168,7 @@ const wordsOfUntested = ({ says, reason, code, source }: Failure): Words => ({
   ...failed(says, reason, null, code),
   untested: true,
   ...source.untested,
+  origin: source.origin,
 });
 
 function wordsOfFailure(

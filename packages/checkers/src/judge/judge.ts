@@ -25,7 +25,7 @@ import type { Finding, Judgment } from "./judgment.ts";
 import { judgmentOf } from "./judgment-of.ts";
 import { overSeedsWith } from "./over-seeds.ts";
 import { runCheck } from "./run-check.ts";
-import { findNeverDecided } from "./scenarios/never-decided.ts";
+import { type Demands, findNeverDecided } from "./scenarios/never-decided.ts";
 import type { ServiceOptions } from "./scenarios/options.ts";
 import { readScenarios } from "./scenarios/read-scenarios.ts";
 import { runScenario } from "./scenarios/run-scenario.ts";
@@ -44,6 +44,8 @@ export type Check = {
   readonly check: () => Outcome;
   /** The same check with the seeds that `judge` was asked for. The checks of a service have it. */
   readonly withSeeds?: (choice: SeedChoice, id: string) => Outcome;
+  /** What the whole test must decide. The checks of a service have it. */
+  readonly demands?: Demands;
 };
 
 /** The options of `judge`. The choice of seeds applies to `serviceChecks`. */
@@ -80,7 +82,7 @@ const functionsFor = (verbs: Host) => ({
    *   "4 nodes need 3": () => majorityOf(4) === 3 || "Two halves do not overlap.",
    * });
    */
-  judge: (checks: Checks, options: JudgeOptions = {}): Judgment => runChecks(checks, options, verbs),
+  judge: (checks: Checks, options: JudgeOptions = {}): Judgment => runTest(checks, options, verbs),
 
   /**
    * Runs a range of seeds. It fails with the first seed whose run is wrong, or if a `sometimes` was never reached.
@@ -162,7 +164,8 @@ const functionsFor = (verbs: Host) => ({
   testService: <State, Message extends Tagged, Timer extends string>(
     protocol: Protocol<State, Message, Timer>,
     options: ServiceOptions<NoInfer<State>>,
-  ): Judgment => runServiceTest(protocol as never, options as never, verbs),
+  ): Judgment =>
+    runTest(checksOfService(protocol as never, options as never, verbs), { stopAtFailure: true }, verbs),
 
   /**
    * The checks of `testService`, one for each scenario, so that a test can put other checks beside them.
@@ -210,12 +213,18 @@ export const verbs = { simulate, sweep, shrink, merge, summaryToJson, summaryFro
 export const { judge, overFaults, overInputs, overSeeds, privateSeed, serviceChecks, testService } =
   judging(verbs);
 
-function runServiceTest(protocol: AnyProtocol, options: ServiceOptions<unknown>, host: Host): Judgment {
-  const judgment = runChecks(checksOfService(protocol, options, host), { stopAtFailure: true }, host);
+/** Runs the checks. If they pass but leave a property of a service undecided, one more check says so. */
+function runTest(checks: Checks, options: JudgeOptions, host: Host): Judgment {
+  const judgment = runChecks(checks, options, host);
   if (!judgment.passes) return judgment;
-  const scenarios = readScenarios(options, surroundingsOf(protocol));
-  const gaps = findNeverDecided(protocol, scenarios, judgment.findings);
-  if (gaps.length === 0) return judgment;
+  const played = Object.values(checks).flatMap((check, place) =>
+    typeof check === "object" && check.demands
+      ? { ...check.demands, tested: judgment.findings[place]!.tested }
+      : [],
+  );
+  const gaps = findNeverDecided(played);
+  // Private seeds may miss a rare case by chance. The public ones have reached it.
+  if (gaps.length === 0 || host.meter?.seedOffset?.()) return judgment;
   const decided = { sentence: "the scenarios decide every property", check: () => untested(gaps) };
   return judgmentOf([...judgment.findings, ...runChecks({ "all-decided": decided }, {}, host).findings]);
 }
@@ -232,9 +241,14 @@ function checksOfService(
       const chosen = Object.fromEntries(Object.entries(choice).filter(([, value]) => value !== undefined));
       return runScenario(protocol, { ...scenario, id }, { ...options, ...chosen }, meter ?? null);
     };
+    const demands = {
+      protocol: given.name,
+      eventually: Object.keys(given.eventually ?? {}),
+      progress: scenario.progress !== false,
+    };
     return [
       scenario.id,
-      { sentence: scenario.sentence, check: () => withSeeds({}, scenario.id), withSeeds },
+      { sentence: scenario.sentence, check: () => withSeeds({}, scenario.id), withSeeds, demands },
     ] as const;
   });
   return Object.fromEntries(checks);
@@ -271,7 +285,6 @@ function runChecks(checks: Checks, options: JudgeOptions, host: Host): Judgment 
           runCheck(id, sentence, () => withSeeds(options, id), host.shrink, "outside runs"),
         )
       : runCheck(id, sentence, check, host.shrink, "all");
-    if (finding.untested && host.meter?.excusedChecks?.().includes(id)) return excused(finding);
     if (!finding.passes) failing.push(finding);
     return finding;
   });
@@ -280,12 +293,3 @@ function runChecks(checks: Checks, options: JudgeOptions, host: Host): Judgment 
     throw new Mistake('judge was given no checks: give { "a sentence that should be true": () => ... }.');
   return judgmentOf(findings);
 }
-
-/** The reference solution does not reach the situation of this check either, so the test is at fault. */
-const excused = (finding: Finding): Finding => ({
-  ...finding,
-  passes: true,
-  says: `${finding.says} The reference solution has the same result, so this check does not count against you.`,
-  reason: null,
-  code: null,
-});

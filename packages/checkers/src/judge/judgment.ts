@@ -88,10 +88,7 @@ export type Finding = {
   readonly seed?: number;
   /** The check did not run, because an earlier one failed. It does not count as passed. */
   readonly skipped?: true;
-  /**
-   * The situation of the check arose in none of its runs. The check then does not pass, unless a lab or `grade` excuses
-   * it because the reference solution does not reach the situation either.
-   */
+  /** The situation of the check arose in none of its runs, so the check does not pass. */
   readonly untested?: true;
   /** Present if the check ran all its seeds without finding a failure. */
   readonly tested?: Tested;

@@ -17,10 +17,11 @@ import {
   systemModel,
   uniform,
 } from "@lightcone/simulation";
+import { originOf } from "@lightcone/simulation/parts";
 import { describe, expect, it } from "vitest";
 import { explore } from "../explore/explore.ts";
 import { tally } from "./fixtures/tally.ts";
-import { judge, judging, judgmentText, overSeeds, serviceModel, testService, verbs } from "./index.ts";
+import { judge, judgmentText, overSeeds, serviceChecks, serviceModel, testService } from "./index.ts";
 
 const { send, reply, refuse, redirect } = effects();
 const usual = { specification: counter, seeds: 0 };
@@ -132,6 +133,29 @@ describe("a service test", () => {
     expect(testWith({ reboot: { ...reboot, progress: false } }).passes).toBe(true);
   });
 
+  it("applies the rules for a whole test to the checks of each protocol in judge", () => {
+    const mute = { ...tally, name: "mute", onRequest: (state, { id }) => [state, reply(id, null)] };
+    const checksOf = (scenarios) => serviceChecks(mute, { specification: register, seeds: 0, scenarios });
+    const writes = checksOf({ writes: { mix: [{ operation: { f: "write", value: 1 } }] } });
+    const reads = checksOf({ reads: { mix: [{ operation: { f: "read" } }] } });
+    const ofTally = serviceChecks(tally, { ...usual, scenarios: { calm: {} } });
+    expect(judge({ other: () => true, ...writes, ...ofTally })).toMatchObject({
+      passes: false,
+      findings: [{ passes: true }, { passes: true }, { passes: true }, untested("No operation read a value")],
+    });
+    expect(judge({ ...writes, ...reads }).passes).toBe(true);
+
+    const fragile = {
+      ...tally,
+      assumes: { "no node crashes": ({ faults }) => faults.length === 0 },
+      eventually: { "it counts": { withinMs: 500, holds: ([a]) => a.state.sum > 0 } },
+    };
+    const reboot = { faults: [crash("B", { atMs: 100 }), restart("B", { atMs: 200 })] };
+    const judgeWith = (scenarios) => judge(serviceChecks(fragile, { ...usual, scenarios }));
+    expect(judgeWith({ reboot }).findings.at(-1)).toMatchObject(untested("No run decided “it counts”"));
+    expect(judgeWith({ reboot, calm: {} }).passes).toBe(true);
+  });
+
   it("is untested if no scenario reads a value", () => {
     const mute = { ...tally, onRequest: (state, { id }) => [state, reply(id, null)] };
     const mix = [{ operation: { f: "write", value: 1 } }];
@@ -182,6 +206,13 @@ describe("a service test", () => {
     expect(judgmentText(testService(tally, { ...usual, seeds: 1, harsh: [] }))).not.toContain("harsh");
   });
 
+  it("lets a debugger run other seeds of a scenario that one seed leaves untested", () => {
+    const scenarios = { idle: { faults: [crash("B", { when: never })] } };
+    const [finding] = testService(tally, { ...usual, scenarios, seed: 1 }).findings;
+    expect(finding.untested).toBe(true);
+    expect(originOf(finding).rerun(5).options.seed).toBe(5);
+  });
+
   it("goes on after an untested scenario", () => {
     const scenarios = { idle: { faults: [crash("B", { when: never })] }, plain: {} };
     const judgment = testService(tally, { ...usual, scenarios });
@@ -189,15 +220,6 @@ describe("a service test", () => {
     expect(judgmentText(judgment)).toMatch(
       /^\? idle \(untested\)\n {2}The crash of B \(faults\[0\]\) never struck/,
     );
-  });
-
-  it("excuses only an untested check that the reference solution leaves untested too", () => {
-    const host = judging({ ...verbs, meter: { spend() {}, excusedChecks: () => ["idle"] } });
-    const options = { ...usual, scenarios: { idle: { faults: [crash("B", { when: never })] } } };
-    const judgment = host.testService(tally, options);
-    expect(judgment).toMatchObject({ passes: true, findings: [{ untested: true }] });
-    expect(judgment.verdict).toBe(testService(tally, { ...usual, scenarios: { idle: {} } }).verdict);
-    expect(host.testService(readOnly, options).passes).toBe(false);
   });
 });
 

@@ -94,12 +94,14 @@ async function checkOnce(
       if (result === null) return unfinished;
       results.push(result);
       if (result.judgment) failed.set(stage, failingSeeds(result.judgment.findings));
+      // One seed need not reach every situation, and the run that the student wants to see may be in a later stage.
+      const goesOn = result.passes || (result.isUntested && seed !== undefined);
       // After a syntax error, the compiler only guesses what the code means.
-      if (!result.passes && !isJson && result.error?.kind !== "syntax")
+      if (!goesOn && !isJson && result.error?.kind !== "syntax")
         typeErrors.push(...answerTypeProblems(lab, answer, context.course));
       progress.clear();
       if (!isJson) print(`${stageText(result, report)}\n`);
-      if (!result.passes) break;
+      if (!goesOn) break;
     }
   } finally {
     progress.end();

@@ -47,7 +47,7 @@ test("the status says whether the stages pass, and the reports show the failure"
 });
 
 test(
-  "a check that the solution leaves untested fails for its author, and stops no student",
+  "a check that the solution leaves untested passes neither for its author nor for a student",
   { tags: "deep" },
   async () => {
     const file = "labs/set/stages/01-requests/checks.ts";
@@ -58,7 +58,13 @@ test(
       saying(1, /^✗ .* a check of stage 1 tests nothing/),
     );
     expect(await lightcone("lab check set first.ts --stage 1")).toEqual(
-      saying(0, /\? reads return all added numbers \(untested\)\n.*does not count against you/),
+      saying(1, /\? reads return all added numbers \(untested\)/),
+    );
+    expect(await lightcone("lab check set first.ts --stage 1 --seed 1")).toEqual(
+      saying(1, /No check fails with seed 1, but some are untested/),
+    );
+    expect(await lightcone("lab verify set --only solution --stage 1 --seed-factor 0.5")).toEqual(
+      saying(0, /^✓ solution needs more seeds for stage 1/),
     );
   },
 );

@@ -32,8 +32,10 @@ type Report = LabAnswer & {
 /** Later type errors often follow from the first ones. */
 const mostTypeErrors = 5;
 
-const titleOf = ({ stage, passes }: StageResult) =>
-  `${passes ? "✓" : "✗"} Stage ${stage.number}: ${stage.title}`;
+function titleOf({ stage, passes, isUntested }: StageResult): string {
+  const mark = passes ? "✓" : "✗";
+  return `${isUntested ? "?" : mark} Stage ${stage.number}: ${stage.title}`;
+}
 
 /** Whether a cell is one of the files that the student has. */
 const isVisible = (cell: string) => isOfLabAnswer(cell) || cell.startsWith("supplied/");
@@ -127,11 +129,14 @@ export function stageText(result: StageResult, report: Report): string {
 
 /** The verdict, and what to do next. */
 export function summaryOf({ lab, file, seed, results, hints }: Report): string {
-  const failure = results.find(({ passes }) => !passes);
+  const open = results.filter(({ passes }) => !passes);
+  const failure = open.find(({ isUntested }) => !isUntested || seed === undefined);
   if (failure !== undefined) {
     const { stage, judgment } = failure;
-    const failed = judgment?.findings.find(({ passes }) => !passes)?.seed;
-    const lines = [`Stage ${stage.number} fails.`];
+    const failed = judgment?.findings.find(({ passes, untested }) => !passes && !untested)?.seed;
+    const lines = [
+      `Stage ${stage.number} ${failure.isUntested ? "is untested, so it does not pass" : "fails"}.`,
+    ];
     if (failed !== undefined && seed === undefined)
       lines.push(
         `To repeat this run and draw it: ${checkCommand(lab, file, stage)} --seed ${failed} --html run.html`,
@@ -141,6 +146,8 @@ export function summaryOf({ lab, file, seed, results, hints }: Report): string {
     if (hints > 0 || stage.hints.length > 0) lines.push(hintsText(lab, stage, hints));
     return lines.join("\n");
   }
+  if (open.length > 0)
+    return `No check fails with seed ${seed}, but some are untested. Remove --seed to try all runs.`;
   const passed = results.length === 1 ? "Stage 1 passes" : `Stages 1 to ${results.length} pass`;
   if (seed !== undefined) return `${passed} with seed ${seed}. Remove --seed to try all runs.`;
   const next = lab.stages[results.length];

@@ -1,4 +1,5 @@
 /** The jobs of a lesson or a notebook: a cell runs with the cells that it depends on. */
+import type { LessonCell } from "@lightcone/lessons";
 import { exerciseOfTest } from "@lightcone/notebook/exercises";
 import { inputCell } from "@lightcone/notebook/inputs";
 import type { CellResult } from "./result.ts";
@@ -7,7 +8,7 @@ import { isExpected, outsideScenery, withFirstChange } from "./blame.ts";
 import { chainFor, chainShown, type Notebook, type WrittenOrder } from "./chain.ts";
 import { sourcesAsWritten, sourcesSeenBy, withoutEdit } from "./environment.ts";
 import { missingAnswer } from "./graded.ts";
-import type { Lesson, RunnableCell } from "./lesson.ts";
+import type { Lesson } from "./lesson.ts";
 import { drawnRun } from "./lesson-state.ts";
 import { asSeenBy, withNodeMemory } from "./named-scene.ts";
 import { cannotRepeat, explain, failure, type Jobs, type RunnerParts } from "./runner.ts";
@@ -20,7 +21,7 @@ import { writtenOrderOf } from "./written-order.ts";
  * cells, so that the worker waiting for the next run already has them.
  */
 export function cellJobs(
-  cells: readonly RunnableCell[],
+  cells: readonly LessonCell[],
   store: Store,
   parts: RunnerParts,
   lesson: Pick<Lesson, "ancestors" | "fitsTogether"> = {},
@@ -31,7 +32,7 @@ export function cellJobs(
     run(id) {
       const cell = cellOf(id);
       if (cell === undefined || isLocked(store.get(), id)) return null;
-      const { seed, budget, excusedChecks, sharesData } = cell;
+      const { seed, budget, sharesData } = cell;
       const seen = sourcesSeenBy(cells, store.get(), id);
       const sources = runSetAside(store.get(), id) === null ? seen : seen.map(withoutEdit);
       const own = sources.filter((source) => source.id === id);
@@ -58,7 +59,6 @@ export function cellJobs(
             chain: withNodeMemory(store.get(), chain),
             seed,
             budget,
-            ...(excusedChecks && { excusedChecks }),
             ...(sharesData && { sharesData }),
             ...(edits.length > 0 && { listsHandlerErrors: true }),
           });

@@ -19,14 +19,7 @@ export function createExerciseMarks(lesson: Lesson, store: Store, savedWork: Sav
       parts.libraryVersion,
       cells.map(({ source }) => source),
       inputs.map(({ position: _, ...input }) => input),
-      exercises.map((each) => [
-        each.solution,
-        each.seed,
-        each.budget,
-        each.imports,
-        each.forbids,
-        each.excusedChecks,
-      ]),
+      exercises.map((each) => [each.solution, each.seed, each.budget, each.imports, each.forbids]),
     ]),
   );
 

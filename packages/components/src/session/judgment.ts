@@ -36,7 +36,7 @@ export function countOfFailures({
   values: { count: number; total: number; skipped: number },
 ] {
   const skipped = findings.filter((one) => one.skipped).length;
-  const untested = findings.filter((one) => one.untested && !one.passes).length;
+  const untested = findings.filter((one) => one.untested).length;
   const failing = findings.filter((one) => !one.passes).length - skipped - untested;
   const values = { count: failing || untested, total: findings.length, skipped };
   if (failing + skipped + untested === 0) return ["allPass", values];

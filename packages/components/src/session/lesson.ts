@@ -63,8 +63,6 @@ export type ExerciseData = Pick<
   readonly scene?: string;
   /** The hashes of the test in other wordings. An answer that passed one of them has passed this test. */
   readonly testWordings?: readonly string[];
-  /** The ids of the checks that the reference solution leaves untested. */
-  readonly excusedChecks?: readonly string[];
   /** The reference solution. For a graded exercise, it is the initial code. */
   readonly solution: string;
   /** Why the solution works. A graded exercise has none. */
@@ -91,14 +89,11 @@ export type QuestionData = Pick<LessonQuestion, "id" | "kind" | "cell" | "range"
   readonly whyHtml: string;
 };
 
-/** A cell, or the test of an exercise. */
-export type RunnableCell = LessonCell & Pick<ExerciseData, "excusedChecks">;
-
 /** The cells of a lesson in text order, with the answer to each exercise as a cell, followed by a cell for its test. */
 export function withAnswers(
   cells: readonly LessonCell[],
   exercises: readonly ExerciseData[],
-): readonly RunnableCell[] {
+): readonly LessonCell[] {
   const answers = exercises.map(({ id, title, start, seed, budget, position }): LessonCell => {
     const declared = { expectThrows: null, expectError: null };
     return { id, title, source: start, seed, budget, position, ...declared };
@@ -108,7 +103,6 @@ export function withAnswers(
     .flatMap((cell) => {
       const exercise = answers.includes(cell) && exercises.find(({ id }) => id === cell.id);
       if (!exercise) return [cell];
-      const { test, excusedChecks } = exercise;
-      return [cell, { ...cell, id: testId(cell.id), source: test, ...(excusedChecks && { excusedChecks }) }];
+      return [cell, { ...cell, id: testId(cell.id), source: exercise.test }];
     });
 }

@@ -35,7 +35,6 @@ export {
   type ScoredTask,
   type TestOutcome,
 } from "./score.ts";
-export { judgeWithExcuses, untestedChecks } from "./untested.ts";
 export {
   assignedSeed,
   countedTries,

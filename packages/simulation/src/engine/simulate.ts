@@ -16,8 +16,6 @@ export type Meter = {
   failingSeeds?(): readonly number[];
   /** What the tests of answers add to their seeds. It is 0, except in grading with private seeds. */
   seedOffset?(): number;
-  /** The ids of the checks that the reference solution leaves untested. They do not count against an answer that does too. */
-  excusedChecks?(): readonly string[];
 };
 
 /** The number of events between two calls of the meter. */

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { Refusal } from "../../command/refusal.ts";
 import type { TestResult } from "../../contained/run-bundled.ts";
-import { complaintsOf } from "../../exercises/judgment.ts";
+import { complaintsOf, isOnlyUntested } from "../../exercises/judgment.ts";
 import {
   countTests,
   nameOf,
@@ -25,10 +25,10 @@ export type Seeded = {
 /** A test may fail a right answer with rare seeds. The secret then gives it others. */
 const mostDraws = 4;
 
-/** The last run of a test with the reference solution. */
+/** The last run of a test with the reference solution. The offset 0 stands for the seeds of the page. */
 type Trial = { readonly seedOffset: number; readonly result: TestResult };
 
-/** @throws {Refusal} if the secret is missing, or if a test that would decide marks rejects the reference solution. */
+/** @throws {Refusal} if the secret is missing, if a test that would decide marks rejects the reference solution, or if that solution leaves a check untested. */
 export async function addPrivateSeeds(
   subjects: readonly Subject[],
   run: Run,
@@ -61,6 +61,11 @@ async function trySolutions(subjects: readonly CodeSubject[], run: Run, secret: 
       // A stopped run is not seeded, so a slow computer never arrives at other seeds than a fast one.
       open = open.filter((_, index) => results[index]!.isSeeded && !passes(results[index]));
     }
+    // Answers run with the seeds of the page too, and only these must reach every situation of a service's scenario.
+    const seeded = subjects.filter((subject) => trials.get(subject)![test]?.result.isSeeded);
+    const solutions = seeded.map((subject) => ownAnswer(subject, "solution"));
+    for (const [index, result] of (await runTest(solutions, test, run, () => ({}))).entries())
+      if (!passes(result)) trials.get(seeded[index]!)![test] = { seedOffset: 0, result };
   }
   return trials;
 }
@@ -71,18 +76,22 @@ function deriveOffset(secret: string, draw: number): number {
   return 2 ** 29 + (hash.readUInt32BE(4 * draw) % 2 ** 29);
 }
 
+const isUntested = (result: TestResult) => "findings" in result && isOnlyUntested(result);
+
 function requirePass(subject: CodeSubject, trials: readonly Trial[], notices: readonly string[]): void {
   const test = trials.findIndex(
-    ({ result }) => !passes(result) && (result.isSeeded || subject.tasks.length > 0),
+    ({ seedOffset, result }) =>
+      !passes(result) &&
+      (seedOffset === 0 || result.isSeeded || subject.tasks.length > 0 || isUntested(result)),
   );
   if (test < 0) return;
-  const { result } = trials[test]!;
+  const { seedOffset, result } = trials[test]!;
   const name = "lab" in subject ? `stage ${test + 1}` : ["the test", "the final test"][test];
-  const reasons = "error" in result ? [result.error] : complaintsOf(result);
-  const lines = [
-    `The reference solution fails ${name} of ${nameOf(subject)}${result.isSeeded ? " with private seeds" : ""}, so right answers could fail too. Correct the solution or the test.`,
-    ...reasons.map((reason) => `  ${reason}`),
-    ...notices,
-  ];
-  throw new Refusal(lines.join("\n"));
+  const seeds = result.isSeeded && seedOffset !== 0 ? " with private seeds" : "";
+  const place = `${name} of ${nameOf(subject)}${seeds}`;
+  const headline = isUntested(result)
+    ? `Even the reference solution leaves a check untested in ${place}, so that check cannot tell right answers from wrong ones. Change the test so that its situation arises, or remove the check.`
+    : `The reference solution fails ${place}, so right answers could fail too. Correct the solution or the test.`;
+  const reasons = "error" in result ? [result.error] : complaintsOf(result, isUntested(result) ? "?" : "✗");
+  throw new Refusal([headline, ...reasons.map((reason) => `  ${reason}`), ...notices].join("\n"));
 }

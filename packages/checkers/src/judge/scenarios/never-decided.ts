@@ -1,24 +1,31 @@
-import type { AnyProtocol } from "@lightcone/simulation/parts";
-import type { Finding } from "../judgment.ts";
+import { groupBy } from "@lightcone/base";
+import type { Tested } from "../judgment.ts";
 import { withoutObservations } from "../observations.ts";
 import { linearizability } from "./coverage.ts";
-import type { FullScenario } from "./options.ts";
+
+/** The name of a scenario's protocol, the names of its `eventually` properties, and whether the scenario demands progress. */
+export type Demands = {
+  readonly protocol: string;
+  readonly eventually: readonly string[];
+  readonly progress: boolean;
+};
+
+type PassedScenario = Demands & { readonly tested: Tested | undefined };
 
 /**
- * The gaps of a whole test, whose scenarios have passed with these findings. One scenario may only write, or break the
- * assumptions that an `eventually` property needs, if another one decides what it leaves open.
+ * The gaps of a whole test, whose scenarios have passed. One scenario may only write, or break the assumptions that an
+ * `eventually` property needs, if another one of the same protocol decides what it leaves open.
  */
-export function findNeverDecided(
-  { eventually = {} }: AnyProtocol,
-  scenarios: readonly FullScenario[],
-  findings: readonly Finding[],
-): string[] {
-  const isNeverDecided = (name: string) => findings.every(({ tested }) => tested?.undecided.includes(name));
-  const demandsProgress = scenarios.some(({ progress }) => progress !== false);
-  const gaps = Object.keys(eventually)
-    .filter((name) => demandsProgress && isNeverDecided(name))
+export const findNeverDecided = (scenarios: readonly PassedScenario[]): string[] =>
+  [...groupBy(scenarios, ({ protocol }) => protocol).values()].flatMap(findGaps);
+
+function findGaps(scenarios: readonly PassedScenario[]): string[] {
+  const isNeverDecided = (name: string) => scenarios.every(({ tested }) => tested?.undecided.includes(name));
+  const demanded = scenarios.filter(({ progress }) => progress).flatMap(({ eventually }) => eventually);
+  const gaps = [...new Set(demanded)]
+    .filter(isNeverDecided)
     .map((name) => `No run decided “${name}”: add a scenario that keeps the protocol's assumptions.`);
-  const hasSuccess = findings.some(({ tested }) => Object.values(tested?.operations ?? {}).some(Boolean));
+  const hasSuccess = scenarios.some(({ tested }) => Object.values(tested?.operations ?? {}).some(Boolean));
   if (hasSuccess && isNeverDecided(linearizability)) gaps.push(withoutObservations);
   return gaps;
 }

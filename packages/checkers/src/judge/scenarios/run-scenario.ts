@@ -60,11 +60,11 @@ export function runScenario(
   const tried =
     choice.seed === undefined ? `In ${plainCount(seeds.length, "run")}.` : `With seed ${choice.seed}.`;
   const { gaps, propertyGaps, tested } = coverage;
-  if (propertyGaps.length > 0 && offset === 0) return untested([...gaps, ...propertyGaps], tested);
+  if (propertyGaps.length > 0 && offset === 0) return untested([...gaps, ...propertyGaps], tested, origin);
   // Private seeds may miss a rare case by chance. The public ones have reached it.
   if (gaps.length === 0 || offset !== 0) return new Passed([tried, ...gaps].join(" "), origin, tested);
   if (choice.seed !== undefined || (choice.seedFactor ?? 1) < 1)
-    return untested([tried, ...gaps, "The seeds that were left out may get further."], tested);
+    return untested([tried, ...gaps, "The seeds that were left out may get further."], tested, origin);
   if (seeds.length === 1)
     return untested([...gaps, "The scenario has one run: its option seeds adds more."], tested);
   return untested(gaps, tested);

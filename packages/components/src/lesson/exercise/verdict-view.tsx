@@ -202,7 +202,7 @@ const withoutCoverage = (judgment: Judgment): Judgment => ({
   ...judgment,
   findings: judgment.findings.map((finding) => {
     const { tested: _, ...rest } = finding;
-    return finding.passes && !finding.untested ? rest : finding;
+    return finding.passes ? rest : finding;
   }),
 });
 

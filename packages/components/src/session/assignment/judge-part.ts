@@ -24,7 +24,7 @@ export async function judgePart(
     }
     const outcomes: Outcome[] = [];
     for (const { checks } of part.stages) {
-      const check = { tests: part.tests, checks, answer: code, reference: null };
+      const check = { tests: part.tests, checks, answer: code };
       outcomes.push(outcomeOf(await judgeStage(check, execute)));
       if (!passesAll(outcomes.at(-1)!)) break;
     }

@@ -83,14 +83,9 @@ test("an answer without its export fails before anything runs", async () => {
   expect(done()).toEqual([]);
 });
 
-test.each([
-  [["mine", "reference"], "passes"],
-  [["mine"], "fails"],
-])("if %j leave a check untested, the stage %s", async (untested, status) => {
-  const { check } = openLab((name, { excusedChecks = [] }) =>
-    untested.includes(name) ? { untested: true, passes: excusedChecks.includes("safe") } : { passes: true },
-  );
-  expect(await check(code("mine"))).toBe(status);
+test("an untested check fails its stage, even if the reference solution leaves it untested too", async () => {
+  const { check } = openLab(() => ({ untested: true, passes: false }));
+  expect(await check(code("mine"))).toBe("fails");
 });
 
 test("a question repeats the code that was checked, with one seed if it names its own", async () => {

@@ -10,12 +10,11 @@ import { load } from "../loading/loader.ts";
 /** `answer` returns the code that a new run judges. */
 export function stageJobs(lab: LabData, answer: () => string, store: Store): Jobs<typeof judging> {
   const { tests, stages } = lab;
-  const { reference } = stages.at(-1)!;
   const stageOf = (id: string) => stages.find((stage) => testOf(stage) === id)!;
   return {
     tools: () => load(() => import("./judge-stage.ts")),
     run(id) {
-      const check = { tests, checks: stageOf(id).checks, answer: answer(), reference };
+      const check = { tests, checks: stageOf(id).checks, answer: answer() };
       const chain = [{ id: labAnswer, source: check.answer }];
       return {
         sources: withFiles(lab, chain),
@@ -36,10 +35,7 @@ export function stageJobs(lab: LabData, answer: () => string, store: Store): Job
           const [judged] = chain;
           if (judged === undefined) return cannotRepeat;
           const seeds = seedsFor(ask);
-          return judgeStage(
-            { tests, checks: stage.checks, answer: judged.source, reference, seeds },
-            execute,
-          );
+          return judgeStage({ tests, checks: stage.checks, answer: judged.source, seeds }, execute);
         },
       };
     },
