@@ -2,7 +2,7 @@
 export { cellRequests } from "../cells/cell-requests.ts";
 export { asidesOf } from "../exercises/judge-exercises.ts";
 export { piecesOf } from "../exercises/judge-request.ts";
-export { solvesTask, type StarterTask } from "../exercises/solves-task.ts";
+export { solvesTask, type StarterTask } from "./solves-task.ts";
 export { checkModules, modulesForSite } from "../modules/check-modules.ts";
 export { concernsModules, moduleFilesOf } from "../course/module-files.ts";
 export { mentionsServices } from "../modules/mentions-services.ts";

@@ -3,8 +3,8 @@ import { executeOptions } from "../cells/context.ts";
 import type { GradingContext } from "../command/command.ts";
 import { execute } from "../execute/execute.ts";
 import { openStageJudge } from "../labs/stage-judge.ts";
-import { judgeRequest } from "./judge-request.ts";
-import { judgmentIn } from "./judgment.ts";
+import { judgeRequest } from "../exercises/judge-request.ts";
+import { judgmentIn } from "../exercises/judgment.ts";
 
 export type StarterTask =
   | { readonly lesson: LessonIR; readonly exercise: LessonExercise }
