@@ -10,7 +10,8 @@ export const exerciseMessages = {
     earlierCode: "Your code from then is [at the end of this page].",
     checkThisVersion: "Check your code to see whether it passes this one.",
     solvedOtherVersion: "You solved an earlier version of this exercise.",
-    lapsed: "The checks have changed, and the code with which you solved this exercise no longer passes.",
+    lapsed:
+      "The checks have changed, and the code with which you solved this exercise no longer passes. Check it to see why.",
     restore: "Restore the code that passed",
     check: "Check",
     notChecked: "Press Check to see here which checks your code passes.",

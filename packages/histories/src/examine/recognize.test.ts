@@ -112,6 +112,10 @@ describe("EXAMINE-2: a history that no system could fail", () => {
     expect(reportText(report)).not.toContain("✓");
   });
 
+  test("a table in which no operation has an end is untested", () => {
+    expect(checked("client,f,value,start,end\nAnn,write,1,0,\nBob,read,,25,\n").outcome).toBe("empty");
+  });
+
   test("rounded times do not hide a stale read", () => {
     const table = (minutes: number[]) =>
       ["client,f,value,start,end", "Ann,write,1,@,@", "Bob,read,,@,@"]

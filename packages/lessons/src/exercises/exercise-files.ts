@@ -100,7 +100,7 @@ export function strayFolders(files: ExerciseFiles, ids: readonly string[], file:
       line: 1,
       column: 1,
       message: `the lesson has no exercise for the folder exercises/${folder}`,
-      hint: `Write \`<Exercise id="${folder}" title="...">\` in the lesson, or remove the folder.`,
+      hint: `Write \`<Exercise id="${folder}" title="...">\` in the lesson. If the exercise has a new id, rename the folder; if it is gone, remove it.`,
     }));
 }
 

@@ -50,6 +50,7 @@ export function guessFields(
     const name = lastName(path);
     if (part === "result" && isAnswer(path) && commonNames.value.test(name)) return true;
     if (!commonNames[part].test(name)) return false;
+    if (part === "end" && path === "end" && !holds(path, (word) => word !== "")) return true; // only timeouts
     if (part === "start" || part === "end") return holds(path, (word) => /^-?\d|\d:\d\d/.test(word));
     if (part === "outcome" && commonNames.f.test(name))
       return holds(path, (word) => outcomeOf(word, mapping) !== undefined);
