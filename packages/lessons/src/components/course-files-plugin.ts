@@ -83,7 +83,7 @@ export function courseFiles(
   }
 
   async function admit(path: string, written: string): Promise<OnResolveResult> {
-    const reason = await reasonNotToBundle(folder, path);
+    const reason = path === lesson?.path ? null : await reasonNotToBundle(folder, path);
     if (reason === null) return { path, namespace };
     return refuse(
       `\`${written}\` ${hidingReasons[reason]}, so a component cannot import it`,

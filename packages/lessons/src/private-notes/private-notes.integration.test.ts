@@ -94,13 +94,20 @@ describe.each(["md", "mdx"])("private notes in .%s", (ending) => {
     ['{true && <div data-slide="notes">x</div>}', 6, "begins a line"],
     [notes("```ts cell id=a\n1\n```"), 8, "cannot contain a cell"],
     [notes('<Exercise id="a">\n\nx\n\n</Exercise>'), 8, "cannot contain `<Exercise>`"],
-    [`<Quiz id="a">\n\n${notes("x")}\n\nWhy?\n\n- [x] a\n- [ ] b\n\n</Quiz>`, 8, "inside a question"],
     [`[a]\n\n${notes("[a]: https://example.org")}`, 10, "the public text uses it"],
   ])("refuse %j", (text, line, message) => {
     for (const isPreview of [false, true])
       expect(parse(text, isPreview)).toMatchObject({
         problems: [{ line, message: expect.stringContaining(message) }],
       });
+  });
+
+  test("are refused inside a question, which a Markdown file cannot have either", () => {
+    const text = `<Quiz id="a">\n\n${notes("x")}\n\nWhy?\n\n- [x] a\n- [ ] b\n\n</Quiz>`;
+    const element = { line: 6, message: expect.stringContaining("cannot have the element") };
+    const inside = { line: 8, message: expect.stringContaining("inside a question") };
+    const problems = ending === "md" ? [element, inside] : [inside];
+    for (const isPreview of [false, true]) expect(parse(text, isPreview)).toMatchObject({ problems });
   });
 });
 

@@ -126,7 +126,7 @@ describe("Markdown with results", () => {
       valueOf("```\n<b>"),
       shown("table", { columns: ["<i>"], rows: [] }, "<img>"),
     );
-    expect(markdown).toContain("````text\n```\n<b>\n````\n\n**\\<img\\>**\n\n| \\<i\\> |");
+    expect(markdown).toContain("````text\n```\n<b>\n````\n\n**\\<img>**\n\n| \\<i> |");
   });
 });
 
