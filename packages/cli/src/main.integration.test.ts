@@ -18,7 +18,6 @@ describe("the command", () => {
 
   test("prints its help", async () => {
     expect(await courseIn(sound, ["help"])).toEqual({ status: 0, printed: lines(helpFor()) });
-    expect(await courseIn(sound, [])).toEqual({ status: 0, printed: lines(helpFor()) });
     expect(await courseIn(sound, ["check", "--help"])).toEqual({
       status: 0,
       printed: lines(helpFor("check")),

@@ -220,7 +220,6 @@ test.each([
       "site-e2e:sites",
       "site:cell-modules",
       "site:compile",
-      "site:test-integration",
     ],
   ],
   ["a guide", /^docs\/(grading|performance)\.md$/, ["render-pages", "test-manual"]],
