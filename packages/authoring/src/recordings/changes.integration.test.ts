@@ -75,8 +75,16 @@ test("every edit of a scene fails the check", async () => {
 });
 
 test("an edit of a game's ending, which no recording has, gives a note", async () => {
-  const goal = `goal: { text: "Lose the photo.", faults: { crash: true }, atEnd: () => false, won: () => "It is safe." },`;
-  const { edit, run } = await recorded(scene.replace("  view:", `  ${goal}\n  view:`));
+  const goal = `goal: { text: "Lose the photo.", faults: { crash: true }, atEnd: ({ down }) => down.length > 0, won: () => "It is safe." },`;
+  // The reader can win only if the model allows a crash, and if the run has an event.
+  const game = scene
+    .replace("{ asynchronous,", "{ asynchronous, crashStop, effects,")
+    .replace("asynchronous() })", "asynchronous(), failures: crashStop({ f: 1 }) })")
+    .replace("never, never>", 'never, "tick">')
+    .replace("{ copies: 2 }]", '{ copies: 2 }, effects<never, "tick">().setTimer("tick", { afterMs: 10 })]')
+    .replace("onTimer: {}", "onTimer: { tick: () => [{ copies: 3 }] }")
+    .replace("  view:", `  ${goal}\n  view:`);
+  const { edit, run } = await recorded(game);
   expect(await run("check")).not.toContain("note:");
   edit(lesson, "It is safe.", "It is lost.");
   expect(await run("check")).toMatch(/note: the code has changed .* check --endings --lesson a`/);

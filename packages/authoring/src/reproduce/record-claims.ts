@@ -128,11 +128,11 @@ async function computeClaims(context: ClaimsContext, models: readonly string[]):
   const loaded = await loadClaims(folder, locate);
   if (typeof loaded === "string") return refuse("the claims cannot be computed", loaded);
   const { modules, claims } = loaded;
-  if (claims.length === 0)
-    return refuse("there are no claims to compute", "Export some from `claims.ts`, or remove that file.");
   const choices = models.map((model) => chosen(claims, model));
   const mistake = choices.find((choice) => typeof choice === "string");
   if (mistake !== undefined) return refuse(mistake, "Name an existing claim or model.");
+  if (claims.length === 0)
+    return refuse("there are no claims to compute", "Export some from `claims.ts`, or remove that file.");
   const isWhole = models.length === 0;
   const wanted = new Set(choices.flat());
   const named = claims.filter((claim) => isWhole || wanted.has(claim));
