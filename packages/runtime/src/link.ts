@@ -1,4 +1,5 @@
 import type { Import, ImportedName } from "@lightcone/notebook";
+import { isCourseModule } from "@lightcone/notebook/module-names";
 import { homeOf, rootModule, rootValues } from "@lightcone/notebook/root-module";
 import { adviseRenaming, isFormerName } from "@lightcone/notebook/former-names";
 import type { Exports, Library } from "./library.ts";
@@ -82,6 +83,8 @@ const unknownModule = (
 
 function adviseOnModule(module: string, names: readonly string[]): string {
   if (isFormerName(module)) return adviseRenaming(module);
+  if (isCourseModule(module))
+    return "Check the name. An answer can import a module of the course only if the starter code or a cell does.";
   if (names.length === 0) return "There are no modules that a cell can import here.";
   return `A cell can import from ${listed(names)}.`;
 }

@@ -106,7 +106,7 @@ describe("a receipt", () => {
     expect(await changed({ exercise: "triple" })).toEqual({
       status: 2,
       printed:
-        '✗ FILE: the course has no exercise "triple", neither in the lesson "sound" nor in any other.\n',
+        '✗ FILE: the course has no exercise "triple", neither in the lesson "sound" nor in any other. If it has a new id, add the old one to its `formerIds`.\n',
     });
     expect((await course("receipt", join(folder, "none.json"))).status).toBe(2);
     expect((await course("receipt")).printed).toContain("The file is missing: write receipt FILE.");

@@ -41,7 +41,7 @@ export async function findExercise(
     const slugs = [found, ...more].map(({ lesson }) => `"${lesson.slug}"`).join(" and ");
     return `the lessons ${slugs} all have an exercise "${id}". Write the right one into the receipt, as \`lesson\`.`;
   }
-  const missing = `the course has no exercise "${id}", neither in the lesson "${slug}" nor in any other.`;
+  const missing = `the course has no exercise "${id}", neither in the lesson "${slug}" nor in any other. If it has a new id, add the old one to its \`formerIds\`.`;
   return unreadable.length === 0
     ? missing
     : `${missing} These lessons cannot be read:\n${printed(unreadable)}`;

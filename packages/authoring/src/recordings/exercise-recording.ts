@@ -112,7 +112,11 @@ export async function judgedDrift(
   }
   for (const id of await leftOver(course, lesson)) {
     const message = `these are verdicts on an exercise \`${id}\`, which the lesson does not have`;
-    problems.push({ file: fileOf(lesson, id), line: 1, column: 1, message, hint: `Remove them: ${record}.` });
+    const isFormerId = lesson.exercises.some(({ formerIds }) => formerIds.includes(id));
+    const hint = isFormerId
+      ? `Remove them: ${record}.`
+      : `If the exercise has a new id, give it \`formerIds={["${id}"]}\`, so that readers keep their work and receipts. Then remove the verdicts: ${record}.`;
+    problems.push({ file: fileOf(lesson, id), line: 1, column: 1, message, hint });
   }
   return { problems, notes };
 }

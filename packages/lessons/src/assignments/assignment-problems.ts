@@ -29,6 +29,15 @@ function taskNames(lesson: LessonIR, key: "exercises" | "drills"): string[] {
   return ids.map((id) => `${lesson.slug}/${id}`);
 }
 
+/** The hint for the former name of an exercise. */
+function adviseNewName(name: string, lessons: readonly LessonIR[]): string | null {
+  for (const { slug, exercises } of lessons) {
+    const renamed = exercises.find(({ formerIds }) => formerIds.some((id) => name === `${slug}/${id}`));
+    if (renamed) return `Write its new name, \`${slug}/${renamed.id}\`. Earlier receipts still count.`;
+  }
+  return null;
+}
+
 /** The problems of the unknown names in assignments that probably mean this exercise. */
 export function misspellingsOf(id: string, lesson: LessonIR, course: Course, file: string): LessonProblem[] {
   return (course.assignments ?? [])
@@ -83,7 +92,11 @@ function findingsOf(
     Object.keys(assignment[key] ?? {})
       .filter((name) => !known.includes(name) && !unread.includes(ownerOf(name)))
       .map((name) => ({
-        ...finding([key, name], `has \`${name}\`, which is not ${what}`, didYouMean(name, known) + hint),
+        ...finding(
+          [key, name],
+          `has \`${name}\`, which is not ${what}`,
+          adviseNewName(name, lessons) ?? didYouMean(name, known) + hint,
+        ),
         meant: likelyName(name, known),
       })),
   );

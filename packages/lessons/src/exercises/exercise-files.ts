@@ -100,7 +100,7 @@ export function strayFolders(files: ExerciseFiles, ids: readonly string[], file:
       line: 1,
       column: 1,
       message: `the lesson has no exercise for the folder exercises/${folder}`,
-      hint: `Write \`<Exercise id="${folder}" title="...">\` in the lesson. If the exercise has a new id, rename the folder; if it is gone, remove it.`,
+      hint: `Write \`<Exercise id="${folder}" title="...">\` in the lesson. If the exercise has a new id, rename the folder, and add the old id to its \`formerIds\`, so that readers keep their work. If it is gone, remove the folder.`,
     }));
 }
 

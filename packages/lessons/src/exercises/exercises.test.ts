@@ -96,7 +96,7 @@ describe("an exercise", () => {
     ).toEqual([
       "votes/exercises/vote-once/notes.txt:1:1 the exercise `vote-once` does not use the file notes.txt — Its files are start.ts, solution.ts, test.ts, right-NAME.ts, wrong-NAME.ts, hints.md and explanation.md.",
       "votes/exercises/vote-once/wrong-mute.ts:1:1 this wrong answer has no feedback — Begin the file with a comment, `/** ... */`. Readers who give this answer see its text.",
-      'votes/lesson.mdx:1:1 the lesson has no exercise for the folder exercises/vote-twice — Write `<Exercise id="vote-twice" title="...">` in the lesson. If the exercise has a new id, rename the folder; if it is gone, remove it.',
+      'votes/lesson.mdx:1:1 the lesson has no exercise for the folder exercises/vote-twice — Write `<Exercise id="vote-twice" title="...">` in the lesson. If the exercise has a new id, rename the folder, and add the old id to its `formerIds`, so that readers keep their work. If it is gone, remove the folder.',
       'votes/lesson.mdx:9:1 the exercise `vote-once` has no test.ts — Write votes/exercises/vote-once/test.ts: the test, whose last expression is `judge({ ... })`. If a scene\'s checks are the test, name its cell instead: `<Exercise scene="ID" ...>`.',
     ]);
   });

@@ -1,5 +1,5 @@
 import type { Mistake } from "./mistake.ts";
-import { exercise, inCourse } from "./texts.ts";
+import { exercise, inCourse, task } from "./texts.ts";
 
 const one = { id: "one", title: "One", exercises: { "clocks/vote": 2.5 } };
 const course = (keys: object, files = {}) => ({
@@ -13,6 +13,7 @@ const inWeek = (lesson: string, assignment: string) =>
     syllabus: { summary: "S", weeks: [{ title: "W", lessons: [lesson], assignment }] },
   });
 const fixed = changed({});
+const renamed = exercise({}, task.replace(" title", ' formerIds={["ballot"]} title'));
 const finalTest = { "final-test.ts": "judge({});\n" };
 
 export const assignments: readonly Mistake[] = [
@@ -22,6 +23,13 @@ export const assignments: readonly Mistake[] = [
     fixed,
     message:
       "course.json:6:57 the assignment `one` has `clocks/vot`, which is not an exercise of the course — Did you mean `clocks/vote`? Write the slug of a lesson, a slash, and the `id` of its exercise.",
+  },
+  {
+    name: "the former id of an exercise",
+    broken: { ...changed({ exercises: { "clocks/ballot": 1 } }), ...renamed },
+    fixed: { ...fixed, ...renamed },
+    message:
+      "course.json:6:57 the assignment `one` has `clocks/ballot`, which is not an exercise of the course — Write its new name, `clocks/vote`. Earlier receipts still count.",
   },
   {
     name: "an unknown lab",

@@ -149,7 +149,7 @@ export const exercises: readonly Mistake[] = [
     broken: exercise({}, "Text.\n"),
     fixed: exercise({}),
     message:
-      '1:1 the lesson has no exercise for the folder exercises/vote — Write `<Exercise id="vote" title="...">` in the lesson. If the exercise has a new id, rename the folder; if it is gone, remove it.',
+      '1:1 the lesson has no exercise for the folder exercises/vote — Write `<Exercise id="vote" title="...">` in the lesson. If the exercise has a new id, rename the folder, and add the old id to its `formerIds`, so that readers keep their work. If it is gone, remove the folder.',
   },
   {
     name: "an exercise without a title",

@@ -61,7 +61,9 @@ describe("H10 a short row", () => {
     expect(readHistory(`${header}\n${rows}`, { file: "" })).toMatchObject({
       kind: "unreadable",
       line,
-      reason: expect.stringContaining(`line ${line} has 4 of 5 cells`),
+      reason: expect.stringMatching(
+        `line ${line} has 4 of 5 cells.*${header.replaceAll(",", ", ")}.*only unknown`,
+      ),
     });
   });
 

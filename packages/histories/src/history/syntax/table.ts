@@ -87,10 +87,8 @@ export function tableRows(text: string, { separator, header }: Layout, listener:
     const isHeader = line <= header.line || names.every((name, i) => name === cells[i]);
     if (isHeader || cells.every((cell) => cell === "") || cells[0]!.startsWith("# ")) continue;
     if (cells.length < width) {
-      const advice =
-        end > text.length
-          ? "copy the file again if it is cut off, or add the missing cells"
-          : "add the missing cells, even if they are empty";
+      const fix = `write a cell for each column (${names.slice(0, width).map(shortened).join(", ")}), and leave only unknown values empty`;
+      const advice = end > text.length ? `copy the file again if it is cut off, or ${fix}` : fix;
       throw new Unreadable(line, `line ${line} has ${cells.length} of ${width} cells: ${advice}`);
     }
     const extra = cells.slice(names.length).find((cell) => cell !== "");
