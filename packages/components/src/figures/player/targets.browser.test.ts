@@ -210,7 +210,7 @@ test("a move brings a scene that is cut off into view, until the reader scrolls"
 });
 
 test("after a move, only the chosen arrow is marked, by a ring around both lines of its label", async () => {
-  const { page, arrow, item } = await open(cellWith(""), { viewport: { width: 260, height: 740 } });
+  const { page, arrow, item } = await open(cellWith(""), { viewport: { width: 180, height: 740 } });
   const marked = () =>
     page.locator("[data-is-arrow], .lc-scene-ring").evaluateAll((all) =>
       all
@@ -226,6 +226,7 @@ test("after a move, only the chosen arrow is marked, by a ring around both lines
   await item("Delay it").dispatchEvent("click");
   const label = page.locator(".lc-sq g:has(> .lc-sq-label)", { hasText: "delayed" });
   await label.waitFor();
+  expect(await label.locator(".lc-sq-label").count()).toBe(2);
   expect(await marked()).toEqual([`Message ${first}`]);
   const ring = await arrow(first).locator(".lc-scene-ring").boundingBox();
   const text = await label.evaluate((one) => one.getBoundingClientRect().toJSON());
