@@ -83,7 +83,7 @@ test("a hint, the solution, a win, two defeats and a repair @quick", async ({ co
   await attack(code, "number = 2", "number = 0");
   await expect(rowOf(game)).toContainText("Without faults, B must hear the news.");
   await attack(code, "number = 0", "number = 3");
-  await expect(rowOf(game)).toContainText(/Your repair held.*all of up to two moves.*The search finished/);
+  await expect(rowOf(game)).toContainText(/Your repair held.*plays of this round.*The search finished/);
   await expect(rowOf(game).getByText("The search finished")).toBeHidden();
   await expect(game.caption).toContainText("Your attack no longer works.");
   await page.reload();

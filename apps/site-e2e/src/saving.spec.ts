@@ -156,6 +156,9 @@ test("without the token, a visitor gets what a build publishes, and learns how t
   await hint.getByRole("button", { name: "Close" }).click();
   await expect(hint).toBeHidden();
 
+  // With the cookie, a late request of this page would go to the author's server, which lacks the files of a build.
+  await page.goto("about:blank");
+  expect(author.messages).toEqual([]);
   await page.goto(address);
   await expect(page.locator("script[data-blocks]")).toBeAttached();
   expect(page.url()).toBe(new URL("/", address).href);
