@@ -40,6 +40,7 @@ export default {
     "@lightcone/lessons",
     "@lightcone/notebook",
     "@lightcone/notebook-files",
+    "@lightcone/opponent",
     "@lightcone/runtime",
     "@lightcone/sandbox",
     "@lightcone/simulation",

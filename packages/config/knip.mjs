@@ -26,7 +26,7 @@ const notImported = {
       "src/workloads/services/*.js",
     ],
   },
-  "cell-library": { ignoreDependencies: ["@lightcone/matrix"] },
+  "cell-library": { ignoreDependencies: ["@lightcone/matrix", "@lightcone/opponent"] },
   cli: {
     entry: [
       "batch/*.ts",

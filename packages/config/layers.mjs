@@ -44,6 +44,11 @@ export const layers = {
     platform: "pure",
     imports: ["checkers", "histories", "simulation"],
   },
+  opponent: {
+    folder: "packages/opponent",
+    platform: "pure",
+    imports: ["diagrams", "checkers", "simulation"],
+  },
   sandbox: { folder: "packages/sandbox", platform: "browser", imports: ["runtime"] },
   lessons: { folder: "packages/lessons", platform: "node", imports: ["notebook"] },
   "notebook-files": {
@@ -54,14 +59,14 @@ export const layers = {
   components: {
     folder: "packages/components",
     platform: "browser",
-    imports: ["sandbox", "diagrams", "lessons", "notebook", "notebook-files"],
+    imports: ["sandbox", "opponent", "diagrams", "lessons", "notebook", "notebook-files"],
     // Tests compare a notebook's output with that of the runtime, and play games, without a browser.
     development: ["runtime", "cell-library"],
   },
   "cell-library": {
     folder: "packages/cell-library",
     platform: "pure",
-    imports: ["matrix", "protocols", "services", "checkers", "simulation"],
+    imports: ["opponent", "matrix", "protocols", "services", "checkers", "simulation"],
     // Its tests run cells in the same runtime as readers do.
     development: ["notebook", "runtime"],
   },
@@ -73,7 +78,17 @@ export const layers = {
   authoring: {
     folder: "packages/authoring",
     platform: "node",
-    imports: ["lessons", "runtime", "notebook", "diagrams", "matrix", "protocols", "checkers", "simulation"],
+    imports: [
+      "lessons",
+      "runtime",
+      "notebook",
+      "opponent",
+      "diagrams",
+      "matrix",
+      "protocols",
+      "checkers",
+      "simulation",
+    ],
   },
   "site-builder": {
     folder: "packages/site-builder",
@@ -134,6 +149,7 @@ export const layers = {
       "diagrams",
       "lessons",
       "notebook",
+      "opponent",
       "runtime",
       "sandbox",
       "protocols",
@@ -186,4 +202,5 @@ export const corePackages = [
   "services",
   "matrix",
   "diagrams",
+  "opponent",
 ];

@@ -30,6 +30,7 @@ export const names: readonly string[] = [
   "lightcone/services",
 ];
 
+/** Generated tests import the opponent by this name, and their hashes are stored. */
 const opponent = "lightcone/diagrams/opponent";
 
 /** The loaded modules, by name. */
@@ -65,7 +66,8 @@ declare const BUILD_HASH: string | undefined;
 
 /** A build has a file for each module beside this one. In the sources, a module belongs to a package of the workspace. */
 function importModule(name: string): Promise<Module> {
-  const specifier = typeof BUILD_HASH === "string" ? `${name.replace("lightcone", ".")}.mjs` : `@${name}`;
+  const source = name === opponent ? "@lightcone/opponent" : `@${name}`;
+  const specifier = typeof BUILD_HASH === "string" ? `${name.replace("lightcone", ".")}.mjs` : source;
   return import(specifier);
 }
 

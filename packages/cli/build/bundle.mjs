@@ -4,7 +4,7 @@ import { writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { build } from "esbuild";
-import { builtNameOf, entryPoints, inside, modulesOf } from "./entry-points.mjs";
+import { builtNameOf, entryPoints, inside } from "./entry-points.mjs";
 import { root } from "./sources.mjs";
 
 const { resolve } = createRequire(join(root, "packages/lessons/package.json"));
@@ -18,8 +18,8 @@ const { resolve } = createRequire(join(root, "packages/lessons/package.json"));
  */
 export async function bundle(dist, hash, options) {
   // The library loads the opponent by its name, like the modules of cells.
-  const opponent = modulesOf("diagrams").filter(({ name }) => name === "diagrams/opponent");
-  const points = [...entryPoints(), ...opponent];
+  const opponent = { name: "diagrams/opponent", source: "packages/opponent/src/index.ts" };
+  const points = [...entryPoints(), opponent];
   const { metafile } = await build({
     entryPoints: {
       ...inside,

@@ -1,4 +1,4 @@
-/** A register on two nodes that answers at once, and a reader who plays against it without a page. */
+/** A register on two nodes that answers at once, and a game on it. */
 import { checkLinearizability, register } from "@lightcone/checkers";
 import {
   asynchronous,
@@ -10,8 +10,6 @@ import {
   simulate,
   systemModel,
 } from "@lightcone/simulation";
-import { follow, tableFor } from "../src/opponent.ts";
-import { momentAt } from "../src/scene.ts";
 
 const { broadcast, reply } = effects();
 
@@ -45,13 +43,3 @@ export const game = simulate(eager, { nodes: 2, model }).drawn({
 
 export const captionsOf = ({ steps }) =>
   steps.map(({ words, stress }) => `${words()} ${stress?.text ?? ""}`.trim());
-
-/** Presses buttons and items of menus by their texts. */
-export function play(run, ...script) {
-  const { position, problem } = follow(tableFor(run), script);
-  if (problem !== null) throw new Error(problem);
-  const { staging, story } = position;
-  const end = story.steps.at(-1);
-  const moment = momentAt(staging, end, { since: null, subject: null });
-  return { position, staging, story, end, moment, captions: captionsOf(story) };
-}

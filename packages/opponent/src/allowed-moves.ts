@@ -1,8 +1,8 @@
 /** The moves of a game with checks, in the form in which the opponent of a second round makes them. */
+import { notate } from "@lightcone/diagrams/game";
 import type { Goal, GoalFaults, Run } from "@lightcone/simulation";
 import { allowedBy, type StoredAction, type StoredMove } from "@lightcone/simulation/parts";
 import { storedMove } from "@lightcone/simulation/stored-move";
-import { notate } from "./notation.ts";
 
 /** The buttons, and one move for each fault that the menus offer. */
 export function allowedMoves(run: Run, { faults }: Goal<unknown>, { hasButtons = true } = {}): StoredMove[] {

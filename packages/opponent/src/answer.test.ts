@@ -1,5 +1,5 @@
+import { game } from "@lightcone/diagrams/test/scenes";
 import { expect, test } from "vitest";
-import { game } from "../../test/scenes.ts";
 import { answerAttack } from "./answer.ts";
 import { readAttack } from "./question.ts";
 

@@ -1,13 +1,13 @@
 /** The opponent's side of an `AttackQuestion`. */
+import { goalOf, outcomeOf } from "@lightcone/diagrams/game";
 import type { Meter, Run } from "@lightcone/simulation";
-import { goalOf, outcomeOf } from "../game/position.ts";
-import { attackChecks, isClearer } from "./attack-checks.ts";
 import { type Attack, attack, USUAL_EFFORT } from "./attack.ts";
+import { attackChecks, isClearer } from "./attack-checks.ts";
 import { andLongDelays } from "./long-delays.ts";
-import { attackWithOtherSeeds, hasDrawn, type SeedsResult, SEEDS_EFFORT } from "./other-seeds.ts";
+import { attackWithOtherSeeds, hasDrawn, SEEDS_EFFORT, type SeedsResult } from "./other-seeds.ts";
 import { type AttackQuestion, isAttackQuestion } from "./question.ts";
-import { roundRulesOf, withRules } from "./round-rules.ts";
 import { attackRepair } from "./round.ts";
+import { roundRulesOf, withRules } from "./round-rules.ts";
 import { follow } from "./script.ts";
 import { freeOfCharge, type Observer, tableFor } from "./table.ts";
 

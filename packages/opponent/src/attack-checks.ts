@@ -1,12 +1,12 @@
 /** Attacks a scene with checks: its own run and each case, as a second round does. The page's attack and an exercise share this. */
+import { movesIn } from "@lightcone/diagrams/game";
 import type { Meter, Run } from "@lightcone/simulation";
 import { casesOf, listChecks } from "@lightcone/simulation/parts";
-import { movesIn } from "../scene/story/change.ts";
 import { afterPlays, type Breach, type Defeat, playsOfSearch, progressOf, type Survival } from "./attack.ts";
 import { attackWithLongDelays } from "./long-delays.ts";
 import { attackWithOtherSeeds, hasDrawn } from "./other-seeds.ts";
-import { roundRulesOf } from "./round-rules.ts";
 import { Round } from "./round.ts";
+import { roundRulesOf } from "./round-rules.ts";
 import type { Observer } from "./table.ts";
 
 export type ChecksAttack = {

@@ -1,13 +1,19 @@
 /** Searches for the shortest play that wins a game, or that makes its code throw. */
+import {
+  goalOf,
+  horizonOf,
+  movesIn,
+  type Outcome,
+  outcomeOf,
+  type Position,
+  type Turn,
+} from "@lightcone/diagrams/game";
 import type { Goal, Run } from "@lightcone/simulation";
-import { goalOf, type Outcome, outcomeOf, type Position } from "../game/position.ts";
-import { horizonOf } from "../game/timing.ts";
-import { movesIn, type Turn } from "../scene/story/change.ts";
 import { dutyOf, neglectOf } from "./duty.ts";
 import { costOf, playsOf, type Reach } from "./plays.ts";
 import { limitReachedBy, type RunLimit } from "./run-limits.ts";
-import { stepsMovedBy } from "./script-moves.ts";
 import { follow, type Play } from "./script.ts";
+import { stepsMovedBy } from "./script-moves.ts";
 import { type Observer, type Table, tableFor } from "./table.ts";
 
 /** How far a search has come with one reach. */

@@ -1,6 +1,8 @@
 /** Describes how a play breaks a check: the sentence, the run, and the opponent's moves. */
 import { decodedPaths, inSeries, type Phrase, phrase, withPeriod } from "@lightcone/base";
 import { Failure } from "@lightcone/checkers/findings";
+import { duration } from "@lightcone/diagrams/executions";
+import { brief, phrasing, stagingOf, wordedIn } from "@lightcone/diagrams/scene";
 import { type Execution, type Meter, replay, type Run } from "@lightcone/simulation";
 import {
   type CheckFailure,
@@ -9,17 +11,13 @@ import {
   unansweredIn,
   untilException,
 } from "@lightcone/simulation/parts";
-import { stagingOf, wordedIn } from "../scene/staging.ts";
-import { duration } from "../words/duration.ts";
-import { phrasing } from "../words/phrasing.ts";
-import { brief } from "../words/visible.ts";
 import type { Breach } from "./attack.ts";
 import { goalFor } from "./round-rules.ts";
 import { limitReachedBy, limitWords } from "./run-limits.ts";
 import { describeMoves } from "./script-moves.ts";
+import { phrasedIn, type Sentence, textOf } from "./sentences.ts";
 import { pendingIn } from "./settle.ts";
 import { runAfter, wholeExecutionOf } from "./table.ts";
-import { phrasedIn, type Sentence, textOf } from "./sentences.ts";
 
 type Check = { readonly id: string; readonly place: number };
 

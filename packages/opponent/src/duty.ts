@@ -1,7 +1,6 @@
 /** Code that does nothing breaks no rule. A goal's duty says what it must do all the same. */
+import { outcomeOf, type Turn } from "@lightcone/diagrams/game";
 import type { Goal, Run } from "@lightcone/simulation";
-import { outcomeOf } from "../game/position.ts";
-import type { Turn } from "../scene/story/change.ts";
 import { follow } from "./script.ts";
 import { type Observer, tableFor } from "./table.ts";
 

@@ -1,8 +1,7 @@
 /** Collects the distinct endings and captions of a game, so that an author can read them against the run. */
+import { goalOf, type Outcome, outcomeOf, type Position } from "@lightcone/diagrams/game";
+import { momentAt, momentWords, type Step } from "@lightcone/diagrams/scene";
 import type { Meter, Run } from "@lightcone/simulation";
-import { goalOf, type Outcome, outcomeOf, type Position } from "../game/position.ts";
-import { momentAt, momentWords } from "../scene/moment.ts";
-import type { Step } from "../scene/story/steps.ts";
 import { depthOf } from "./attack.ts";
 import { costOf, playsOf, type RefusedPlay } from "./plays.ts";
 import { follow, type Play } from "./script.ts";

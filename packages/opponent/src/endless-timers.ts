@@ -1,7 +1,7 @@
 /** Tells `lightcone check` which services keep the runs of a scene from settling. */
+import { timerEnds } from "@lightcone/diagrams/scene";
 import type { Meter, Run } from "@lightcone/simulation";
 import { casesOf, isLive } from "@lightcone/simulation/parts";
-import { timerEnds } from "../space-time/timer-ends.ts";
 import { taskIn } from "./judge-scene.ts";
 import { PATIENCE } from "./round-plays.ts";
 import { settle } from "./settle.ts";

@@ -1,13 +1,18 @@
 /** Finds the step and the offer that a script names. */
 import { once, plainCount, withoutNodes } from "@lightcone/base";
-import { type Offer, waitingIn } from "../game/offers.ts";
-import type { Position } from "../game/position.ts";
-import { offersAt } from "../game/step-offers.ts";
-import { isOffLink } from "../game/struck.ts";
-import { firstOpenStep, restingStep } from "../game/timing.ts";
-import { notate, notation } from "./notation.ts";
+import {
+  firstOpenStep,
+  isOffLink,
+  notate,
+  notation,
+  type Offer,
+  offersAt,
+  type Position,
+  restingStep,
+  waitingIn,
+} from "@lightcone/diagrams/game";
+import { messageName } from "@lightcone/diagrams/scene";
 import { parseMove, type TimedMove } from "./script-moves.ts";
-import { messageName } from "../scene/story/event-words.ts";
 
 export type Choice = { readonly step: number; readonly offer: Offer };
 

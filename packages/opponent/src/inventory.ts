@@ -1,12 +1,15 @@
 /** Finds out which buttons of a scene ever work, and which names they could use. */
+import {
+  buttonsAt,
+  firstOpenStep,
+  keepsModel,
+  type Offer,
+  outcomeOf,
+  type Position,
+  roleOf,
+} from "@lightcone/diagrams/game";
+import { clusterOf, messageType, momentAt } from "@lightcone/diagrams/scene";
 import type { Run } from "@lightcone/simulation";
-import { roleOf } from "../game/buttons.ts";
-import { buttonsAt, type Offer } from "../game/offers.ts";
-import { outcomeOf, type Position } from "../game/position.ts";
-import { firstOpenStep, keepsModel } from "../game/timing.ts";
-import { momentAt } from "../scene/moment.ts";
-import { clusterOf } from "../scene/staging.ts";
-import { messageType } from "../words/message.ts";
 import type { Table } from "./table.ts";
 
 export type Inventory = {

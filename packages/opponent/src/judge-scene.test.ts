@@ -1,14 +1,11 @@
 import { fails, judge } from "@lightcone/checkers/judge";
+import { outcomeOf } from "@lightcone/diagrams/game";
+import { factsIn, focusedOn, stagingOf, storyOf } from "@lightcone/diagrams/scene";
 import { crashRecovery, effects, executionOf, simulate, steady } from "@lightcone/simulation";
 import { asLive, shownRunOf } from "@lightcone/simulation/parts";
 import { describe, expect, test } from "vitest";
-import { outcomeOf } from "../game/position.ts";
-import { answerAttack, answerReplay, follow, judgeScene, tableFor } from "../opponent.ts";
-import { focusedOn } from "../scene/focus.ts";
-import { factsIn } from "../scene/sequence/facts.ts";
-import { stagingOf } from "../scene/staging.ts";
-import { storyOf } from "../scene/story/story.ts";
 import { doubtAbout } from "./doubt.ts";
+import { answerAttack, answerReplay, follow, judgeScene, tableFor } from "./index.ts";
 
 const { reply, send, setTimer, cancelTimer, choose } = effects();
 const meter = { spend() {} };

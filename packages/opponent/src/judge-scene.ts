@@ -9,9 +9,9 @@ import {
   Passed,
   untested,
 } from "@lightcone/checkers/findings";
+import { messageType } from "@lightcone/diagrams/scene";
 import { executionOf, type Meter, Mistake, Run } from "@lightcone/simulation";
 import { listChecks, originOf, withOrigin } from "@lightcone/simulation/parts";
-import { messageType } from "../words/message.ts";
 import { attackChecks, type ChecksAttack } from "./attack-checks.ts";
 import { failureOf } from "./breach-failure.ts";
 import { phrasedIn, type Sentence, textOf } from "./sentences.ts";

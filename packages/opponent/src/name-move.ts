@@ -1,9 +1,6 @@
 /** Writes a move for a script. Its name does not depend on the number of captions. */
-import type { Offer } from "../game/offers.ts";
-import type { Position } from "../game/position.ts";
-import { restingStep } from "../game/timing.ts";
+import { notation, type Offer, type Position, restingStep } from "@lightcone/diagrams/game";
 import { type Choice, findMove, hasHappened, messagesIn } from "./find-move.ts";
-import { notation } from "./notation.ts";
 
 /** The simplest entry by which `findMove` finds this choice again. */
 export function nameMove(position: Position, choice: Choice): string[] {

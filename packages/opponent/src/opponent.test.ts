@@ -1,8 +1,9 @@
+import { pausesAt } from "@lightcone/diagrams/game";
+import { game, model } from "@lightcone/diagrams/test/scenes";
 import { effects, partiallySynchronous, simulate, steady } from "@lightcone/simulation";
 import { expect, test } from "vitest";
-import { game, model, play } from "../../test/scenes.ts";
-import { pausesAt } from "../game.ts";
-import { attack, follow, survey, tableFor } from "../opponent.ts";
+import { play } from "../test/play.ts";
+import { attack, follow, survey, tableFor } from "./index.ts";
 
 const { reply, send } = effects();
 const { goal } = game.protocol.picture;

@@ -1,6 +1,6 @@
+import { outcomeOf } from "@lightcone/diagrams/game";
 import { effects, replay, simulate, steady } from "@lightcone/simulation";
 import { expect, test } from "vitest";
-import { outcomeOf } from "../game/position.ts";
 import { answerAttack } from "./answer.ts";
 import { doubtAbout } from "./doubt.ts";
 import { searchGame } from "./search-game.ts";

@@ -1,9 +1,13 @@
 /** Goes through the plays of a game, those with fewer moves first. */
-import { buttonsAt } from "../game/offers.ts";
-import { outcomeOf, type Position } from "../game/position.ts";
-import { offersAt } from "../game/step-offers.ts";
-import { firstOpenStep, restingStep } from "../game/timing.ts";
-import type { Turn } from "../scene/story/change.ts";
+import {
+  buttonsAt,
+  firstOpenStep,
+  offersAt,
+  outcomeOf,
+  type Position,
+  restingStep,
+  type Turn,
+} from "@lightcone/diagrams/game";
 import type { Choice } from "./find-move.ts";
 import { effectsOf, nameMove } from "./name-move.ts";
 import type { Play } from "./script.ts";

@@ -1,6 +1,6 @@
 /** How a page asks the sandbox to repeat an attack against other code, and how it reads the answer. */
 import { isBoolean, isInteger, isText, listOf, record } from "@lightcone/base";
-import type { Turn } from "../scene/story/change.ts";
+import type { Turn } from "@lightcone/diagrams/game";
 import { isTurn } from "./question.ts";
 
 export type ReplayQuestion = {

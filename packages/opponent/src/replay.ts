@@ -1,15 +1,20 @@
 /** Repeats an attack against other code. It finds each move by its name, because the old edits could strike other messages. */
+import {
+  goalOf,
+  movesIn,
+  notation,
+  outcomeOf,
+  type Position,
+  struckBy,
+  type Turn,
+} from "@lightcone/diagrams/game";
 import type { Meter, Run } from "@lightcone/simulation";
-import { goalOf, outcomeOf, type Position } from "../game/position.ts";
-import { struckBy } from "../game/struck.ts";
-import { movesIn, type Turn } from "../scene/story/change.ts";
-import { notation } from "./notation.ts";
 import { isReplayQuestion, type Replay } from "./replay-question.ts";
 import { PATIENCE } from "./round-plays.ts";
 import { strikesSameCall } from "./same-call.ts";
+import { follow } from "./script.ts";
 import { stepsMovedBy } from "./script-moves.ts";
 import { choiceFor } from "./script-of.ts";
-import { follow } from "./script.ts";
 import { settle } from "./settle.ts";
 import { freeOfCharge, type Table, tableFor } from "./table.ts";
 

@@ -1,9 +1,9 @@
 /** Plays a scene for `lightcone check`. It only collects facts, because a verdict needs all runs and all values of inputs. */
+import { goalOf, type Outcome, outcomeOf } from "@lightcone/diagrams/game";
 import { type Execution, executionOf, type Meter, type Run } from "@lightcone/simulation";
 import { casesOf, writtenCases } from "@lightcone/simulation/parts";
-import { goalOf, type Outcome, outcomeOf } from "../game/position.ts";
 import { dutyOf, neglectOf } from "./duty.ts";
-import { type Survey, SURVEY_EFFORT, survey } from "./endings.ts";
+import { type Survey, survey, SURVEY_EFFORT } from "./endings.ts";
 import { type Inventory, openInventory } from "./inventory.ts";
 import { checkLinkNames } from "./link-names.ts";
 import { type OtherRules, roundRulesOf, withRules } from "./round-rules.ts";

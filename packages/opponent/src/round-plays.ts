@@ -1,9 +1,15 @@
 /** Plays the attacks of a second round, and counts their events. */
+import {
+  endOfFault,
+  horizonOf,
+  movesIn,
+  objectionTo,
+  outcomeOf,
+  type Position,
+  type Turn,
+} from "@lightcone/diagrams/game";
 import { Mistake, type Run } from "@lightcone/simulation";
 import { isLive, type StoredMove } from "@lightcone/simulation/parts";
-import { outcomeOf, type Position } from "../game/position.ts";
-import { endOfFault, horizonOf, objectionTo } from "../game/timing.ts";
-import { movesIn, type Turn } from "../scene/story/change.ts";
 import { costOf, costOfRun } from "./plays.ts";
 import type { Duty, Plan, RoundRules } from "./round-rules.ts";
 import { type Patience, settle } from "./settle.ts";

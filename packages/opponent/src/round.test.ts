@@ -1,9 +1,9 @@
 import { crashRecovery, durable, effects, perfectClocks, simulate, steady } from "@lightcone/simulation";
 import { expect, test } from "vitest";
-import { answerAttack, answerReview, tableFor } from "../opponent.ts";
 import { doubtAbout } from "./doubt.ts";
-import { roundRulesOf } from "./round-rules.ts";
+import { answerAttack, answerReview, tableFor } from "./index.ts";
 import { attackRepair } from "./round.ts";
+import { roundRulesOf } from "./round-rules.ts";
 
 const { reply, send, setTimer, cancelTimer, sync } = effects();
 const meter = { spend() {} };

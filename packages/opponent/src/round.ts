@@ -1,8 +1,6 @@
 /** Judges a repair by the attacks and the duties of its second round. */
+import { goalOf, horizonOf, movesIn, outcomeOf, type Position } from "@lightcone/diagrams/game";
 import type { Run } from "@lightcone/simulation";
-import { goalOf, outcomeOf, type Position } from "../game/position.ts";
-import { horizonOf } from "../game/timing.ts";
-import { movesIn } from "../scene/story/change.ts";
 import { type Attack, type AttackOptions, type Defeat, progressOf, type Survival } from "./attack.ts";
 import { neglectOf } from "./duty.ts";
 import { failedChecks, failedDuty, RoundPlays } from "./round-plays.ts";

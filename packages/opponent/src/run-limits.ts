@@ -1,7 +1,7 @@
 /** The largest run that a game can judge, and the words for a larger one. */
 import { gameMessages, translator } from "@lightcone/base";
+import { isCut } from "@lightcone/diagrams/scene";
 import type { Execution } from "@lightcone/simulation";
-import { isCut } from "../space-time/end-of-run.ts";
 
 /** `characters` counts the distinct states and messages. */
 export const RUN_LIMITS = { events: 100_000, characters: 2_000_000 };

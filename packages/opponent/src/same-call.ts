@@ -1,5 +1,5 @@
 /** Recognizes a move on a call of a service after a repair has changed the call's query or body, and thus the name of the move. */
-import type { Turn } from "../scene/story/change.ts";
+import type { Turn } from "@lightcone/diagrams/game";
 
 type Move = Pick<Turn, "name" | "edits">;
 

@@ -1,12 +1,9 @@
 /** The entries of `goal.solution`, and how the page puts them into words. */
 import { inOneLanguage } from "@lightcone/base";
+import { duration } from "@lightcone/diagrams/executions";
+import { notation, translatedMessage, translatedName, type Turn } from "@lightcone/diagrams/game";
+import { numbered, type Staging } from "@lightcone/diagrams/scene";
 import type { PlayStep } from "@lightcone/simulation";
-import { translatedMessage, translatedName } from "../game/translated-name.ts";
-import type { Staging } from "../scene/staging.ts";
-import type { Turn } from "../scene/story/change.ts";
-import { duration } from "../words/duration.ts";
-import { numbered } from "../words/wording.ts";
-import { notation } from "./notation.ts";
 
 /** The parts of an entry such as "Crash A @sent Copy @nth 2". It has at most one of `sent`, `received` and `atMs`. */
 export type TimedMove = {

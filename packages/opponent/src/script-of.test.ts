@@ -1,7 +1,8 @@
+import { game } from "@lightcone/diagrams/test/scenes";
 import { executionOf } from "@lightcone/simulation";
 import { expect, test } from "vitest";
-import { game, play } from "../../test/scenes.ts";
-import { scriptOf } from "../game.ts";
+import { play } from "../test/play.ts";
+import { scriptOf } from "./client.ts";
 import { playsOf } from "./plays.ts";
 import { tableFor } from "./table.ts";
 

@@ -1,12 +1,21 @@
 /** Finds what to press for a play that a reader has made. */
-import { type Offer, waitingIn } from "../game/offers.ts";
-import { outcomeOf, type Played, type Position, positionOf, startOf } from "../game/position.ts";
-import { offersAt } from "../game/step-offers.ts";
-import { firstOpenStep, restingStep, turnsAfter } from "../game/timing.ts";
-import type { Turn } from "../scene/story/change.ts";
+import {
+  firstOpenStep,
+  notation,
+  type Offer,
+  offersAt,
+  outcomeOf,
+  type Played,
+  type Position,
+  positionOf,
+  restingStep,
+  startOf,
+  type Turn,
+  turnsAfter,
+  waitingIn,
+} from "@lightcone/diagrams/game";
 import type { Choice } from "./find-move.ts";
 import { effectsOf, nameMove } from "./name-move.ts";
-import { notation } from "./notation.ts";
 
 /**
  * The script of a won position, in the notation of `goal.solution`. A reader can move at instants that no script names, so it plays

@@ -1,7 +1,7 @@
 import { defineProtocol, effects, simulate, steady } from "@lightcone/simulation";
 import { expect, test } from "vitest";
-import { play } from "../../test/scenes.ts";
-import { describeMoves, scriptOf } from "../game.ts";
+import { play } from "../test/play.ts";
+import { describeMoves, scriptOf } from "./client.ts";
 import { effectsOf } from "./name-move.ts";
 import { playsOf } from "./plays.ts";
 import { follow } from "./script.ts";

@@ -1,7 +1,6 @@
 /** Plays in the notation of `goal.solution`: the texts of buttons, and the names in `notation.ts`. */
+import { outcomeOf, type Position, restingStep } from "@lightcone/diagrams/game";
 import type { PlayStep } from "@lightcone/simulation";
-import { outcomeOf, type Position } from "../game/position.ts";
-import { restingStep } from "../game/timing.ts";
 import { findMove } from "./find-move.ts";
 import { stepsMovedBy } from "./script-moves.ts";
 import type { Table } from "./table.ts";

@@ -1,5 +1,5 @@
 /** Searches a whole game: each of its runs, with each setting of its inputs. The page and `check` supply `ask`, which does the work. */
-import { movesIn } from "../scene/story/change.ts";
+import { movesIn } from "@lightcone/diagrams/game";
 import type { Breach, Survival } from "./attack.ts";
 import { type Answer, type AttackQuestion, readAttack, readSeedsResult } from "./question.ts";
 

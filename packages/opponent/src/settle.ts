@@ -1,12 +1,8 @@
 /** Lets a run go on until its timers have fired and its messages have arrived. */
+import { horizonOf, notation, outcomeOf, type Position, type Turn } from "@lightcone/diagrams/game";
+import { isCut, timerEnds } from "@lightcone/diagrams/scene";
 import type { Execution } from "@lightcone/simulation";
 import { guestPatienceMs } from "@lightcone/simulation/parts";
-import { outcomeOf, type Position } from "../game/position.ts";
-import { horizonOf } from "../game/timing.ts";
-import type { Turn } from "../scene/story/change.ts";
-import { isCut } from "../space-time/end-of-run.ts";
-import { timerEnds } from "../space-time/timer-ends.ts";
-import { notation } from "./notation.ts";
 import { expectedSteadyAt, isSteady } from "./steady.ts";
 import type { Table } from "./table.ts";
 

@@ -1,7 +1,7 @@
 /** Recognizes a run of services in which only an endless timer is left, such as one that refreshes a cache. */
+import { effectOf, movesIn, type Turn } from "@lightcone/diagrams/game";
 import type { Execution, ExecutionEvent } from "@lightcone/simulation";
 import { canonicalText } from "@lightcone/simulation/parts";
-import { effectOf, movesIn, type Turn } from "../scene/story/change.ts";
 
 /** A run is steady after this long without news, in microseconds, or after this many events without any. */
 const QUIET = { time: 180_000_000, events: 300 };

@@ -1,16 +1,21 @@
 /** The ways in which the opponent of a second round can make a move: its moments, its messages and its lengths. */
+import { describeFault, type ForkEdit } from "@lightcone/diagrams/executions";
+import {
+  effectOf,
+  handOf,
+  isTargetOf,
+  lateMs,
+  type MessageFault,
+  messageMoveName,
+  movesIn,
+  type Position,
+  pressed,
+  struckBy,
+  type Turn,
+} from "@lightcone/diagrams/game";
+import { instantAt, messageType, momentAt } from "@lightcone/diagrams/scene";
 import { type Execution, linksOf } from "@lightcone/simulation";
 import type { StoredAction, StoredMove } from "@lightcone/simulation/parts";
-import { instantAt } from "../cluster/clock.ts";
-import { describeFault, type ForkEdit } from "../fork/edits.ts";
-import { pressed } from "../game/buttons.ts";
-import { handOf } from "../game/hand.ts";
-import { lateMs, type MessageFault, messageMoveName } from "../game/menus.ts";
-import type { Position } from "../game/position.ts";
-import { isTargetOf, struckBy } from "../game/struck.ts";
-import { momentAt } from "../scene/moment.ts";
-import { effectOf, movesIn, type Turn } from "../scene/story/change.ts";
-import { messageType } from "../words/message.ts";
 import { pendingIn } from "./settle.ts";
 
 export type Strike = Omit<Turn, "until">;

@@ -1,11 +1,17 @@
 /** Plays a game without a page: the rules, joined with the simulator. */
+import {
+  editsOf,
+  objectionTo,
+  type Offer,
+  type Position,
+  positionOf,
+  startOf,
+  type Turn,
+  turnsAfter,
+} from "@lightcone/diagrams/game";
+import { stagingOf } from "@lightcone/diagrams/scene";
 import { type Execution, executionOf, fork, type Meter, Mistake, type Run } from "@lightcone/simulation";
 import { untilException } from "@lightcone/simulation/parts";
-import type { Offer } from "../game/offers.ts";
-import { editsOf, type Position, positionOf, startOf } from "../game/position.ts";
-import { objectionTo, turnsAfter } from "../game/timing.ts";
-import { stagingOf } from "../scene/staging.ts";
-import type { Turn } from "../scene/story/change.ts";
 import { RUN_LIMITS } from "./run-limits.ts";
 
 export type Table = {

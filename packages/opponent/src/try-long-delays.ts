@@ -1,7 +1,7 @@
 /** Tells `lightcone check` what `longestDelayMs` would change in a scene that allows delays without it. */
+import { lateMs } from "@lightcone/diagrams/game";
 import type { Goal, Meter, Run } from "@lightcone/simulation";
 import { allowedBy, casesOf, writtenCases } from "@lightcone/simulation/parts";
-import { lateMs } from "../game/menus.ts";
 import { taskIn } from "./judge-scene.ts";
 import { attackWithLongDelays } from "./long-delays.ts";
 import { roundRulesOf } from "./round-rules.ts";

@@ -1,8 +1,8 @@
+import { editsOf, menuAt, outcomeOf, resumed } from "@lightcone/diagrams/game";
 import { effects, scripted, simulate, steady } from "@lightcone/simulation";
 import { expect, test } from "vitest";
-import { play } from "../../test/scenes.ts";
-import { editsOf, menuAt, outcomeOf, resumed } from "../game.ts";
-import { answerAttack, answerReview } from "../opponent.ts";
+import { answerAttack, answerReview } from "../src/index.ts";
+import { play } from "./play.ts";
 
 const { reply, send } = effects();
 const meter = { spend() {} };

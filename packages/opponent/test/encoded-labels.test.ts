@@ -1,9 +1,8 @@
+import { messageMenu, translatedName } from "@lightcone/diagrams/game";
+import { arrowLabel } from "@lightcone/diagrams/scene";
 import { defineProtocol, effects, simulate, steady } from "@lightcone/simulation";
 import { expect, test } from "vitest";
-import { play } from "../../test/scenes.ts";
-import { arrowLabel } from "../scene/sequence/messages.ts";
-import { messageMenu } from "./message-menu.ts";
-import { translatedName } from "./translated-name.ts";
+import { play } from "./play.ts";
 
 const { send } = effects();
 

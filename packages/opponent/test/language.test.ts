@@ -1,10 +1,11 @@
 import { sceneMessages } from "@lightcone/base";
+import { offersAt, positionOf } from "@lightcone/diagrams/game";
+import { floorOf, momentAt, momentWords, wordedIn, wordingFor } from "@lightcone/diagrams/scene";
+import { captionsOf, model } from "@lightcone/diagrams/test/scenes";
 import { defineProtocol, effects, scripted, simulate } from "@lightcone/simulation";
 import { describe, expect, test } from "vitest";
-import { captionsOf, model, play } from "../../test/scenes.ts";
-import { describeMoves, positionOf } from "../game.ts";
-import { offersAt } from "../game/step-offers.ts";
-import { floorOf, momentAt, momentWords, wordedIn, wordingFor } from "../scene.ts";
+import { describeMoves } from "../src/client.ts";
+import { play } from "./play.ts";
 
 // Neither the pseudo-language nor the author's words have small Latin letters.
 const disguised = (message) =>

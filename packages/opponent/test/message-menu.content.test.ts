@@ -1,16 +1,13 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { deep } from "@lightcone/config/covered";
+import { readExecution } from "@lightcone/diagrams/executions";
+import { buttonsAt, menuAt, messageMenu, offersAt, startOf } from "@lightcone/diagrams/game";
+import { floorOf, momentAt, sizeOf, stagingOf } from "@lightcone/diagrams/scene";
 import { expect, test } from "vitest";
-import { checkTaps } from "../../test/taps.ts";
-import { readExecution } from "../executions.ts";
-import { effectsOf } from "../opponent/name-move.ts";
-import { floorOf, momentAt, sizeOf, stagingOf } from "../scene.ts";
-import { messageMenu } from "./message-menu.ts";
-import { buttonsAt, menuAt } from "./offers.ts";
-import { startOf } from "./position.ts";
-import { offersAt } from "./step-offers.ts";
+import { effectsOf } from "../src/name-move.ts";
+import { checkTaps } from "./taps.ts";
 
-const content = new URL("../../../../content/", import.meta.url);
+const content = new URL("../../../content/", import.meta.url);
 
 function executionsIn(data) {
   if (typeof data !== "object" || data === null) return [];

@@ -1,4 +1,6 @@
 import { covered, deep } from "@lightcone/config/covered";
+import { messageMenu, offersAt, waitingIn } from "@lightcone/diagrams/game";
+import { game } from "@lightcone/diagrams/test/scenes";
 import {
   asynchronous,
   crashRecovery,
@@ -10,15 +12,12 @@ import {
   systemModel,
   uniform,
 } from "@lightcone/simulation";
-import fc from "fast-check";
 import { expect, test } from "vitest";
-import { game, play } from "../../test/scenes.ts";
-import { checkTaps, tapsAt } from "../../test/taps.ts";
-import { findMove } from "../opponent/find-move.ts";
-import { tableFor } from "../opponent/table.ts";
-import { messageMenu } from "./message-menu.ts";
-import { waitingIn } from "./offers.ts";
-import { offersAt } from "./step-offers.ts";
+import { findMove } from "../src/find-move.ts";
+import { tableFor } from "../src/table.ts";
+import { play } from "./play.ts";
+import { checkTaps, tapsAt } from "./taps.ts";
+import fc from "fast-check";
 
 const { send, broadcast } = effects();
 

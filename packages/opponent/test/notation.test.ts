@@ -1,13 +1,14 @@
 // The names in this file are those that 1.2.0 wrote and accepted. If a test fails, correct the code and not the name.
 import { gameMessages, playerMessages, sceneMessages } from "@lightcone/base";
+import { offersAt, outcomeOf, translatedName } from "@lightcone/diagrams/game";
+import { model } from "@lightcone/diagrams/test/scenes";
 import { defineProtocol, effects, scripted, simulate } from "@lightcone/simulation";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { model, play } from "../../test/scenes.ts";
-import { describeMoves, outcomeOf, scriptOf, translatedName } from "../game.ts";
-import { offersAt } from "../game/step-offers.ts";
-import { answerReplay } from "./replay.ts";
-import { follow } from "./script.ts";
-import { tableFor } from "./table.ts";
+import { describeMoves, scriptOf } from "../src/client.ts";
+import { answerReplay } from "../src/replay.ts";
+import { follow } from "../src/script.ts";
+import { tableFor } from "../src/table.ts";
+import { play } from "./play.ts";
 
 const { broadcast, reply, send, setTimer } = effects();
 const tick = setTimer("tick", { afterMs: 400 });

@@ -1,3 +1,7 @@
+import { faultCode, onNode } from "@lightcone/diagrams/executions";
+import { buttonsAt, editsOf, keepsModel, menuAt, outcomeOf, resumed } from "@lightcone/diagrams/game";
+import { momentAt, momentWords } from "@lightcone/diagrams/scene";
+import { eager, game, model } from "@lightcone/diagrams/test/scenes";
 import {
   crash,
   crashStop,
@@ -10,10 +14,7 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, test } from "vitest";
-import { eager, game, model, play } from "../../test/scenes.ts";
-import { faultCode, onNode } from "../executions.ts";
-import { buttonsAt, editsOf, keepsModel, menuAt, outcomeOf, resumed } from "../game.ts";
-import { momentAt, momentWords } from "../scene.ts";
+import { play } from "./play.ts";
 
 const A = { kind: "node", node: 0 };
 const B = { kind: "node", node: 1 };

@@ -1,11 +1,9 @@
+import { menuAt, offersAt } from "@lightcone/diagrams/game";
+import { contains, floorOf, momentAt, sizeOf } from "@lightcone/diagrams/scene";
 import { defineProtocol, effects, simulate, steady } from "@lightcone/simulation";
 import { expect, test } from "vitest";
-import { menuAt } from "../game.ts";
-import { effectsOf } from "../opponent/name-move.ts";
-import { tableFor } from "../opponent/table.ts";
-import { floorOf, momentAt, sizeOf } from "../scene.ts";
-import { contains } from "../scene/floor/marks.ts";
-import { offersAt } from "./step-offers.ts";
+import { effectsOf } from "../src/name-move.ts";
+import { tableFor } from "../src/table.ts";
 
 const { broadcast } = effects();
 const voting = defineProtocol({

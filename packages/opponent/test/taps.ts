@@ -1,9 +1,7 @@
 /** Compares the menus of a position's messages with the moves that solutions and the opponent have. */
+import { firstOpenStep, messageMenu, offersAt, turnsAfter } from "@lightcone/diagrams/game";
 import { expect } from "vitest";
-import { messageMenu } from "../src/game/message-menu.ts";
-import { offersAt } from "../src/game/step-offers.ts";
-import { firstOpenStep, turnsAfter } from "../src/game/timing.ts";
-import { effectsOf } from "../src/opponent/name-move.ts";
+import { effectsOf } from "../src/name-move.ts";
 
 const isPossible = ({ reason }) => reason === null;
 

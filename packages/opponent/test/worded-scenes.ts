@@ -1,6 +1,20 @@
 /** Scenes that use most messages, for tests of languages. None of their authors' words has a small Latin letter. */
 import { inOneLanguage, type Translation } from "@lightcone/base";
 import { checkLinearizability, register } from "@lightcone/checkers";
+import { offersAt, positionOf, waitingIn } from "@lightcone/diagrams/game";
+import {
+  eventWords,
+  floorOf,
+  focusedOn,
+  momentAt,
+  momentWords,
+  sharedStory,
+  storyOf,
+  targetWords,
+  wordedIn,
+  wordingFor,
+} from "@lightcone/diagrams/scene";
+import { eager, model } from "@lightcone/diagrams/test/scenes";
 import {
   asynchronous,
   constant,
@@ -19,21 +33,8 @@ import {
   synchronous,
   systemModel,
 } from "@lightcone/simulation";
-import { describeMoves, positionOf, waitingIn } from "../src/game.ts";
-import { offersAt } from "../src/game/step-offers.ts";
-import {
-  eventWords,
-  floorOf,
-  focusedOn,
-  momentAt,
-  momentWords,
-  sharedStory,
-  storyOf,
-  targetWords,
-  wordedIn,
-  wordingFor,
-} from "../src/scene.ts";
-import { eager, model, play } from "./scenes.ts";
+import { describeMoves } from "../src/client.ts";
+import { play } from "./play.ts";
 
 const { broadcast, redirect, refuse, reply, send, setTimer } = effects();
 

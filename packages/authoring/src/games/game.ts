@@ -1,5 +1,5 @@
 /** Finds the games among a cell's outputs, and asks their runs questions in the threads of the cells. */
-import type { Review, ReviewQuestion } from "@lightcone/diagrams/opponent";
+import type { Review, ReviewQuestion } from "@lightcone/opponent";
 import type { LessonInput } from "@lightcone/lessons";
 import type { Setting } from "@lightcone/notebook/input-values";
 import type { CellResult, RunRequest } from "@lightcone/runtime";

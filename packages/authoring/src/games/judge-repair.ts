@@ -1,12 +1,6 @@
 /** Attacks a stored repair as the page attacks a reader's edit. */
-import {
-  doubtAbout,
-  type Finding,
-  type FoundPlay,
-  limitWords,
-  searchGame,
-  type StoredGoal,
-} from "@lightcone/diagrams/game";
+import type { StoredGoal } from "@lightcone/diagrams/game";
+import { doubtAbout, type Finding, type FoundPlay, limitWords, searchGame } from "@lightcone/opponent/client";
 import { settingAfter, settingsOf } from "@lightcone/notebook/input-values";
 import type { ExecuteOptions } from "../execute/execute.ts";
 import { playText } from "../cells/finding.ts";

@@ -1,6 +1,6 @@
 /** If a scene misjudges an answer, further searches may show that its goal or one of its cases is the cause. */
-import type { AttackQuestion } from "@lightcone/diagrams/game";
-import type { Attack, Breach, Review } from "@lightcone/diagrams/opponent";
+import type { AttackQuestion } from "@lightcone/opponent/client";
+import type { Attack, Breach, Review } from "@lightcone/opponent";
 import type { Problem } from "../course/problem.ts";
 import { askWithAnswer, inScene, type Scene } from "./ask-with-answer.ts";
 import { winQuestion } from "./game.ts";

@@ -1,6 +1,6 @@
 /** Explains a game without a win by a small change of its goal that gives it one. */
 import { counted } from "@lightcone/base";
-import type { Review, ReviewQuestion } from "@lightcone/diagrams/opponent";
+import type { Review, ReviewQuestion } from "@lightcone/opponent";
 import { type Finding, playText } from "../cells/finding.ts";
 import type { ExecuteOptions } from "../execute/execute.ts";
 import { ask, faultKindsOf, type Game, winQuestion } from "./game.ts";

@@ -1,7 +1,7 @@
 /** Plays one game over the values of its inputs, and judges what the plays have shown. */
 import { counted, groupBy } from "@lightcone/base";
-import type { AttackQuestion } from "@lightcone/diagrams/game";
-import type { Attack, Review, ReviewQuestion } from "@lightcone/diagrams/opponent";
+import type { AttackQuestion } from "@lightcone/opponent/client";
+import type { Attack, Review, ReviewQuestion } from "@lightcone/opponent";
 import { type Setting, settingsOf } from "@lightcone/notebook/input-values";
 import type { ExecuteOptions } from "../execute/execute.ts";
 import { type Finding, playText } from "../cells/finding.ts";

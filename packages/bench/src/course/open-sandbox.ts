@@ -73,7 +73,8 @@ function entryPointsOf(requests: readonly RunRequest[], resolveDir: string): Pro
   return Promise.all(
     used.map(async (name) => {
       const key = join(resolveDir, name);
-      if (!bundles.has(key)) bundles.set(key, bundleEntryPoint({ entryPoint: `@${name}`, core, resolveDir }));
+      const entryPoint = name === opponentModule ? "@lightcone/opponent" : `@${name}`;
+      if (!bundles.has(key)) bundles.set(key, bundleEntryPoint({ entryPoint, core, resolveDir }));
       return { name, code: await bundles.get(key)! };
     }),
   );

@@ -1,7 +1,7 @@
 /** Runs in the process that is measured. It asks the questions of "Attack my code", in the order of the page. */
 import { libraryOf } from "@lightcone/cell-library";
-import type { AttackQuestion } from "@lightcone/diagrams/game";
-import { answerAttack, type Attack } from "@lightcone/diagrams/opponent";
+import type { AttackQuestion } from "@lightcone/opponent/client";
+import { answerAttack, type Attack } from "@lightcone/opponent";
 import { executeChain, type RunRequest } from "@lightcone/runtime";
 import type { Meter, Run } from "@lightcone/simulation";
 import type { Cost } from "../workload.ts";

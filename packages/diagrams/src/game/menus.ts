@@ -2,7 +2,7 @@
 import { groupBy, inOneLanguage } from "@lightcone/base";
 import type { GoalFaults, Value } from "@lightcone/simulation";
 import { guest } from "../cluster/actions.ts";
-import { notate } from "../opponent/notation.ts";
+import { notate } from "./notation.ts";
 import { drawnServers, isLinkDrawn, undrawnFlights } from "../scene/drawn.ts";
 import type { Moment } from "../scene/moment.ts";
 import { operationWords } from "../scene/part-words.ts";

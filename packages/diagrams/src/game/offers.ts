@@ -4,7 +4,7 @@ import type { StoredMove } from "@lightcone/simulation/parts";
 import { type Instant, instantAt } from "../cluster/clock.ts";
 import { countdownsAt } from "../cluster/countdowns.ts";
 import type { ForkEdit } from "../fork/edits.ts";
-import { notation } from "../opponent/notation.ts";
+import { notation } from "./notation.ts";
 import { type Moment, momentAt } from "../scene/moment.ts";
 import { isSettled } from "../scene/story/ending.ts";
 import { pressed } from "./buttons.ts";

@@ -2,7 +2,7 @@
 import { groupBy } from "@lightcone/base";
 import type { Execution } from "@lightcone/simulation";
 import type { ForkEdit } from "../fork/edits.ts";
-import { notation } from "../opponent/notation.ts";
+import { notation } from "./notation.ts";
 import type { Staging } from "../scene/staging.ts";
 import type { Turn } from "../scene/story/change.ts";
 import { messageType } from "../words/message.ts";

@@ -1,7 +1,7 @@
 /** Parts of views, operations and messages in a few words. */
 import { inOneLanguage } from "@lightcone/base";
 import type { Execution, LogView, StateView, Value, ViewPart, ViewText } from "@lightcone/simulation";
-import { type Naming, notate } from "../opponent/notation.ts";
+import { type Naming, notate } from "../game/notation.ts";
 import { isSame } from "../same.ts";
 import { plain } from "../state/default-view.ts";
 import { gaugeWords, isGauge } from "../state/gauges.ts";

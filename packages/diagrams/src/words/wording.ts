@@ -11,7 +11,7 @@ import {
 
 export type Wording = Translator<typeof sceneMessages>;
 
-/** Our own words, without those that a course has replaced. They are only for display: moves are stored in `opponent/notation.ts`. */
+/** Our own words, without those that a course has replaced. They are only for display: moves are stored in `game/notation.ts`. */
 export const english: Wording = translator(sceneMessages);
 
 /** Writes the key and the values of a message in place of its text. Steps are compared in it, because solutions count them. */

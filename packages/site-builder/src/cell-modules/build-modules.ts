@@ -14,15 +14,12 @@ import { withSharedSources } from "./shared-sources.ts";
 import { referenceOf } from "../reference/extract.ts";
 import { site } from "../folders.ts";
 import { hashOf } from "./module-index.ts";
-import { workspaceName } from "./workspace-names.ts";
+import { opponent, workspaceName } from "./workspace-names.ts";
 
 const { resolve: locate } = createRequire(import.meta.url);
 
 /** The modules that the sandbox's worker already contains; see `apps/site/sandbox/worker.ts`. */
 const core = ["lightcone/simulation", "lightcone/simulation/parts"];
-
-/** The page sends this module to the sandbox for a search. Cells cannot import it, so the editor needs no sources. */
-const opponent = "lightcone/diagrams/opponent";
 
 /**
  * Writes `doors.json` and, beside it, `doors/` and the data of the API reference.

@@ -1,5 +1,6 @@
 import { forkQuestion, readForkAnswer } from "@lightcone/diagrams/executions";
-import { editsOf, goalOf, outcomeOf, scriptOf, type Turn } from "@lightcone/diagrams/game";
+import { editsOf, goalOf, outcomeOf, type Turn } from "@lightcone/diagrams/game";
+import { scriptOf } from "@lightcone/opponent/client";
 import { exerciseOfTest } from "@lightcone/notebook/exercises";
 import { useContext, useState } from "react";
 import { PictureIndexContext, ShownByContext } from "../../figures/context.ts";

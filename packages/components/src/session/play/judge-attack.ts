@@ -1,6 +1,6 @@
 /** Decides what an attack means for the reader's edits. */
 import { inOneLanguage } from "@lightcone/base";
-import { doubtAbout, type Finding } from "@lightcone/diagrams/game";
+import { doubtAbout, type Finding } from "@lightcone/opponent/client";
 import { isLesson } from "../session.ts";
 import type { Game } from "./game.ts";
 import type { Play, SearchResult } from "./play.ts";

@@ -145,7 +145,7 @@ test.each(names.filter((name) => !recorded.includes(name)))(
     if (checkRemovalOf(name, scenes)) return;
     expect(
       unshown,
-      "Let a scene in diagrams/test/worded-scenes.ts or components/test/worded-games.ts show this message",
+      "Let a scene in opponent/test/worded-scenes.ts or components/test/worded-games.ts show this message",
     ).toContain(name);
     checkWithout([name], quickScenes[0]);
   },

@@ -1,11 +1,6 @@
 /** Runs the searches of a play, keeps their results only for the code that they are about, and awards the marks. */
-import {
-  type Finding,
-  isSameSetting,
-  parseScript,
-  searchGame,
-  type StoredGoal,
-} from "@lightcone/diagrams/game";
+import type { StoredGoal } from "@lightcone/diagrams/game";
+import { type Finding, isSameSetting, parseScript, searchGame } from "@lightcone/opponent/client";
 import { settingAfter, settingsOf } from "@lightcone/notebook/input-values";
 import { isLesson, runsCells } from "../session.ts";
 import { awardMark, type Game, gameOf, hasEarnedWin, isSecondRound } from "./game.ts";

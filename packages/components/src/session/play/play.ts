@@ -9,7 +9,8 @@ import type {
   RunAddress,
   RunFailure,
 } from "@lightcone/diagrams/executions";
-import type { FoundPlay, Thing, Turn } from "@lightcone/diagrams/game";
+import type { Thing, Turn } from "@lightcone/diagrams/game";
+import type { FoundPlay } from "@lightcone/opponent/client";
 import type { Instant } from "@lightcone/diagrams/scene";
 import type { Cursor } from "./cursor.ts";
 import type { Purpose } from "./games.ts";

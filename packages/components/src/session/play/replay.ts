@@ -1,14 +1,13 @@
 /** Saves the reader's winning attack, and repeats it against their repair. */
 import { inOneLanguage } from "@lightcone/base";
+import { goalOf, translatedName } from "@lightcone/diagrams/game";
 import {
   describeMoves,
-  goalOf,
   isReplayQuestion,
   parseScript,
   readReplay,
   type ReplayQuestion,
-  translatedName,
-} from "@lightcone/diagrams/game";
+} from "@lightcone/opponent/client";
 import { type Setting, settingAfter } from "@lightcone/notebook/input-values";
 import { valueOf } from "../inputs.ts";
 import { awardMark, type Game } from "./game.ts";

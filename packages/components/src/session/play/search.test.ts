@@ -1,5 +1,5 @@
 import { gameMessages, translator } from "@lightcone/base";
-import { doubtAbout, searchGame } from "@lightcone/diagrams/game";
+import { doubtAbout, searchGame } from "@lightcone/opponent/client";
 import { translationFor } from "@lightcone/lessons/catalog";
 import { settingAfter, settingsOf } from "@lightcone/notebook/input-values";
 import { expect, test } from "vitest";

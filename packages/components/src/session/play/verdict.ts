@@ -1,6 +1,7 @@
 /** What the page concludes from a search, and how it says that. All functions are pure. */
 import { inOneLanguage } from "@lightcone/base";
 import { duration } from "@lightcone/diagrams/executions";
+import { movesIn } from "@lightcone/diagrams/game";
 import {
   describeMoves,
   doubtAbout,
@@ -8,12 +9,11 @@ import {
   type FoundPlay,
   isFinished,
   limitWords,
-  movesIn,
   movesWords,
   playsIn,
   type RunLimit,
   type Survived,
-} from "@lightcone/diagrams/game";
+} from "@lightcone/opponent/client";
 import type { Setting } from "@lightcone/notebook/input-values";
 import { valueText } from "../inputs.ts";
 import type { Purpose } from "./games.ts";

@@ -2,7 +2,7 @@
 import { byzantineTimer, inOneLanguage } from "@lightcone/base";
 import { linksOf, type StateView, type ViewPart } from "@lightcone/simulation";
 import { timerDeedOf } from "@lightcone/simulation/parts";
-import type { Naming } from "../../opponent/notation.ts";
+import type { Naming } from "../../game/notation.ts";
 import { isGauge } from "../../state/gauges.ts";
 import { markWords } from "../../state/intervals.ts";
 import { roleLabelOf } from "../../state/role-label.ts";
