@@ -20,11 +20,8 @@ jobs:
       names: ${{ steps.list.outputs.names }}
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
-        with:
-          node-version: "24"
       - id: list
-        run: node packages/config/src/test-run/print-parts.ts >> "$GITHUB_OUTPUT"
+        run: echo "names=$(jq -c .targets.full.dependsOn project.json)" >> "$GITHUB_OUTPUT"
 
   test:
     name: ${{ matrix.part }}
@@ -51,7 +48,7 @@ jobs:
           install webkitgtk-webdriver || install webkit2gtk-driver
       # The tests of `import` run with every Pandoc on the PATH.
       - name: Install Pandoc 2 and 3
-        if: matrix.part == 'platform'
+        if: matrix.part == 'lightcone:deep-platform'
         run: |
           for version in 2.17.1.1 3.12.1; do
             curl --fail --location --retry 3 --output "$RUNNER_TEMP/pandoc.tar.gz" \
@@ -60,7 +57,8 @@ jobs:
             "$RUNNER_TEMP/pandoc-$version/bin/pandoc" --version
             echo "$RUNNER_TEMP/pandoc-$version/bin" >> "$GITHUB_PATH"
           done
-      - run: npm run test:full -- ${{ matrix.part }}
+      - run: npm ci
+      - run: npx nx run ${{ matrix.part }} --output-style=stream-without-prefixes
         env:
           # Unlike Playwright, Puppeteer keeps Chromium's sandbox, which Ubuntu allows only in this build.
           CHROMIUM_PATH: /usr/bin/google-chrome

@@ -38,8 +38,14 @@ const notImported = {
   },
   components: { entry: ["test/{page,*-page,grammar,pictures}.tsx", "test/sandbox-worker.ts"] },
   config: {
-    entry: ["lint/plugin.mjs", "src/*.setup.ts", "src/covered-reporter.ts", "src/*/print-*.ts"],
-    ignoreDependencies: ["@oxc-node/core"],
+    entry: [
+      "bin/{browser,typecheck}.mjs",
+      "lint/plugin.mjs",
+      "src/*.setup.ts",
+      "src/covered-reporter.ts",
+      "src/*/print-*.ts",
+    ],
+    ignoreDependencies: ["@oxc-node/core", "oxfmt", "oxlint"],
   },
   content: { entry: ["**/claims.ts"], ignoreDependencies: ["@lightcone/matrix", "@lightcone/services"] },
   release: {
@@ -55,7 +61,7 @@ const notImported = {
     entry: ["src/render/server.mjs", "src/service-worker/main.ts"],
     ignoreDependencies: ["monaco-editor"],
   },
-  "site-e2e": { ignoreDependencies: ["@lightcone/site"] },
+  "site-e2e": { entry: ["pictures/main.ts", "scripts/*.mjs"], ignoreDependencies: ["@lightcone/site"] },
 };
 
 const everywhere = ["**/*.{test,test-d,spec,bench}.{ts,tsx,mjs}"];
@@ -73,7 +79,7 @@ export default {
   ],
   // All projects get their tools through this package.
   ignoreDependencies: ["fast-check", "nx", "tsx", "typescript-native", "vitest"],
-  ignoreBinaries: ["gcc", "oxfmt", "oxlint", "pandoc", "spin", "typecheck", "vitest"],
+  ignoreBinaries: ["gcc", "nx", "oxfmt", "pandoc", "spin"],
   workspaces: {
     ".": { entry: ["vitest.config.*"], ignoreDependencies: ["@lightcone/config"] },
     ...Object.fromEntries(

@@ -1,4 +1,4 @@
-/** `npm run pictures [NAME...]`: serves the course as `npm start` does, and makes the pictures of the manual and the README. */
+/** `npx nx pictures site-e2e [NAME...]`: serves the course as `npm start` does, and makes the pictures of the manual and the README. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { findBrowser } from "@lightcone/config/browser";

@@ -18,7 +18,7 @@ function picturesIn(page: string): string[] {
   );
 }
 
-test("the files are the pictures that `npm run pictures` makes", () => {
+test("the files are the pictures that the target `pictures` makes", () => {
   const files = [...filesIn("docs/pictures", /^[^.]/), ...filesIn("docs", /\.gif$/)];
   expect(new Set(files)).toEqual(new Set(made));
 });

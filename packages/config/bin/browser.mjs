@@ -37,7 +37,7 @@ try {
         "The browser tests need Chromium, which was not found and could not be installed. Use one of these:",
         "  Debian, Ubuntu     sudo apt-get install -y --no-install-recommends chromium-headless-shell",
         "  macOS, Windows     npx playwright install chromium",
-        "  anywhere           CHROMIUM_PATH=/path/to/chrome npm run test:e2e",
+        "  anywhere           CHROMIUM_PATH=/path/to/chrome npm run check",
       ].join("\n"),
     );
 } catch (error) {

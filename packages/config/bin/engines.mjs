@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Runs before `npm run test:full`: names each missing browser. Continuous integration on Linux must have all of them.
+// Runs before the deep tests: names each missing browser. Continuous integration on Linux must have all of them.
 // With `--list` it never fails. Nx reads that output, so the tests run again after a browser has been installed.
 import { missingEngines, missingLines } from "./find-engines.mjs";
 

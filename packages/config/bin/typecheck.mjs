@@ -1,10 +1,10 @@
 #!/usr/bin/env node
-// Checks the types of the project in the current folder, or of all projects from the root. Sources may use only the types of
+// Checks the types of all projects. Sources may use only the types of
 // their platform. Tests are not checked, because running them is enough. The native compiler takes a quarter of the time.
 import { spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { dirname, join, relative } from "node:path";
+import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { layers } from "../layers.mjs";
 
@@ -12,11 +12,8 @@ const root = fileURLToPath(new URL("../../..", import.meta.url));
 const cache = join(root, "node_modules/.cache/lightcone/types");
 const compiler = dirname(createRequire(import.meta.url).resolve("typescript-native/package.json"));
 
-const here = relative(root, process.cwd());
 mkdirSync(cache, { recursive: true });
-for (const { name, config } of programsOf(
-  here === "" ? Object.values(layers).map(({ folder }) => folder) : [here],
-)) {
+for (const { name, config } of programsOf(Object.values(layers).map(({ folder }) => folder))) {
   const file = join(cache, `${name.replaceAll(/[\\/]/g, "-")}.json`);
   writeFileSync(file, JSON.stringify(config));
   // Each further thread would check the shared types again.

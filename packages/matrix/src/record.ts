@@ -1,4 +1,4 @@
-/** The recorded results of every protocol in every setting, as computed by `npm run matrix -- --record`. */
+/** The recorded results of every protocol in every setting, as computed by `lightcone matrix --record`. */
 import type { Run } from "@lightcone/simulation";
 import { checkedOptions } from "@lightcone/simulation/parts";
 import { type Attack, attackNamed, namedAttacks } from "./attacks.ts";

@@ -150,7 +150,7 @@ const parts = {
     await step("this course is built like any other", async () => {
       cpSync(made.course, terminal.path("own"), { recursive: true });
       await terminal.run("cd own");
-      await terminal.run("npx --no lightcone check --lesson system-models"); // `npm run test:course` checks all lessons
+      await terminal.run("npx --no lightcone check --lesson system-models"); // `npx nx course` checks all lessons
       await terminal.run("npx --no lightcone build");
       await withHost({ ...cloudflare, folder: terminal.path("out") }, (origin) => read(`${origin}/`));
       rmSync(terminal.path(), { recursive: true });

@@ -1,12 +1,12 @@
 /** Compares the files that Nx hashes for each cached task with the files that the task uses. */
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { join, posix } from "node:path";
 import { expect, test } from "vitest";
 import { layerOf } from "../../layers.mjs";
 import { testProjects } from "../../test-projects.mjs";
 import { root } from "../root.ts";
-import { full, quick, type Part } from "../test-run/parts.ts";
 import { filesQuotedIn, traceModules } from "./used-files.ts";
 
 type Task = {
@@ -30,7 +30,9 @@ const lightcone = "packages/cli/bin/lightcone.mjs";
 const commandBuild = "packages/cli/build/build.mjs";
 const commandHash = "packages/cli/build/hash.mjs";
 
-const cached: Task[] = JSON.parse(node("--import", "tsx/esm", join(import.meta.dirname, "print-tasks.ts")));
+const { cached, groups }: { cached: Task[]; groups: Record<string, string[]> } = JSON.parse(
+  node("--import", "tsx/esm", join(import.meta.dirname, "print-tasks.ts")),
+);
 const taskNamed = (name: string) => cached.find(({ id }) => id === name)!;
 
 // This task hashes every file. A second listing could differ, because other tests create files meanwhile.
@@ -44,17 +46,17 @@ const isAmong = (path: string, patterns: string[]) =>
   patterns.some((pattern) => posix.matchesGlob(path, pattern));
 const vitestFiles = matching(/\.test\.tsx?$/);
 
-/** The test files of `vitest run`, in a project's folder or as `vitest run --project NAME... [FOLDER/]` at the root. */
-function testsOfVitest({ command, folder }: Task): string[] {
-  if (folder !== ".") return testsIn(folder);
+/** The test files of `vitest run --project NAME... [FOLDER/...]`. */
+function testsOfVitest({ command }: Task): string[] {
   const words = command.split(" ");
-  const filter = words.find((word) => word.endsWith("/")) ?? "";
+  const folders = words.filter((word) => word.endsWith("/"));
+  const inFolders = vitestFiles.filter(
+    (path) => folders.length === 0 || folders.some((each) => path.includes(each)),
+  );
   return testProjects
     .filter(({ name }) => words.includes(name))
     .flatMap(({ include, exclude }) =>
-      vitestFiles.filter(
-        (path) => path.includes(filter) && isAmong(path, include) && !isAmong(path, exclude),
-      ),
+      inFolders.filter((path) => isAmong(path, include) && !isAmong(path, exclude)),
     );
 }
 
@@ -62,7 +64,6 @@ function testsOfVitest({ command, folder }: Task): string[] {
 const givenToTools: Record<string, string[]> = {
   "lightcone:lint": ["packages/config/lint/plugin.mjs"],
   "@lightcone/site:build": [lightcone],
-  "@lightcone/site:build-under-course": [lightcone],
   "@lightcone/site-e2e:sites": [lightcone],
   "@lightcone/site:compile": sources(/^apps\/site\/(app\/.*\.tsx?|[^/]+\.(ts|mjs))$/),
   "@lightcone/site:cell-modules": sources(
@@ -161,15 +162,10 @@ test("a changed protocol or lesson compiles no page", () => {
   expect(hashed.filter((path) => /^(content|packages\/protocols\/src)\//.test(path))).toEqual([]);
 });
 
-const isIn = ({ projects, targets }: Part, { id }: Task) =>
-  targets.some((target) => id.endsWith(`:${target}`)) &&
-  (projects?.some((project) => id.replace("@lightcone/", "").startsWith(`${project}:`)) ?? true);
+const isIn = (group: string, { id }: Task) => groups[group].includes(id);
 
-const gates = quick.parts.find(({ name }) => name === "gates")!;
-const compiledSite = ["@lightcone/site:compile", "@lightcone/site:cell-modules"].map(taskNamed);
-
-/** The cached tasks of `npm run check`, with those that only run before others. */
-const checked = [...cached.filter((task) => quick.parts.some((part) => isIn(part, task))), ...compiledSite];
+/** The cached tasks of `npm run check`. */
+const checked = cached.filter((task) => isIn("check", task));
 const hashedBy = new Map(checked.map((task) => [task.id, hashedFiles(task)]));
 
 /** The tasks of `npm run check` that run again after an edit, besides the gates. An edit may change the outputs of an earlier task. */
@@ -177,20 +173,31 @@ function rerunAfter(path: string): string[] {
   const isStale = ({ id, runsAfter }: Task) =>
     [id, ...runsAfter].some((each) => hashedBy.get(each)?.has(path));
   return checked
-    .filter((task) => !isIn(gates, task) && isStale(task))
+    .filter((task) => !isIn("gates", task) && isStale(task))
     .map(({ id }) => id.replace(/^(@lightcone\/|lightcone:)/, ""))
     .sort();
 }
 
-const runnersOf = (path: string) =>
-  checked.filter((task) => task.command.startsWith("vitest") && firstModules(task).includes(path));
+const runnersOf = (path: string, tasks = checked) =>
+  tasks.filter((task) => task.command.startsWith("vitest") && firstModules(task).includes(path));
+
+const advice = "Give the package the target of this kind; see packages/config/README.md#targets-of-tests";
 
 test("`npm run check` runs each test file once", () => {
-  const advice = "Give the package the target of this kind; see packages/config/README.md#cached-tasks";
-  expect(
-    vitestFiles.filter((path) => runnersOf(path).length !== 1),
-    advice,
-  ).toEqual([]);
+  const missed = vitestFiles.filter((path) => runnersOf(path).length !== 1);
+  expect(missed, advice).toEqual([]);
+});
+
+test("`npm run test:full` runs each test file once in a deep run", () => {
+  const deep = cached.filter((task) => isIn("full", task) && !isIn("gates", task));
+  expect(vitestFiles.filter((path) => runnersOf(path, deep).length !== 1)).toEqual([]);
+});
+
+test("`nx affected -t test` can run each unit test", () => {
+  const ofPackages = cached.filter(({ id }) => id.endsWith(":test"));
+  const units = ["lightcone:test-core", "lightcone:test-platform"].map(taskNamed).flatMap(testsOfVitest);
+  const missed = units.filter((path) => runnersOf(path, ofPackages).length !== 1);
+  expect(missed, advice).toEqual([]);
 });
 
 test("an edited test file reruns only its own target", () => {
@@ -242,8 +249,20 @@ test.each([
 });
 
 // A mistyped name is no error for Nx, but it would test nothing.
-test.each([...quick.parts, ...full.parts])("the part $name names only existing tasks", (part) => {
-  const isEmpty = (narrowed: Partial<Part>) => !cached.some((task) => isIn({ ...part, ...narrowed }, task));
-  expect(part.targets.filter((target) => isEmpty({ targets: [target] }))).toEqual([]);
-  expect((part.projects ?? []).filter((project) => isEmpty({ projects: [project] }))).toEqual([]);
+test("the root's targets depend only on existing tasks", () => {
+  const { targets } = JSON.parse(readFileSync(join(root, "project.json"), "utf8"));
+  const existing = Object.values(groups).flat();
+  const ids = Object.values(targets)
+    .flatMap(({ dependsOn = [] }) => dependsOn)
+    .map((task) => task.target ?? task);
+  expect(ids.filter((id) => !existing.some((task) => task === id || task.endsWith(`:${id}`)))).toEqual([]);
+});
+
+test.each([
+  ["packages/recorder/src/arguments.ts", ["recorder"]],
+  ["docs/grading.md", []],
+])("after a change of %s, `nx affected` tests only what can reach it", (file, packages) => {
+  const nx = createRequire(import.meta.url).resolve("nx/bin/nx.js");
+  const { tasks } = JSON.parse(node(nx, "affected", "-t", "test", `--files=${file}`, "--graph=stdout")).tasks;
+  expect(Object.keys(tasks)).toEqual(packages.map((name) => `@lightcone/${name}:test`));
 });

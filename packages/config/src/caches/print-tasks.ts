@@ -1,6 +1,7 @@
-/** Prints every cached task as JSON. It runs in a process of its own, because Nx changes global state. */
+/** Prints every cached task, and the tasks of each group, as JSON. It runs in a process of its own, because Nx changes global state. */
 import { HashPlanInspector } from "nx/src/hasher/hash-plan-inspector";
 import { createProjectGraphAsync } from "nx/src/project-graph/project-graph";
+import { createTaskGraph } from "nx/src/tasks-runner/create-task-graph";
 
 const graph = await createProjectGraphAsync();
 const inspector = new HashPlanInspector(graph);
@@ -23,4 +24,9 @@ const tasks = Object.values(graph.nodes).flatMap(({ name: project, data: { root,
       };
     }),
 );
-console.log(JSON.stringify(tasks));
+
+const groups = ["gates", "check", "full"].map((group) => {
+  const taskGraph = createTaskGraph(graph, {}, ["lightcone"], [group], undefined, {});
+  return [group, Object.keys(taskGraph.tasks)];
+});
+console.log(JSON.stringify({ cached: tasks, groups: Object.fromEntries(groups) }));

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { currentGraph, drawGraph, shownGraph } from "../../bin/graph.mjs";
 
 test("packages/config/README.md shows the current graph", () => {
-  expect(shownGraph(), "packages/config/README.md is out of date; run npm run graph").toBe(currentGraph());
+  expect(shownGraph(), "packages/config/README.md is out of date; run npm run generate").toBe(currentGraph());
 });
 
 test("draws each dependency once, in order, without libraries and config", () => {

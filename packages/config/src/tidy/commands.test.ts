@@ -45,12 +45,14 @@ test("accepts a project's own scripts and files only in its own pages", () => {
 test("reports scripts, targets, projects, subcommands and options that do not exist", () => {
   const text = [
     "`npm test` `npx nx run @lightcone/x:test` `npx nx run @lightcone/y:test`",
+    "`npx nx test x` `npx nx compile x`",
     "`npx --no lightcone look` `npx --no lightcone check --all`",
   ].join(" ");
   expect(commandProblems(workspace(text))).toEqual([
     'docs/a.md: `npm test`: no package.json has the script "test"',
     'docs/a.md: `npx nx run @lightcone/x:test`: @lightcone/x has no target "test"',
     "docs/a.md: `npx nx run @lightcone/y:test`: there is no project @lightcone/y",
+    'docs/a.md: `npx nx test x`: @lightcone/x has no target "test"',
     'docs/a.md: `npx --no lightcone look`: `lightcone help` does not list "look"',
     'docs/a.md: `npx --no lightcone check --all`: `lightcone help` does not list "--all"',
   ]);

@@ -49,8 +49,7 @@ function problemOf(command: string, folder: string, workspace: Workspace): strin
     );
     return exists ? null : `there is no file ${first}`;
   }
-  if (program === "npx" && first === "nx" && rest[0] === "run")
-    return targetProblem(rest[1] ?? "", workspace);
+  if (program === "npx" && first === "nx") return nxProblem(rest, workspace);
   if (program === "lightcone") return lightconeProblem(words.slice(1), workspace);
   if (program === "npx" && first === "lightcone" && rest.length > 0)
     return "npx could fetch another package of this name: write `npx --no lightcone`";
@@ -77,6 +76,13 @@ function scriptProblem(
   );
   if (places.some(([, { scripts }]) => scripts?.[script])) return null;
   return `no package.json has the script "${script}"`;
+}
+
+/** Nx takes `run PROJECT:TARGET` or `TARGET [PROJECT]`, where the default project is the root. */
+function nxProblem([first = "", second]: readonly string[], workspace: Workspace): string | null {
+  if (first === "run") return targetProblem(second ?? "", workspace);
+  if (["affected", "reset", "run-many", "show"].includes(first)) return null;
+  return targetProblem(`${second ? `@lightcone/${second}` : "lightcone"}:${first}`, workspace);
 }
 
 function targetProblem(word: string, { projects }: Workspace): string | null {

@@ -21,7 +21,6 @@ function workspace(changes: Record<string, Json | string | null> = {}): File[] {
       type: "module",
       license: name === "content" ? "CC-BY-4.0" : "MIT",
       exports: { ".": "./src/index.ts" },
-      scripts: { lint: "oxlint", typecheck: "typecheck", test: "vitest run" },
       dependencies: Object.fromEntries(imports.map((layer) => [`@lightcone/${layer}`, "*"])),
     }),
     json(`${folder}/tsconfig.json`, {
@@ -89,9 +88,7 @@ test("reports a missing README, and missing, broken and wildcard entry points", 
 });
 
 test("reports a project that does not use the shared configuration", () => {
-  const files = workspace({
-    "packages/notebook/package.json": { scripts: { lint: "true", test: "vitest run" } },
-  });
+  const files = workspace({});
   files.push(
     { path: "vitest.config.ts", text: "" },
     { path: "packages/notebook/.oxlintrc.json", text: "" },
@@ -100,8 +97,6 @@ test("reports a project that does not use the shared configuration", () => {
   expect(presetProblems(files)).toEqual([
     "packages/notebook/.oxlintrc.json: remove it; the settings at the root serve all projects",
     "packages/notebook/vitest.config.ts: remove it; the settings at the root serve all projects",
-    'packages/notebook/package.json: the script "lint" must be "oxlint"',
-    'packages/notebook/package.json: no script "typecheck"',
   ]);
 });
 

@@ -99,23 +99,13 @@ export function entryPointProblems(files: readonly File[]): string[] {
   });
 }
 
-/** Each project has the scripts of the gates, and no settings of its own, which would hide those of the root. */
+/** No project has settings of its own, which would hide those of the root. */
 export function presetProblems(files: readonly File[]): string[] {
   const ownSettings = files.filter(
     ({ path }) =>
       /\/(\.oxlintrc|(oxlint|vite|vitest)\.config)\.\w+$/.test(path) && !path.includes("/fixtures/"),
   );
-  const scriptProblems = [...manifests(files)].flatMap(([folder, { scripts = {} }]) => {
-    if (folder === "" || folder === "packages/config") return [];
-    return [
-      ...(scripts["lint"] === "oxlint" ? [] : [`${folder}/package.json: the script "lint" must be "oxlint"`]),
-      ...(scripts["typecheck"] ? [] : [`${folder}/package.json: no script "typecheck"`]),
-    ];
-  });
-  return [
-    ...ownSettings.map(({ path }) => `${path}: remove it; the settings at the root serve all projects`),
-    ...scriptProblems,
-  ];
+  return ownSettings.map(({ path }) => `${path}: remove it; the settings at the root serve all projects`);
 }
 
 /**
