@@ -75,7 +75,10 @@ test("a receipt restores code, which waits for Check", async ({ course, page }) 
   await expect(page.getByText("The receipt has no answers.")).toBeVisible();
   expect(String(await download(page, "Download anyway"))).not.toContain("500, timeoutMs: 80");
 
-  await importFile(page, Buffer.from(receipt.replace("timeoutMs: 80 };", "$& // restored"), "utf16le"));
+  await importFile(
+    page,
+    Buffer.from(`\uFEFF${receipt.replace("timeoutMs: 80 };", "$& // restored")}`, "utf16le"),
+  );
   await expect(total).toHaveText("0 of 20 points, 1 answer not checked");
   await button(page, /^Check:/).click();
   await expect(total).toHaveText("4 of 20 points");

@@ -4,7 +4,6 @@ export {
   type Choice,
   dataTypes,
   workloadNames,
-  decodeText,
   defaultLevel,
   entryOf,
   examine,

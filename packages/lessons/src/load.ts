@@ -61,7 +61,8 @@ export { anchorProblems } from "./text/links.ts";
 export { sitePages } from "./text/addresses.ts";
 export { loadCourseList, type CourseList } from "./course/course-list.ts";
 export { courseProblems, nameProblems } from "./course/course-problems.ts";
-export { decodeText, encodingOf } from "./files/decode-text.ts";
+export { decodeText } from "./files/decode-text.ts";
+export { encodeText } from "./files/encode-text.ts";
 export { assignmentProblems, labProblems, withChanges };
 export { textCopier } from "./included/with-included.ts";
 export type { PartPicture } from "./theme/part-pictures.ts";
@@ -160,9 +161,10 @@ function openReader(
     if (!lesson.ok) return { ok: false, problems };
     const text = lesson.value;
     if (text === null) return { ok: false, problems: [await missingLesson(folder, entry), ...problems] };
+    if (!exercises.ok || !drills.ok || !repairs.ok) return { ok: false, problems };
     const files = Object.fromEntries(
       [exercises, drills, repairs]
-        .flatMap((texts) => Object.entries(readablePart(texts) ?? {}))
+        .flatMap((texts) => Object.entries(texts.value))
         .map(([name, content]) => [name.slice(base.length), content]),
     );
     const course = await contents();

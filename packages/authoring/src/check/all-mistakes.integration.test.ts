@@ -238,17 +238,15 @@ test("a lesson whose terms cannot be looked up does not pass", async () => {
   });
 });
 
-test("an exercise in another encoding hides no mistake in its lesson, and is never recorded", async () => {
-  const { run, write, recordings } = open({
+test("an exercise in another encoding is reported alone, and is never recorded", async () => {
+  const { run, recordings } = open({
     "course.json": table(["a"]),
-    "a/lesson.mdx": lesson("<Term />", exercise("word")),
+    "a/lesson.mdx": lesson(exercise("word")),
     "a/exercises/word/start.ts": 'const größe: string = "";',
     "a/exercises/word/solution.ts": Buffer.from('const größe: string = "groß";', "latin1"),
     "a/exercises/word/test.ts": judging('größe === "groß"'),
   });
   const encoding = expect.stringContaining("not in UTF-8");
-  expect((await run("check")).messages).toEqual([expect.stringContaining("this Term has no id"), encoding]);
-  write({ "a/lesson.mdx": lesson(exercise("word")) });
   for (const command of ["check", "record"])
     expect(await run(command)).toMatchObject({ status: 1, messages: [encoding] });
   expect(recordings()).toEqual([]);

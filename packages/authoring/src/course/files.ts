@@ -1,11 +1,10 @@
 import { readFile, writeFile } from "node:fs/promises";
-import { encodingOf } from "@lightcone/lessons/load";
+import { decodeLossily } from "@lightcone/lessons/encodings";
 
 /** The text of a file; null if there is no such file. */
 export async function readIfPresent(path: string): Promise<string | null> {
   try {
-    const bytes = await readFile(path);
-    return new TextDecoder(encodingOf(bytes)).decode(bytes).replaceAll("\r\n", "\n");
+    return decodeLossily(await readFile(path)).replaceAll("\r\n", "\n");
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === "ENOENT") return null;
     throw error;

@@ -356,3 +356,10 @@ test(
     );
   },
 );
+
+test("an upload for Canvas says from which encoding its names were converted", async () => {
+  write({ "excel.csv": Buffer.from(canvas().replace("Adams", "\x8Aimon"), "latin1") });
+  const { text } = await grade("canvas.zip --out excel-rows.csv --gradebook excel.csv");
+  expect(text).toContain("excel.csv is not in UTF-8, so it was read as Windows-1252");
+  expect(read("excel-graded.csv")).toContain("Šimon,1,");
+});

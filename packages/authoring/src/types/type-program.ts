@@ -4,7 +4,7 @@ import { createRequire } from "node:module";
 import { dirname, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import type ts from "typescript";
-import { decodeText } from "@lightcone/lessons/load";
+import { decodeLossily } from "@lightcone/lessons/encodings";
 import { rootModule, rootSource } from "@lightcone/notebook/root-module";
 import { isFormerName } from "@lightcone/notebook/former-names";
 import { loadCompiler } from "./load-compiler.ts";
@@ -55,12 +55,10 @@ const optionsOf = ({
 /** The parsed files of earlier compilers. Parsing the declarations of the language takes half a second. */
 const parsed = new Map<string, ts.SourceFile>();
 
-/** The text of a file; undefined if it cannot be read. A course's own module may be in UTF-16, which has zero bytes. */
+/** The text of a file; undefined if it cannot be read. */
 export function readSource(path: string): string | undefined {
   try {
-    const bytes = readFileSync(path);
-    const decoded = bytes.includes(0) ? decodeText(bytes, "") : null;
-    return decoded?.ok ? decoded.value : bytes.toString().replace(/^\uFEFF/, "");
+    return decodeLossily(readFileSync(path));
   } catch {
     return undefined;
   }

@@ -106,7 +106,7 @@ export const checkHistory = command({
   },
   options,
   notes:
-    "FILE is a history from Jepsen, Knossos, Elle, Porcupine, Maelstrom, PolySI or Lightcone, any JSON or CSV with --map, the folder of a run, or - for the standard input. It may be compressed with gzip, and may be UTF-8, UTF-16 or Windows-1252. " +
+    "FILE is a history from Jepsen, Knossos, Elle, Porcupine, Maelstrom, PolySI or Lightcone, any JSON or CSV with --map, the folder of a run, or - for the standard input. It may be compressed with gzip, and may be UTF-8, Windows-1252, or UTF-16 with a byte order mark. " +
     "The exit status is 0 if all histories are valid, 1 if one is not, 2 if one is unknown, untested, unclear or unreadable, and 130 after Ctrl+C, which prints the results so far. SIGHUP and SIGTERM do the same, with 129 and 143.",
   read: ({ positionals, values }) => historyCommand(positionals, values),
   refuseAsJson: refusalAsJson,

@@ -59,7 +59,7 @@ test.each([
   ["CRLF and a byte order mark", (text: string) => Buffer.from(`\uFEFF${crlf(text)}\r\n`)],
   ["CR", (text: string) => Buffer.from(text.replaceAll("\n", "\r"))],
   ["UTF-16", (text: string) => Buffer.from(`\uFEFF${crlf(text)}`, "utf16le")],
-  ["big-endian UTF-16", (text: string) => Buffer.from(text, "utf16le").swap16()],
+  ["big-endian UTF-16", (text: string) => Buffer.from(`\uFEFF${text}`, "utf16le").swap16()],
 ])("a save changes only its cell, in a file with %s", async (_, encode) => {
   await write("a/lesson.mdx", encode(lessonWith("1 + 1;")));
   const code = '// $& é 😀\n\n"two";';

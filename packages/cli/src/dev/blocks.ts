@@ -98,8 +98,8 @@ const remembering = (disk: CourseFolder, files: Map<string, Uint8Array | null>):
   },
 });
 
-/** Code as the course would read it from a file. The mark settles the encoding. */
-const asRead = (code: string) => decodeText(Buffer.from(`\uFEFF${code}`), "");
+/** Code as the course would read it from a file. */
+const asRead = (code: string) => decodeText(Buffer.from(code), "");
 
 /** The path of a file without symbolic links; null if that is not among the sources of the course. */
 function realPathInside(course: string, path: string): string | null {

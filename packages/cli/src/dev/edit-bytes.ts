@@ -1,6 +1,7 @@
 /** Changes some lines of a file, and keeps all its other bytes: the encoding, the byte order mark and the ending of each line. */
 import { findFencedBlocks, groupBy } from "@lightcone/base";
-import { encodingOf } from "@lightcone/lessons/load";
+import { decodeExport } from "@lightcone/lessons/encodings";
+import { encodeText } from "@lightcone/lessons/load";
 
 /** The last line of a file has no ending, and may be empty. */
 type Line = { readonly text: string; readonly ending: string };
@@ -67,18 +68,12 @@ function edited(
   bytes: Uint8Array,
   edit: (lines: readonly Line[]) => readonly Line[] | null,
 ): Uint8Array | null {
-  const encoding = encodingOf(bytes);
-  const whole = new TextDecoder(encoding, { ignoreBOM: true }).decode(bytes);
-  const mark = whole.startsWith("\uFEFF") ? "\uFEFF" : "";
-  const pieces = whole.slice(mark.length).split(/(\r\n?|\n)/);
+  const file = decodeExport(bytes)!; // the course has read these bytes
+  const pieces = file.text.split(/(\r\n?|\n)/);
   const lines = edit(
     pieces.flatMap((text, place) => (place % 2 === 0 ? [{ text, ending: pieces[place + 1] ?? "" }] : [])),
   );
-  if (lines === null) return null;
-  const text = mark + lines.map(joined).join("");
-  if (encoding === "utf-8") return Buffer.from(text);
-  const little = Buffer.from(text, "utf16le");
-  return encoding === "utf-16le" ? little : little.swap16();
+  return lines === null ? null : encodeText(lines.map(joined).join(""), file);
 }
 
 function joined({ text, ending }: Line, place: number, lines: readonly Line[]): string {

@@ -65,7 +65,7 @@ test("files may be compressed or in other encodings", async () => {
   const { json } = await folderWith({
     a: gzipSync(valid),
     b: Buffer.from(`\ufeff${valid}`, "utf16le"),
-    c: Buffer.from(valid, "utf16le").swap16(),
+    c: Buffer.from(`\ufeff${valid}`, "utf16le").swap16(),
     d: Buffer.from(invalid, "latin1"),
     e: gzipSync(valid).subarray(0, 30),
   });

@@ -1,11 +1,14 @@
 /** The thread that examines histories, one for each message. The main thread stays free to answer Ctrl+C. */
 import { getHeapStatistics } from "node:v8";
 import { parentPort } from "node:worker_threads";
-import { decodeText, examine, type ExamineProgress } from "@lightcone/histories/examine";
+import { type CheckedReport, examine, type ExamineProgress, type Report } from "@lightcone/histories/examine";
+import { decodeExport } from "@lightcone/lessons/encodings";
 import type { FromThread, Job } from "./examiner.ts";
 import { present } from "./present.ts";
 
 const post = (message: FromThread) => parentPort!.postMessage(message);
+
+const damaged = "some bytes do not fit the byte order mark of this file: save it as UTF-8";
 
 /** The time between two messages about progress. */
 const pauseMs = 100;
@@ -31,10 +34,11 @@ parentPort!.on("message", async ({ bytes, file, command, hint }: Job) => {
     const heap = getHeapStatistics();
     if (heap.used_heap_size > fullHeap * heap.heap_size_limit) post({ type: "full" });
   };
-  const report = examine(
-    decodeText(bytes, TextDecoder),
-    { ...command.options, file },
-    { onProgress, onPartial: (partial) => post({ type: "partial", report: partial }) },
-  );
+  const onPartial = (report: CheckedReport) => post({ type: "partial", report });
+  const decoded = decodeExport(bytes, { mayBeCut: true });
+  const report: Report =
+    decoded === null
+      ? { kind: "unreadable", file, line: null, reason: damaged }
+      : examine(decoded.text, { ...command.options, file }, { onProgress, onPartial });
   post({ type: "done", presented: await present(report, command, hint) });
 });

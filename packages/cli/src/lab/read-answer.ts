@@ -2,7 +2,7 @@ import { readFileSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve, sep } from "node:path";
 import type { LabAnswer } from "@lightcone/authoring/labs";
 import type { Lab } from "@lightcone/lessons";
-import { encodingOf } from "@lightcone/lessons/load";
+import { decodeUnicode } from "@lightcone/lessons/encodings";
 import { answerInFile, labAnswer, mostAnswerBytes } from "@lightcone/notebook/exercises";
 import { readOwnFiles } from "@lightcone/notebook/labs";
 import { explain } from "../histories/input.ts";
@@ -69,10 +69,11 @@ function textOf(name: string, cwd: string): string | null {
   try {
     const found = statSync(path);
     if (found.isFile() && found.size <= mostAnswerBytes) {
-      const bytes = readFileSync(path);
-      return new TextDecoder(encodingOf(bytes)).decode(bytes).replace(/\r\n?/g, "\n");
-    }
-    reason = `is ${found.isFile() ? "too large for an answer" : "not a file"}. Name your TypeScript file.`;
+      const text = decodeUnicode(readFileSync(path));
+      if (text !== null) return text.replace(/\r\n?/g, "\n");
+      reason = "is not text in UTF-8. Save your TypeScript file as UTF-8.";
+    } else
+      reason = `is ${found.isFile() ? "too large for an answer" : "not a file"}. Name your TypeScript file.`;
   } catch (error) {
     if (["ENOENT", "ENOTDIR"].includes((error as NodeJS.ErrnoException).code ?? "")) return null;
     reason = `cannot be read: ${explain(error)}.`;

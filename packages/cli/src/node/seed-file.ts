@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "
 import { dirname } from "node:path";
 import { threadId } from "node:worker_threads";
 import type { FailingSeeds, SeedMemory } from "@lightcone/checkers/judge";
+import { decodeUnicode } from "@lightcone/lessons/encodings";
 import { Mistake } from "@lightcone/simulation";
 import { isRecord } from "@lightcone/simulation/parts";
 
@@ -18,9 +19,11 @@ export const seedFile = (path: string): SeedMemory => ({
 });
 
 function parse(bytes: Uint8Array, path: string): FailingSeeds {
-  const encoding = bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8";
+  const text = decodeUnicode(bytes);
+  if (text === null)
+    throw new Mistake(`${path} is not text in UTF-8: save it as UTF-8, or choose another path.`);
   try {
-    const seeds: unknown = JSON.parse(new TextDecoder(encoding).decode(bytes).trim() || "{}");
+    const seeds: unknown = JSON.parse(text.trim() || "{}");
     if (isRecord(seeds) && Object.values(seeds).every(areSeeds)) return seeds as FailingSeeds;
   } catch {
     // reported below

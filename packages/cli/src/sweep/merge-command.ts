@@ -1,6 +1,6 @@
 import { readdir, readFile, stat } from "node:fs/promises";
 import { join, resolve } from "node:path";
-import { encodingOf } from "@lightcone/lessons/load";
+import { decodeUnicode } from "@lightcone/lessons/encodings";
 import type { MergeCommand } from "../commands/merge.ts";
 import { addPart, type Group, problemsOf } from "./collect-parts.ts";
 import { prepareSummary, summaryNameOf } from "./output.ts";
@@ -23,7 +23,9 @@ export async function runMerge(
     problems.push(error instanceof SweepError ? error.message : unreadable);
   };
   const add = async ({ name, isInFolder }: Found) => {
-    const text = decode(await readFile(resolve(cwd, name)));
+    const text = decodeUnicode(await readFile(resolve(cwd, name)));
+    if (text === null)
+      throw new SweepError(`${name} is not text in UTF-8. Copy it again, or save it as UTF-8.`);
     // An earlier merge may have written its result beside the parts.
     if (!(isInFolder && isWholeSummary(text))) addPart(groups, name, partFromJson(text, name));
   };
@@ -52,9 +54,4 @@ async function filesAt(path: string, cwd: string): Promise<Found[]> {
   if (!(await stat(resolve(cwd, path))).isDirectory()) return [{ name: path, isInFolder: false }];
   const names = (await readdir(resolve(cwd, path))).filter((name) => /^[^.].*\.json$/i.test(name));
   return names.sort().map((name) => ({ name: join(path, name), isInFolder: true }));
-}
-
-/** PowerShell saves text as UTF-16. The decoder removes the byte order mark. */
-function decode(bytes: Buffer): string {
-  return new TextDecoder(encodingOf(bytes)).decode(bytes);
 }

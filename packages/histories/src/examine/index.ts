@@ -1,5 +1,4 @@
 /** The check of a history file, from its text to a report in words. Every name here is public, as `lightcone/checkers/examine`. */
-export { type Decoder, decodeText } from "./decode-text.ts";
 export { examine, stoppedReport } from "./examine.ts";
 export { type Entry, entryOf, jsonOf, type Run, statusOf } from "./json.ts";
 export {

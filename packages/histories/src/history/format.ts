@@ -4,7 +4,7 @@ import type { HistoryFormat } from "./reading.ts";
 import { layoutOf, MIN_COLUMNS } from "./syntax/table.ts";
 import { Unreadable } from "./unreadable.ts";
 
-/** The signatures of binary files, after they were decoded as UTF-8 or as Latin-1, and what to do instead. */
+/** The signatures of binary files, after they were decoded as UTF-8 or as Windows-1252, and what to do instead. */
 const binaries: readonly (readonly [isIt: (head: string) => boolean, advice: string])[] = [
   [
     (head) => head.startsWith("JEPSEN\0"),
@@ -25,7 +25,7 @@ const binaries: readonly (readonly [isIt: (head: string) => boolean, advice: str
   ],
   [
     (head) => head.includes("\0"),
-    "this is a binary file: use a history as text, such as history.edn, jepsen.log, JSON or CSV",
+    "this is a binary file: use a history as text in UTF-8, such as history.edn, jepsen.log, JSON or CSV",
   ],
 ];
 

@@ -209,11 +209,19 @@ describe("BibTeX", () => {
   test.each([
     ["has no title", "@misc{a, year = 2000}"],
     ["has LaTeX that cannot be read", `@misc{a, title = ${"{".repeat(99)}T${"}".repeat(99)}}`],
-    ["has a damaged character", Buffer.from("@misc{a, title = {Gödel}}", "latin1")],
+    ["has a damaged character", "@misc{a, title = {G\uFFFDdel}}"],
   ])("cannot be cited if it %s", async (message, content) => {
     const { problems } = await cite({ "bibliography.bib": content }, "a");
     expect(problems).toEqual([expect.stringMatching(`^error .* ${message}$`)]);
   });
+});
+
+test.each([
+  ["bibliography.bib", "@misc{a,\n title = {Gödel}}"],
+  ["bibliography.json", '[{ "id": "a", "type": "book",\n "title": "Gödel" }]'],
+])("%s in another encoding is refused", async (file, text) => {
+  const { problems } = await cite({ [file]: Buffer.from(text, "latin1") }, "a");
+  expect(problems).toEqual([`error ${file}:2 this file is not in UTF-8`]);
 });
 
 describe("CSL JSON", () => {

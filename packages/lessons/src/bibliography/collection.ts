@@ -2,7 +2,7 @@
 import { groupBy } from "@lightcone/base";
 import type { Work } from "./bibliography.ts";
 import type { CourseFolder } from "../files/course-folder.ts";
-import { encodingOf } from "../files/decode-text.ts";
+import { decodeFile } from "../files/decode-text.ts";
 import { asWarning, type Loaded } from "../diagnostics/problem.ts";
 import type { LessonProblem } from "../model/ir.ts";
 import { readCsl } from "./csl.ts";
@@ -55,11 +55,12 @@ function readOnce(path: string, file: string, bytes: Uint8Array): Promise<Loaded
 }
 
 async function readExported(file: string, bytes: Uint8Array): Promise<Loaded<ExportedFile>> {
-  // Abstracts often have damaged characters. These matter only in the fields that a page shows.
-  const text = new TextDecoder(encodingOf(bytes)).decode(bytes).replace(/\r\n?/g, "\n");
-  if (file.endsWith(".json")) return readCsl(text, file);
+  // Abstracts have often lost characters. These matter only in the fields that a page shows.
+  const text = decodeFile(bytes, file);
+  if (!text.ok) return text;
+  if (file.endsWith(".json")) return readCsl(text.value, file);
   const { readBibtex } = await import("./bibtex.ts"); // most courses need no parser of LaTeX
-  return { ok: true, value: readBibtex(text, file) };
+  return { ok: true, value: readBibtex(text.value, file) };
 }
 
 function collectionOf(files: readonly ExportedFile[], written: readonly Work[]): Collection {

@@ -85,7 +85,7 @@ function mistakeIn(publication: Publication): Words | null {
   if (!JSON.stringify(publication).includes("\uFFFD")) return null;
   return {
     message: "has a damaged character",
-    hint: "Save the file as UTF-8, or replace the character `\uFFFD`.",
+    hint: "Replace the character `\uFFFD`.",
   };
 }
 

@@ -6,9 +6,8 @@ import { soundCourse } from "../../test/mistakes/mistake.ts";
 
 const text = `${head}\n## Time\n\nClocks are naïve: “now” is late.\n`;
 
-/** UTF-16 with or without the mark at the beginning. */
-function utf16(text: string, order: "little" | "big", mark = "\uFEFF"): Uint8Array {
-  const bytes = Buffer.from(mark + text, "utf16le");
+function utf16(text: string, order: "little" | "big"): Uint8Array {
+  const bytes = Buffer.from(`\uFEFF${text}`, "utf16le");
   return order === "little" ? bytes : bytes.swap16();
 }
 
@@ -17,7 +16,6 @@ test.each<readonly [string, (text: string) => string | Uint8Array]>([
   ["UTF-8 with a byte order mark", (text) => `\uFEFF${text}`],
   ["UTF-16, as old versions of Notepad save", (text) => utf16(text, "little")],
   ["UTF-16 in the other byte order", (text) => utf16(text, "big")],
-  ["UTF-16 without a byte order mark", (text) => utf16(text, "little", "")],
   ["the line ends of Windows", (text) => text.replaceAll("\n", "\r\n")],
   ["the line ends of old Macs", (text) => text.replaceAll("\n", "\r")],
   ["blank lines at the beginning", (text) => `\n \n${text}`],

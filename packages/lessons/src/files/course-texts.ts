@@ -1,7 +1,7 @@
 /** Reads the text files of a course. */
 import type { CourseFolder } from "./course-folder.ts";
-import { decodeText, guessText } from "./decode-text.ts";
-import { type Loaded, readingProblems, type Salvageable, withProblems } from "../diagnostics/problem.ts";
+import { decodeText } from "./decode-text.ts";
+import type { Loaded } from "../diagnostics/problem.ts";
 
 /** The text of a file; null if there is no such file. */
 export async function readText(
@@ -19,7 +19,7 @@ export async function readText(
 export async function readTexts(
   folder: CourseFolder,
   path: string,
-): Promise<Salvageable<Readonly<Record<string, string>>>> {
+): Promise<Loaded<Readonly<Record<string, string>>>> {
   const files = (await folder.list(path)).filter((file) => !isLeftover(file));
   const contents = await Promise.all(
     files.map(async (file) => (/\.(?:ts|md)$/.test(file) ? folder.read(file) : new Uint8Array())),
@@ -30,10 +30,10 @@ export async function readTexts(
     const bytes = contents[index];
     if (!bytes) continue;
     const text = decodeText(bytes, folder.nameOf(file));
-    texts[file] = text.ok ? text.value : guessText(bytes);
-    problems.push(...readingProblems(text));
+    if (text.ok) texts[file] = text.value;
+    else problems.push(...text.problems);
   }
-  return withProblems(texts, problems);
+  return problems.length === 0 ? { ok: true, value: texts } : { ok: false, problems };
 }
 
 /** Files that editors, systems and synchronized folders leave beside others, such as `start.ts~` and `Thumbs.db`. */

@@ -1,6 +1,6 @@
 /** Notebooks: their files, their links, and their text as data. Everything here runs in a browser. */
 export * from "./without-markdown.ts"; // first, because it configures zod
-export { decodeText, encodingOf } from "../files/decode-text.ts";
+export { withSpaces } from "../files/decode-text.ts";
 export { notebookOfLesson } from "./from-lesson.ts";
 export { readFaults } from "./link-payload.ts";
 export { looseBlocks, type LooseBlocks } from "./loose.ts";

@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import { assetOf, type Asset } from "../files/assets.ts";
 import type { CourseFolder } from "../files/course-folder.ts";
-import { decodeText } from "../files/decode-text.ts";
+import { decodeLossily } from "../files/encodings.ts";
 import type { LessonProblem } from "../model/ir.ts";
 import { similarFile } from "../files/similar-file.ts";
 
@@ -60,7 +60,6 @@ export async function readThemeFile(
 
 /** The first tag of an XML file; empty if there is none. */
 function rootTag(bytes: Uint8Array): string {
-  const decoded = decodeText(bytes, "");
-  const text = decoded.ok ? decoded.value : Buffer.from(bytes).toString("latin1");
+  const text = decodeLossily(bytes);
   return /<[a-z][^<>]*>/i.exec(text.replace(/<!--[^]*?-->/g, ""))?.[0] ?? "";
 }

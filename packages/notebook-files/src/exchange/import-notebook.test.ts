@@ -97,17 +97,13 @@ describe("other formats", () => {
     }),
   };
 
-  test.each(Object.entries(files))("%s is recognized by its content, in any encoding", (_, file) => {
+  test.each(Object.entries(files))("%s is recognized by its content, and must be in Unicode", (_, file) => {
     const windows = `\uFEFF${file.replaceAll("\n", "\r\n")}`;
     const utf16 = Buffer.from(windows, "utf16le");
-    for (const bytes of [file, windows, utf16, Buffer.from(utf16).swap16(), utf16.subarray(2)])
+    for (const bytes of [file, windows, utf16, Buffer.from(utf16).swap16()])
       expect(attempt("file.txt", bytes)).toEqual({ ok: true, faults: [], notebook: expected, leftOut: [] });
-    expect(attempt("file", Buffer.from(file, "latin1"))).toEqual({
-      ok: true,
-      faults: [],
-      notebook: expected,
-      leftOut: saying("Windows-1252"),
-    });
+    for (const bytes of [Buffer.from(file, "latin1"), utf16.subarray(2)])
+      expect(JSON.stringify(attempt("file", bytes))).toContain("save it as UTF-8");
   });
 
   test("the files of a Srcbook become cells that share their names", () => {
@@ -163,7 +159,7 @@ describe("a refused file gets one message", () => {
     ["old.ipynb", '{"nbformat": 3, "worksheets": []}', "version 4"],
     ["package.json", '{"name": "a"}', "no list of cells"],
     ["page.ipynb", "<!DOCTYPE html><html>", "raw file"],
-    ["a.png", Uint8Array.of(0x89, 0x50, 0x4e, 0x47, 0, 0), "neither text nor a zip"],
+    ["a.png", Uint8Array.of(0x89, 0x50, 0x4e, 0x47, 0, 0), "neither text in UTF-8 nor a zip"],
     ["a.py", "# %%\nprint(1)", "another language"],
     ["a.csv", "a,b\n1,2", "is not a notebook"],
     ["many.ipynb", jupyter(Array(400).fill(cell("1"))), "more than 300 blocks"],

@@ -44,9 +44,7 @@ export function importNotebook(name: string, bytes: Uint8Array): Imported {
       throw new Refusal(
         `is larger than ${largestFile / 1e6} MB. Clear its outputs or split it, and try again.`,
       );
-    const reading = isZip(bytes)
-      ? readProject(bytes, report)
-      : readText(name, textOfFile(bytes, report), report);
+    const reading = isZip(bytes) ? readProject(bytes, report) : readText(name, textOfFile(bytes), report);
     const { head } = reading;
     const { blocks, faults } = restore(reading, report);
     const notebook = renameNotebookImports({ ...head, title: head.title ?? titleOf(name), blocks });

@@ -129,6 +129,6 @@ function filesIn(zip: Uint8Array, report: Report) {
     );
   }
   const unpacked = unpack(zip, new Set(needed.map((path) => folder + path)));
-  const files = new Map(needed.map((path) => [path, textOfFile(unpacked.get(folder + path)!, report)]));
+  const files = new Map(needed.map((path) => [path, textOfFile(unpacked.get(folder + path)!, path)]));
   return { folder, files };
 }

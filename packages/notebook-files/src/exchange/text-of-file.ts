@@ -1,31 +1,17 @@
-import { decodeText, encodingOf } from "@lightcone/lessons/notebook";
+import { decodeUnicode } from "@lightcone/lessons/encodings";
+import { withSpaces } from "@lightcone/lessons/notebook";
 import { Refusal } from "./refusal.ts";
 
 /**
- * The text of a file, without a byte order mark and with `\n` at the end of each line. A lesson's check stops at every doubtful
- * character, but an import goes on and reports its guess, because the reader can correct the text afterwards.
+ * The text of a file, with `\n` at the end of each line.
+ * @param pathInZip given if the file is part of the zip that the reader has chosen
  */
-export function textOfFile(bytes: Uint8Array, report: (sentence: string) => void): string {
-  const encoding = encodingOf(bytes);
-  let text = new TextDecoder(encoding).decode(bytes);
-  if (text.includes("\0") || text.startsWith("%PDF-"))
-    throw new Refusal("is neither text nor a zip. Choose a notebook, a Markdown file or a TypeScript file.");
-  const strict = decodeText(bytes, "");
-  if (strict.ok) return strict.value;
-  if (encoding === "utf-8" && text.includes("\uFFFD") && !isUtf8(bytes)) {
-    text = new TextDecoder("windows-1252").decode(bytes);
-    report(
-      "The file is not in UTF-8, so it was read as Windows-1252. If letters look wrong, save it as UTF-8 and import it again.",
-    );
-  }
-  return text.replace(/\r\n?/g, "\n");
-}
-
-function isUtf8(bytes: Uint8Array): boolean {
-  try {
-    new TextDecoder("utf-8", { fatal: true }).decode(bytes);
-    return true;
-  } catch {
-    return false;
-  }
+export function textOfFile(bytes: Uint8Array, pathInZip?: string): string {
+  const text = decodeUnicode(bytes);
+  if (text !== null && !text.startsWith("%PDF-")) return withSpaces(text.replace(/\r\n?/g, "\n"));
+  throw new Refusal(
+    pathInZip === undefined
+      ? "is neither text in UTF-8 nor a zip. Choose a notebook, a Markdown file or a TypeScript file, and save it as UTF-8 first."
+      : `contains \`${pathInZip}\`, which is not text in UTF-8. Save that file as UTF-8, and make the zip again.`,
+  );
 }

@@ -8,7 +8,6 @@ export const mostAnswerBytes = 500_000;
 /** The answer to a lab in the text of a file, which is the code itself or the receipt that was handed in; or an error message. */
 export function answerInFile(name: string, text: string, lab: string): { readonly answer: string } | string {
   if (text.trim() === "") return `${name} is empty. Save your code in it first.`;
-  if (text.includes("\0")) return `${name} is not a text file. Choose your TypeScript file.`;
   if (!/^\s*\{\s*"/.test(text)) return { answer: renameImports(text.replace(/\r\n?/g, "\n")) };
   try {
     const { format, lesson, answer } = JSON.parse(text) as Partial<Receipt>;

@@ -36,7 +36,8 @@ function save(
   const quote = (cell) =>
     quotesAll || cell.includes(delimiter) || /["\r\n]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell;
   const lines = [...above, ...rows.map((row) => row.map(quote).join(delimiter))];
-  return Buffer.from(lines.join(lineEnd), encoding);
+  const mark = encoding === "utf16le" ? "\uFEFF" : "";
+  return Buffer.from(mark + lines.join(lineEnd), encoding);
 }
 
 const title = "HW a,b,c,d,e,f,g;h;i;j;k;l;m";
@@ -191,7 +192,9 @@ test("a cell may have a flood of delimiters or accents", () => {
   expectReading("Moodle", [";".repeat(60_000), "\u0301\u0316".repeat(100_000)], {});
 });
 
-test("a broken character in one cell does not overrule the byte order mark", () => {
-  const bytes = Buffer.concat([Buffer.from("\uFEFF"), save(tables.Moodle(["cut"])), Buffer.of(0xc3)]);
-  expect(readGradebook(bytes).students[0].name).toBe("Zoë");
+test("a table is refused if its names could not be written again as they are", () => {
+  const table = save(tables.Moodle(["cut"]));
+  const broken = Buffer.concat([Buffer.from("\uFEFF"), table, Buffer.of(0xc3)]);
+  for (const bytes of [broken, Buffer.from(String(table), "utf16le")])
+    expect(() => readGradebook(bytes)).toThrow('save it as "CSV UTF-8"');
 });

@@ -1,6 +1,6 @@
 /** The cells of a CSV file, and the form in which it was saved. */
-import { isUtf8 } from "node:buffer";
-import { encodingOf } from "@lightcone/lessons/decode-text";
+import { decodeExport, type Encoding } from "@lightcone/lessons/encodings";
+import { encodeText } from "@lightcone/lessons/load";
 import { Refusal } from "../../command/refusal.ts";
 import { findDelimiter, plainText, splitCells, type HeaderFinder } from "./cells.ts";
 
@@ -12,6 +12,7 @@ export type Sheet = {
   exactText(row: number, column: number): string;
   isQuoted(row: number, column: number): boolean;
   readonly lineEnd: string;
+  readonly encoding: Encoding;
   /** A text in the file's encoding, with its byte order mark. */
   encode(text: string): Uint8Array;
 };
@@ -20,9 +21,13 @@ export type Sheet = {
 export function readSheet(bytes: Buffer, findHeader: HeaderFinder): Sheet {
   if (/^(504b0304|d0cf11e0)/.test(bytes.toString("hex", 0, 4)))
     throw new Refusal("this is a workbook. Export the table as CSV.");
-  const { text, encode } = decoded(bytes);
-  const mark = text.startsWith("\uFEFF") ? "\uFEFF" : "";
-  const source = Buffer.from(text.slice(mark.length));
+  const file = decodeExport(bytes);
+  // UTF-16 without a byte order mark has zero bytes from its first line on.
+  if (file === null || /^[\r\n]*.*\0/.test(file.text))
+    throw new Refusal(
+      'the file is damaged, or its encoding is unknown. Export it again, or save it as "CSV UTF-8".',
+    );
+  const source = Buffer.from(file.text);
   const delimiter = findDelimiter(source, findHeader);
   const cells = splitCells(source, { delimiter });
   const firstRowEnd = cells[0]?.at(-1)?.end ?? 0;
@@ -32,7 +37,8 @@ export function readSheet(bytes: Buffer, findHeader: HeaderFinder): Sheet {
     exactText: (row, column) => cells[row]?.[column]?.text ?? "",
     isQuoted: (row, column) => cells[row]?.[column]?.isQuoted ?? false,
     lineEnd: source.toString("utf8", firstRowEnd, firstRowEnd + 2) === "\r\n" ? "\r\n" : "\n",
-    encode: (other) => encode(mark + other),
+    encoding: file.encoding,
+    encode: (text) => encodeText(text, file),
   };
 }
 
@@ -52,18 +58,4 @@ export function requireAllCells(sheet: Sheet, row: number, headerAt: number, adv
 function findLine({ rows, exactText }: Sheet, row: number): number {
   const above = rows.slice(0, row).flatMap((cells, at) => cells.map((_, column) => exactText(at, column)));
   return row + above.join().split(/\r\n|\n|\r/).length;
-}
-
-/** Reads any legacy encoding as Latin-1, which preserves every byte when the file is written again. */
-function decoded(bytes: Buffer) {
-  const found = encodingOf(bytes);
-  if (found !== "utf-8" && bytes.length % 2 === 1)
-    throw new Refusal("the file is incomplete. Export it again.");
-  const hasUtf8Mark = bytes.toString("hex", 0, 3) === "efbbbf";
-  const encoding = found !== "utf-8" ? "utf16le" : hasUtf8Mark || isUtf8(bytes) ? "utf8" : "latin1";
-  const ordered = (some: Buffer) => (found === "utf-16be" ? Buffer.from(some).swap16() : some);
-  return {
-    text: ordered(bytes).toString(encoding),
-    encode: (text: string) => ordered(Buffer.from(text, encoding)),
-  };
 }

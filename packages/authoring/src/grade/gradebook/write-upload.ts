@@ -68,6 +68,11 @@ export async function writeUpload(
   if (written !== null && isMoodle && decisions.some(({ outcome, mark }) => outcome === "new" && mark === 0))
     say("A mark of 0 is written as a millionth, because Moodle may skip a plain 0. It arrives as 0.");
 
+  // Other uploads repeat the bytes of their export, but Canvas reads only UTF-8.
+  if (written !== null && book.platform === "Canvas" && book.source.sheet.encoding === "windows-1252")
+    say(
+      `Warning: ${file} is not in UTF-8, so it was read as Windows-1252. If names look wrong in ${written}, save ${file} as "CSV UTF-8", and grade again.`,
+    );
   if (written !== null && assumedYes !== undefined)
     say(
       `Warning: "${assumedYes}" in ${file} is taken to mean yes. If it means no, all marks are locked, so do not upload.`,

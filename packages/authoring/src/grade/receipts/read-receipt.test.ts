@@ -35,7 +35,6 @@ describe.each([
     ["with the line endings of Windows", text.replaceAll("\n", "\r\n")],
     ["with a byte order mark", `\uFEFF${text}`],
     ["in UTF-16", utf16],
-    ["in UTF-16 without a byte order mark", utf16.subarray(2)],
     ["in big-endian UTF-16", Buffer.from(utf16).swap16()],
     ["on one line", JSON.stringify(JSON.parse(text))],
   ])("is read %s", async (_, content) => {
@@ -58,6 +57,7 @@ test("a receipt may name a student, a course and a day", async () => {
 });
 
 describe("another file is rejected with advice:", () => {
+  const saveAgain = "this file is not text in UTF-8. Save it as UTF-8, or download the receipt again.";
   const again = "Download the receipt again, below the exercise on its page.";
 
   test.each([
@@ -74,7 +74,8 @@ describe("another file is rejected with advice:", () => {
       '{"format":"lightcone-saved-work","version":1}',
       `this file contains saved work, not a receipt. ${again}`,
     ],
-    ["text in Latin-1", Buffer.from('{"answer":"é"}', "latin1"), `this file is not text in UTF-8. ${again}`],
+    ["text in Latin-1", Buffer.from('{"answer":"é"}', "latin1"), saveAgain],
+    ["UTF-16 without a byte order mark", Buffer.from("{}", "utf16le"), saveAgain],
     [
       "a huge file",
       " ".repeat(2_500_000),

@@ -1,7 +1,7 @@
 import type { PathLike } from "node:fs";
 import { readFile, stat } from "node:fs/promises";
 import { z } from "zod";
-import { encodingOf } from "@lightcone/lessons/decode-text";
+import { decodeUnicode } from "@lightcone/lessons/encodings";
 import {
   receiptFormat,
   type Receipt,
@@ -100,22 +100,14 @@ export async function readReceipt(path: PathLike): Promise<Receipt | string> {
   }
 }
 
-/** Decodes UTF-8 and UTF-16, which some Windows programs write, with or without a byte order mark. Null if the bytes are not text. */
-function decoded(bytes: Uint8Array): string | null {
-  try {
-    return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
-  } catch {
-    return null;
-  }
-}
-
 /**
  * The receipt of an answer or of an assignment in the content of a file, or an error message with advice. `isNamed` says that
  * the user has named this one file.
  */
 export function receiptIn(bytes: Uint8Array, { isNamed = false } = {}): Receipt | AssignmentReceipt | string {
-  const text = decoded(bytes);
-  if (text === null) return `this file is not text in UTF-8. ${downloadAgain}`;
+  const text = decodeUnicode(bytes);
+  if (text === null)
+    return `this file is not text in UTF-8. Save it as UTF-8, or download the receipt again.`;
   if (text.trim() === "") return `this file is empty. ${downloadAgain}`;
   let data: unknown;
   try {

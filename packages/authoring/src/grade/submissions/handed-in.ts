@@ -1,6 +1,6 @@
 /** The files that a class has handed in, each with its receipt and its owner. */
 import { withoutReceiptName } from "@lightcone/base";
-import { encodingOf } from "@lightcone/lessons/decode-text";
+import { decodeLossily } from "@lightcone/lessons/encodings";
 import type { DrillTry, Receipt, AssignmentReceipt, ReceiptAnswer } from "@lightcone/notebook/exercises";
 import { receiptIn } from "../receipts/read-receipt.ts";
 import { mostFileBytes, readClassFiles, type ClassFile } from "./class-files.ts";
@@ -65,7 +65,8 @@ export function contentOf(found: ClassFile): Omit<HandedIn, "owner"> & { readonl
   const { file } = found;
   if ("problem" in found) return { file, heading: "", receipt: found.problem };
   const { bytes } = found;
-  const start = bytes === null ? "" : new TextDecoder(encodingOf(bytes)).decode(bytes.subarray(0, 1000));
+  // Without its zero bytes, a receipt in an unreadable encoding is still recognized, and so reported.
+  const start = bytes === null ? "" : decodeLossily(bytes.subarray(0, 1000)).replaceAll("\0", "");
   const other = { file, heading: start.split("\n", 1)[0]!, receipt: null };
   if (/\.(rar|7z|tar|t?gz|bz2|xz)$/i.test(file))
     return { ...other, receipt: "this archive is not a zip. Replace it with the receipt in it." };

@@ -1,5 +1,5 @@
 import type { restoreMessages, Translator } from "@lightcone/base";
-import { encodingOf } from "@lightcone/lessons/decode-text";
+import { decodeUnicode } from "@lightcone/lessons/encodings";
 import { courseId } from "../../session/saved-work/may-have-work.ts";
 import { readReceipt } from "../../session/saved-work/read-receipt.ts";
 import { workInReceipt, type CourseTasks, type ReceiptWork } from "../../session/saved-work/receipt-work.ts";
@@ -31,9 +31,6 @@ export async function readImport(
   return tasks === null ? { problems: [t("noTasks")] } : workInReceipt(receipt, tasks, kept, Date.now(), t);
 }
 
-async function textOf(file: Blob): Promise<string> {
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
-}
+const textOf = async (file: Blob) => decodeUnicode(new Uint8Array(await file.arrayBuffer()));
 
 const loadTasks = () => loadJson<CourseTasks>(`${document.documentElement.dataset["base"] ?? "/"}tasks.json`);

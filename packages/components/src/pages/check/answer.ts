@@ -1,4 +1,5 @@
-import { decodeText, examine, type Report } from "@lightcone/diagrams/reports";
+import { examine, type Report } from "@lightcone/diagrams/reports";
+import { decodeExport } from "@lightcone/lessons/encodings";
 import { type Answer, refused, type Request } from "./messages.ts";
 import { unpack } from "./unpack.ts";
 
@@ -8,16 +9,19 @@ export const mostBytes = 200_000_000;
 /** The page hears of the progress at most this often. */
 const progressMs = 200;
 
+const damaged = "some bytes do not fit the byte order mark of this file: save it as UTF-8";
+
 /** Reads and checks one file. The last answer is always the report. */
 export async function answer({ content, options }: Request, send: (answer: Answer) => void): Promise<void> {
   let sentAt = -Infinity;
   let report: Report;
   try {
     const bytes = await unpack(content, mostBytes);
+    const decoded = typeof bytes === "string" ? bytes : (decodeExport(bytes, { mayBeCut: true }) ?? damaged);
     report =
-      typeof bytes === "string"
-        ? refused(options.file, bytes)
-        : examine(decodeText(bytes, TextDecoder), options, {
+      typeof decoded === "string"
+        ? refused(options.file, decoded)
+        : examine(decoded.text, options, {
             onPartial: (partial) => send({ kind: "partial", report: partial }),
             onProgress(progress) {
               if (performance.now() - sentAt < progressMs) return;

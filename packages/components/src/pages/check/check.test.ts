@@ -32,6 +32,14 @@ describe("a file", () => {
     expect(words[0]!.anomalies[0]!.title).toContain("Write skew");
   });
 
+  test.each([
+    ["UTF-16 without a byte order mark", Buffer.from(skew, "utf16le")],
+    ["bytes that contradict their mark", Buffer.from(`\xEF\xBB\xBF; caf\xE9\n${skew}`, "latin1")],
+  ])("is refused if it has %s", async (_, content) => {
+    const reason = expect.stringContaining("save it as UTF-8");
+    expect(await reportOn(content)).toMatchObject({ kind: "unreadable", reason });
+  });
+
   test("gives the same report as gzip, as UTF-16, and as both", async () => {
     const wide = Buffer.from(`\ufeff${skew}`, "utf16le");
     for (const content of [gzipSync(skew), wide, gzipSync(wide)])

@@ -1,5 +1,5 @@
 import { labMessages, workMessages } from "@lightcone/base";
-import { encodingOf } from "@lightcone/lessons/decode-text";
+import { decodeUnicode } from "@lightcone/lessons/encodings";
 import { answerInFile, labAnswer, mostAnswerBytes } from "@lightcone/notebook/exercises";
 import { useRef, useState, type ChangeEvent, type ReactNode } from "react";
 import { Note } from "../../ui/page/note.tsx";
@@ -89,5 +89,8 @@ async function readAnswer(file: File, lab: string): Promise<ReturnType<typeof an
     return `${file.name} is too large for an answer, which may have ${mostAnswerBytes / 1e3} kB. Choose your TypeScript file.`;
   const buffer = await file.arrayBuffer().catch(() => null);
   if (buffer === null) return `${file.name} cannot be read. Choose it again.`;
-  return answerInFile(file.name, new TextDecoder(encodingOf(new Uint8Array(buffer))).decode(buffer), lab);
+  const text = decodeUnicode(new Uint8Array(buffer));
+  if (text === null)
+    return `${file.name} is not text in UTF-8. Save your TypeScript file as UTF-8, and choose it.`;
+  return answerInFile(file.name, text, lab);
 }
