@@ -1,18 +1,18 @@
 import { explore } from "@lightcone/checkers";
 import { expect, it } from "vitest";
 import { stage as bitcoin } from "../src/bitcoin/scene.ts";
-import { stage as cassandra } from "../src/cassandra/scene.ts";
-import { type Handlers, withHandlers } from "../src/shared/changed-handlers.ts";
-import { stage as dynamo } from "../src/dynamo/scene.ts";
-import { stage as dynamodb } from "../src/dynamodb/scene.ts";
-import { counterexampleOf } from "./fixtures/counterexample.ts";
-import { stage as multiPaxos } from "../src/multi-paxos/scene.ts";
 import { raft as wholeRaft } from "../src/raft/index.ts";
 import { send } from "../src/raft/messages.ts";
 import { electionSafety } from "../src/raft/properties.ts";
 import { stage as raft } from "../src/raft/scene.ts";
-import { stage as tcp } from "../src/tcp/scene.ts";
-import { oneAfterTheOther, stage as zab } from "../src/zab/scene.ts";
+import { type Handlers, withHandlers } from "../src/shared/changed-handlers.ts";
+import { stage as cassandra } from "./cassandra/scene.ts";
+import { stage as dynamo } from "./dynamo/scene.ts";
+import { stage as dynamodb } from "./dynamodb/scene.ts";
+import { counterexampleOf } from "./fixtures/counterexample.ts";
+import { stage as multiPaxos } from "./multi-paxos/scene.ts";
+import { stage as tcp } from "./tcp/scene.ts";
+import { oneAfterTheOther, stage as zab } from "./zab/scene.ts";
 import { stage as zookeeper } from "./zookeeper/scene.ts";
 
 const read = { f: "read", key: "k" } as never;

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { Mean, shareOf } from "../src/shared/estimate.ts";
+import { Mean } from "../src/shared/estimate.ts";
+import { shareOf } from "./estimate.ts";
 
 it("computes a mean with its standard error", () => {
   const mean = new Mean();

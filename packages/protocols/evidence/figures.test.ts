@@ -5,20 +5,71 @@ import { Mistake } from "@lightcone/simulation";
 import { expect, test } from "vitest";
 import { firstDecision } from "../src/ben-or/index.ts";
 import * as bitcoin from "../src/bitcoin/index.ts";
-import * as clocks from "../src/clock-sync/index.ts";
-import { admitted, unitsOf } from "../src/dynamodb/index.ts";
+import { unitsOf } from "../src/dynamodb/admission.ts";
+import { admitted } from "../src/dynamodb/index.ts";
 import * as detectors from "../src/failure-detectors/index.ts";
-import { crashPatterns, inputVectors } from "../src/flood-set/index.ts";
+import {
+  silenceAt as detectorsSilenceAt,
+  phiAfter as detectorsPhiAfter,
+  describeGaps as detectorsDescribeGaps,
+} from "../src/failure-detectors/phi.ts";
+import { crashPatterns } from "../src/flood-set/index.ts";
 import * as gossip from "../src/gossip/index.ts";
 import { merkleTree } from "../src/merkle-tree/index.ts";
+import { backoffMs as callsBackoffMs } from "../src/profile-call/backoff.ts";
+import { anySlow as callsAnySlow, hedgedBeyond as callsHedgedBeyond } from "../src/profile-call/fan-out.ts";
 import * as calls from "../src/profile-call/index.ts";
+import { refusalProbability as callsRefusalProbability } from "../src/profile-call/throttling.ts";
+import { choices as quorumsChoices } from "../src/quorums/availability.ts";
 import * as quorums from "../src/quorums/index.ts";
 import * as elections from "../src/raft-election/index.ts";
 import { meanMessages } from "../src/ring-election/index.ts";
 import { megabitsOver } from "../src/tcp/index.ts";
 import * as transfer from "../src/transfer/index.ts";
-import { allDeliveries, oddsOf } from "../src/two-generals/index.ts";
+import { oddsOf } from "../src/two-generals/index.ts";
 import * as wars from "../src/wars/index.ts";
+import {
+  growth as bitcoinGrowth,
+  lostShare as bitcoinLostShare,
+  forkChance as bitcoinForkChance,
+  mineWithDelay as bitcoinMineWithDelay,
+  outruns as bitcoinOutruns,
+} from "./bitcoin/delay-race.ts";
+import {
+  catchUp as bitcoinCatchUp,
+  blocksToWait as bitcoinBlocksToWait,
+} from "./bitcoin/double-spend-race.ts";
+import { quality as bitcoinQuality } from "./bitcoin/measures.ts";
+import {
+  selfishRevenue as bitcoinSelfishRevenue,
+  selfishThreshold as bitcoinSelfishThreshold,
+} from "./bitcoin/selfish-race.ts";
+import {
+  shiftedExecutions as clocksShiftedExecutions,
+  worstOfExtremes as clocksWorstOfExtremes,
+  averagingAlgorithm,
+} from "./clock-sync/shifting.ts";
+import {
+  mistakesOfNfdS as detectorsMistakesOfNfdS,
+  estimateQuality as detectorsEstimateQuality,
+} from "./failure-detectors/nfd-s-quality.ts";
+import {
+  periodsToDetection as detectorsPeriodsToDetection,
+  estimatePeriods as detectorsEstimatePeriods,
+} from "./failure-detectors/swim-model.ts";
+import { inputVectors } from "./flood-set/crash-patterns.ts";
+import { spreadOneByOne as gossipSpreadOneByOne } from "./gossip/epidemic-model.ts";
+import {
+  residueByEquation as gossipResidueByEquation,
+  pushCycles as gossipPushCycles,
+} from "./gossip/residue-equation.ts";
+import { drawFanOuts as callsDrawFanOuts } from "./profile-call/fan-out.ts";
+import { timeInSystem as callsTimeInSystem } from "./profile-call/queue.ts";
+import { callsAtTheBottom as callsCallsAtTheBottom } from "./profile-call/retry-layers.ts";
+import { sentForEachAccepted as callsSentForEachAccepted } from "./profile-call/throttling.ts";
+import { damagedWithoutEnds as transferDamagedWithoutEnds } from "./transfer/hop-costs.ts";
+import { transmissionsPerItem as transferTransmissionsPerItem } from "./transfer/stop-and-wait.ts";
+import { allDeliveries } from "./two-generals/random-attack.ts";
 
 const push = gossip.simpleEpidemic("push");
 const rumor = gossip.pushFeedbackCounter(2);
@@ -52,38 +103,38 @@ const players = { scheduler: "random", coin: "private" } as const;
 /** Calls with bad arguments, by function, each with a part of the expected message. */
 const refused: Readonly<Record<string, readonly (readonly [call: () => unknown, says: string])[]>> = {
   growth: [
-    [() => bitcoin.growth(-1, 0), "rate = -1: give a finite number, zero or more"],
-    [() => bitcoin.growth(Infinity, 1), "rate = Infinity"],
+    [() => bitcoinGrowth(-1, 0), "rate = -1: give a finite number, zero or more"],
+    [() => bitcoinGrowth(Infinity, 1), "rate = Infinity"],
   ],
-  lostShare: [[() => bitcoin.lostShare(1, Infinity), "delay = Infinity"]],
-  forkChance: [[() => bitcoin.forkChance(NaN, 1), "rate = NaN"]],
+  lostShare: [[() => bitcoinLostShare(1, Infinity), "delay = Infinity"]],
+  forkChance: [[() => bitcoinForkChance(NaN, 1), "rate = NaN"]],
   tightThreshold: [[() => bitcoin.tightThreshold(0, 10), "spacing = 0: give a finite number above 0"]],
   mineWithDelay: [
-    [() => bitcoin.mineWithDelay(0, 1, many), "rate = 0"],
-    [() => bitcoin.mineWithDelay(1, 1, few), "trials = 1: give a whole number from 2"],
+    [() => bitcoinMineWithDelay(0, 1, many), "rate = 0"],
+    [() => bitcoinMineWithDelay(1, 1, few), "trials = 1: give a whole number from 2"],
     [
-      () => bitcoin.mineWithDelay(1, 1e9, many),
+      () => bitcoinMineWithDelay(1, 1e9, many),
       "only 1 came into the chain: give more trials, or a shorter delay",
     ],
   ],
   outruns: [
-    [() => bitcoin.outruns({ ...outruns, alpha: 1.5 }, 1), "alpha = 1.5: give a share from 0 to 1"],
-    [() => bitcoin.outruns({ ...outruns, giveUpAt: Infinity }, 1), "giveUpAt = Infinity"],
+    [() => bitcoinOutruns({ ...outruns, alpha: 1.5 }, 1), "alpha = 1.5: give a share from 0 to 1"],
+    [() => bitcoinOutruns({ ...outruns, giveUpAt: Infinity }, 1), "giveUpAt = Infinity"],
   ],
-  catchUp: [[() => bitcoin.catchUp(-0.1, 3), "q = -0.1"]],
+  catchUp: [[() => bitcoinCatchUp(-0.1, 3), "q = -0.1"]],
   nakamoto: [[() => bitcoin.nakamoto(0.1, 1.5), "z = 1.5: give a whole number"]],
   exact: [[() => bitcoin.exact(0.1, NaN), "z = NaN"]],
   blocksToWait: [
     [
-      () => bitcoin.blocksToWait(() => 1, 0.1, 0.001),
+      () => bitcoinBlocksToWait(() => 1, 0.1, 0.001),
       "After 5,000 blocks the chance is still not below 0.001",
     ],
-    [() => bitcoin.blocksToWait(bitcoin.exact, 0.1, NaN), "risk = NaN"],
+    [() => bitcoinBlocksToWait(bitcoin.exact, 0.1, NaN), "risk = NaN"],
   ],
   race: [[() => bitcoin.race(0.1, 3, few), "trials = 1"]],
-  quality: [[() => bitcoin.quality(unmined, "A"), "The chain has no blocks"]],
-  selfishRevenue: [[() => bitcoin.selfishRevenue(0.6, 0), "alpha = 0.6: give a share from 0 to 0.5"]],
-  selfishThreshold: [[() => bitcoin.selfishThreshold(1.5), "gamma = 1.5"]],
+  quality: [[() => bitcoinQuality(unmined, "A"), "The chain has no blocks"]],
+  selfishRevenue: [[() => bitcoinSelfishRevenue(0.6, 0), "alpha = 0.6: give a share from 0 to 0.5"]],
+  selfishThreshold: [[() => bitcoinSelfishThreshold(1.5), "gamma = 1.5"]],
   mineSelfishly: [
     [
       () => bitcoin.mineSelfishly(0.4, 0, { trials: 500, seed: 1 }),
@@ -97,24 +148,24 @@ const refused: Readonly<Record<string, readonly (readonly [call: () => unknown, 
     [() => gossip.spread({ ...rumor, k: NaN }, 20, gossip.chancesOf(20, 1)), "spread({ k }) is NaN"],
   ],
   spreadOneByOne: [
-    [() => gossip.spreadOneByOne(push, 0, 1), "sites = 0"],
-    [() => gossip.spreadOneByOne({ ...rumor, k: -1 }, 20, 1), "variant.k = -1: give a number from 1"],
+    [() => gossipSpreadOneByOne(push, 0, 1), "sites = 0"],
+    [() => gossipSpreadOneByOne({ ...rumor, k: -1 }, 20, 1), "variant.k = -1: give a number from 1"],
   ],
-  residueByEquation: [[() => gossip.residueByEquation(-1), "k = -1"]],
-  pushCycles: [[() => gossip.pushCycles(0), "sites = 0"]],
+  residueByEquation: [[() => gossipResidueByEquation(-1), "k = -1"]],
+  pushCycles: [[() => gossipPushCycles(0), "sites = 0"]],
   silenceAt: [
     [
-      () => detectors.silenceAt(0, { kind: "normal", mean: 100, deviation: 0 }),
+      () => detectorsSilenceAt(0, { kind: "normal", mean: 100, deviation: 0 }),
       "phi = 0: give a level above 0",
     ],
-    [() => detectors.silenceAt(1, { kind: "exponential", mean: NaN }), "gaps.mean = NaN"],
+    [() => detectorsSilenceAt(1, { kind: "exponential", mean: NaN }), "gaps.mean = NaN"],
   ],
-  phiAfter: [[() => detectors.phiAfter(NaN, { kind: "exponential", mean: 100 }), "silence = NaN"]],
-  describeGaps: [[() => detectors.describeGaps("normal", [], 5), "no gaps to describe: give at least one"]],
-  periodsToDetection: [[() => detectors.periodsToDetection(1), "nodes = 1"]],
+  phiAfter: [[() => detectorsPhiAfter(NaN, { kind: "exponential", mean: 100 }), "silence = NaN"]],
+  describeGaps: [[() => detectorsDescribeGaps("normal", [], 5), "no gaps to describe: give at least one"]],
+  periodsToDetection: [[() => detectorsPeriodsToDetection(1), "nodes = 1"]],
   estimatePeriods: [
-    [() => detectors.estimatePeriods(1, { crashes: 10, seed: 1 }), "nodes = 1"],
-    [() => detectors.estimatePeriods(5, { crashes: 1, seed: 1 }), "crashes = 1"],
+    [() => detectorsEstimatePeriods(1, { crashes: 10, seed: 1 }), "nodes = 1"],
+    [() => detectorsEstimatePeriods(5, { crashes: 1, seed: 1 }), "crashes = 1"],
   ],
   qualityOf: [
     [
@@ -127,7 +178,7 @@ const refused: Readonly<Record<string, readonly (readonly [call: () => unknown, 
   mistakesOfNfdS: [
     [
       () =>
-        detectors.mistakesOfNfdS(
+        detectorsMistakesOfNfdS(
           { eta: 0, delta: 1, heartbeats: 9 },
           () => 1,
           () => {},
@@ -136,10 +187,10 @@ const refused: Readonly<Record<string, readonly (readonly [call: () => unknown, 
     ],
   ],
   estimateQuality: [
-    [() => detectors.estimateQuality(setting, { heartbeats: Infinity, seed: 1 }), "heartbeats = Infinity"],
+    [() => detectorsEstimateQuality(setting, { heartbeats: Infinity, seed: 1 }), "heartbeats = Infinity"],
     [
       () =>
-        detectors.estimateQuality({ ...setting, loss: 0, delta: 9 }, { heartbeats: 100, seed: 1 }).duration,
+        detectorsEstimateQuality({ ...setting, loss: 0, delta: 9 }, { heartbeats: 100, seed: 1 }).duration,
       "With 0 mistakes in 100 heartbeats",
     ],
   ],
@@ -148,15 +199,15 @@ const refused: Readonly<Record<string, readonly (readonly [call: () => unknown, 
     [() => firstDecision({ n: 0, f: 0 }, players, trial), "n = 0"],
   ],
   backoffMs: [
-    [() => calls.backoffMs(backoff, 1, 5, 2), "u = 2"],
-    [() => calls.backoffMs({ ...backoff, baseMs: 0 }, 2_000, 5, 0), "retry = 2000"],
+    [() => callsBackoffMs(backoff, 1, 5, 2), "u = 2"],
+    [() => callsBackoffMs({ ...backoff, baseMs: 0 }, 2_000, 5, 0), "retry = 2000"],
   ],
   contend: [
     [() => calls.contend(backoff, 1e9, 1), "clients = 1000000000: give a whole number from 1 to 1,000"],
   ],
-  anySlow: [[() => calls.anySlow(0.1, -1), "leaves = -1"]],
+  anySlow: [[() => callsAnySlow(0.1, -1), "leaves = -1"]],
   leafBeyond: [[() => calls.leafBeyond({ ...leaf, fastMs: 0 }, 0), "fastMs = 0"]],
-  hedgedBeyond: [[() => calls.hedgedBeyond(leaf, { afterMs: -1 }, 0), "hedge.afterMs = -1"]],
+  hedgedBeyond: [[() => callsHedgedBeyond(leaf, { afterMs: -1 }, 0), "hedge.afterMs = -1"]],
   fanOutQuantileMs: [
     [
       () => calls.fanOutQuantileMs(leaf, null, 10, 1),
@@ -164,7 +215,7 @@ const refused: Readonly<Record<string, readonly (readonly [call: () => unknown, 
     ],
     [() => calls.fanOutQuantileMs({ ...leaf, fastMs: 1e7 }, null, 10, 0.9), "no time up to 1,000,000 ms"],
   ],
-  drawFanOuts: [[() => calls.drawFanOuts(leaf, null, 0, 10, 1), "leaves = 0"]],
+  drawFanOuts: [[() => callsDrawFanOuts(leaf, null, 0, 10, 1), "leaves = 0"]],
   goodput: [
     [() => calls.goodput([{ seconds: 1.5, load: 1 }], remedies, 1), "seconds = 1.5"],
     [() => calls.goodput([{ seconds: 1, load: -1 }], remedies, 1), "load = -1: give a load from 0 to 100"],
@@ -178,25 +229,25 @@ const refused: Readonly<Record<string, readonly (readonly [call: () => unknown, 
     [() => calls.quantileOf(empty, 0.5), "no samples: give at least one"],
     [() => calls.quantileOf(new Float64Array(3), 99), "share = 99: give a share from 0 to 1"],
   ],
-  timeInSystem: [[() => calls.timeInSystem(1), "load = 1: give a load from 0 up to, but not including, 1"]],
+  timeInSystem: [[() => callsTimeInSystem(1), "load = 1: give a load from 0 up to, but not including, 1"]],
   playQueue: [[() => calls.playQueue(0, 10, 1), "load = 0"]],
   callsAtTheBottom: [
-    [() => calls.callsAtTheBottom(1.5, 3), "layers = 1.5"],
-    [() => calls.callsAtTheBottom(50, 3), "3 tries in each of 50 layers are too many"],
+    [() => callsCallsAtTheBottom(1.5, 3), "layers = 1.5"],
+    [() => callsCallsAtTheBottom(50, 3), "3 tries in each of 50 layers are too many"],
   ],
   refusalProbability: [
-    [() => calls.refusalProbability({ requests: 1, accepts: 0 }, Infinity), "k = Infinity"],
+    [() => callsRefusalProbability({ requests: 1, accepts: 0 }, Infinity), "k = Infinity"],
   ],
   sentForEachAccepted: [
     [
-      () => calls.sentForEachAccepted(2, 2, { ...throttled, seconds: 20 }),
+      () => callsSentForEachAccepted(2, 2, { ...throttled, seconds: 20 }),
       "seconds = 20: give a whole number from 121",
     ],
-    [() => calls.sentForEachAccepted(1e9, 2, throttled), "over 1,000,000,000 requests"],
+    [() => callsSentForEachAccepted(1e9, 2, throttled), "over 1,000,000,000 requests"],
   ],
   availability: [[() => quorums.availability(abc, 99), "p = 99: give a share from 0 to 1"]],
   thresholdAvailability: [[() => quorums.thresholdAvailability(5_000, 2_501, 0.9), "n = 5000"]],
-  choices: [[() => quorums.choices(-1), "n = -1"]],
+  choices: [[() => quorumsChoices(-1), "n = -1"]],
   threshold: [[() => quorums.threshold(nodes, 20), "use fewer nodes, or thresholdAvailability"]],
   loadOf: [
     [() => quorums.loadOf(abc, [0, 0, 0]), "give at least one of them a weight above 0"],
@@ -220,8 +271,8 @@ const refused: Readonly<Record<string, readonly (readonly [call: () => unknown, 
     [() => transfer.costOfHopRetries(0, 1), "p = 1: give a share from 0 up to, but not including, 1"],
   ],
   costOfEndToEnd: [[() => transfer.costOfEndToEnd(Infinity, 0.1), "h = Infinity"]],
-  damagedWithoutEnds: [[() => transfer.damagedWithoutEnds(3, 2), "c = 2"]],
-  transmissionsPerItem: [[() => transfer.transmissionsPerItem(1, 0), "p = 1"]],
+  damagedWithoutEnds: [[() => transferDamagedWithoutEnds(3, 2), "c = 2"]],
+  transmissionsPerItem: [[() => transferTransmissionsPerItem(1, 0), "p = 1"]],
   oddsOf: [[() => oddsOf({ letters: 2, messengers: 1 }, 20), "caught = 20: give a share from 0 to 1"]],
   allDeliveries: [[() => allDeliveries(20), "rounds = 20: give a whole number from 0 to 10"]],
   drawLegs: [[() => wars.drawLegs(wars.profiles.wan, 3, { trials: 0, seed: 1 }), "trials = 0"]],
@@ -239,10 +290,10 @@ const refused: Readonly<Record<string, readonly (readonly [call: () => unknown, 
   countFreshWithin: [
     [() => wars.countFreshWithin({ n: 40, r: 1, w: 1 }, 1, many), "n = 40: give a whole number from 1 to 32"],
   ],
-  shiftedExecutions: [[() => clocks.shiftedExecutions(0, 50, 20), "n = 0"]],
+  shiftedExecutions: [[() => clocksShiftedExecutions(0, 50, 20), "n = 0"]],
   worstOfExtremes: [
     [
-      () => clocks.worstOfExtremes(clocks.averagingAlgorithm(50, 60), 3, 50, 60),
+      () => clocksWorstOfExtremes(averagingAlgorithm(50, 60), 3, 50, 60),
       "u = 60: give a number from 0 to d, which is 50",
     ],
   ],
@@ -269,7 +320,7 @@ test.each(Object.entries(refused))("%s refuses bad arguments", (_, calls) => {
 });
 
 test("a simple epidemic with single contacts ends when every site knows the rumor", () => {
-  expect(gossip.spreadOneByOne(push, 20, 1)).toBe(0);
+  expect(gossipSpreadOneByOne(push, 20, 1)).toBe(0);
 });
 
 test("the double-spend formulas work even if the first term of the sum is too small for a double", () => {

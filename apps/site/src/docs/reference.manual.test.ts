@@ -111,11 +111,11 @@ describe("examples", () => {
   test("are reported if they are missing", () => {
     const ping = entryPoints.find(({ slug }) => slug === "protocols/ping")!;
     const bare = { ...ping, items: ping.items.map((item) => ({ ...item, examples: [] })) };
-    const lesson = 'import { type State, pingMutants as broken } from "lightcone/protocols/ping";';
+    const lesson = 'import { type State, ping as monitor } from "lightcone/protocols/ping";';
     expect(missingExamples([bare], [lesson])).toEqual([
       "lightcone/protocols/ping has no example: add an @example to the comment of its main function.",
       expect.stringMatching(
-        /^packages\/protocols\/.*:\d+: Lessons import pingMutants: add an @example to its comment\.$/,
+        /^packages\/protocols\/.*:\d+: Lessons import ping: add an @example to its comment\.$/,
       ),
     ]);
   });

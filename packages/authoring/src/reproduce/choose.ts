@@ -1,4 +1,4 @@
-import { effortOf, type Claim, type Parameters } from "@lightcone/protocols/claims";
+import { effortOf, type Claim, type Parameters } from "@lightcone/protocols/claim";
 import { didYouMean } from "@lightcone/lessons";
 
 export const noClaims = "This course has no claims. Export them from `claims.ts`, beside course.json.";

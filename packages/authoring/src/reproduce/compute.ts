@@ -4,7 +4,7 @@ import {
   type Computed,
   type Judgement,
   type Parameters,
-} from "@lightcone/protocols/claims";
+} from "@lightcone/protocols/claim";
 import { Mistake } from "@lightcone/simulation";
 import { claimsOf } from "./load-claims.ts";
 

@@ -1,4 +1,4 @@
-import type { Claim } from "@lightcone/protocols/claims";
+import type { Claim } from "@lightcone/protocols/claim";
 import type { ClaimResult } from "./outcomes.ts";
 
 const heads = ["at", "figure", "published", "ours", "tolerance", "verdict", "seeds"] as const;

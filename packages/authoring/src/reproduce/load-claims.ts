@@ -1,5 +1,5 @@
 import { pathToFileURL } from "node:url";
-import type { Claim, Row } from "@lightcone/protocols/claims";
+import type { Claim, Row } from "@lightcone/protocols/claim";
 import { claimModules } from "../course/course-files.ts";
 import { compileModule } from "../built/compile-module.ts";
 import type { Locate } from "../course/locate.ts";

@@ -4,7 +4,7 @@ import {
   type Claim,
   type Judgement,
   type Parameters,
-} from "@lightcone/protocols/claims";
+} from "@lightcone/protocols/claim";
 import { isOnlyEffort, publishedAt, type Asked } from "./choose.ts";
 import type { Computers } from "./over-cores.ts";
 

@@ -1,5 +1,5 @@
 import { availableParallelism } from "node:os";
-import type { Computed, Judgement } from "@lightcone/protocols/claims";
+import type { Computed, Judgement } from "@lightcone/protocols/claim";
 import Tinypool from "tinypool";
 import { Mistake } from "@lightcone/simulation";
 import { builtFile } from "../built/built.ts";

@@ -1,11 +1,7 @@
 import { rm } from "node:fs/promises";
 import { basename, join } from "node:path";
-import {
-  claims as libraryClaims,
-  isAsClaimed,
-  type Claim,
-  type Judgement,
-} from "@lightcone/protocols/claims";
+import { isAsClaimed, type Claim, type Judgement } from "@lightcone/protocols/claim";
+import { claims as libraryClaims } from "@lightcone/protocols/claims";
 import { isDeepStrictEqual } from "node:util";
 import { readClaims, type RecordedClaim } from "@lightcone/lessons";
 import type { CourseReader } from "@lightcone/lessons/load";

@@ -1,5 +1,5 @@
 import { plural } from "@lightcone/base";
-import type { Claim } from "@lightcone/protocols/claims";
+import type { Claim } from "@lightcone/protocols/claim";
 import { Mistake } from "@lightcone/simulation";
 import { chosen, noClaims, withParameters } from "./choose.ts";
 import { loadShownClaims } from "./shown-claims.ts";

@@ -12,9 +12,12 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
+import { abd, readersAndWriters, slowNews } from "../../src/abd/index.ts";
+import { atomicity } from "../../src/abd/properties.ts";
+import { isNewer } from "../../src/abd/tag.ts";
 import { readme } from "../fixtures/readme.ts";
 import { messageFlow } from "../message-flow.ts";
-import { abd, abdMutants, atomicity, isNewer, readersAndWriters, slowNews } from "../../src/abd/index.ts";
+import { abdMutants } from "./mutants.ts";
 
 const model = systemModel({ timing: asynchronous(), failures: crashStop({ f: 1 }) });
 const until = { timeMs: 24 * 3_600_000 };

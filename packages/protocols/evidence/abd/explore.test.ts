@@ -2,7 +2,9 @@ import { explore } from "@lightcone/checkers";
 import { covered, deep } from "@lightcone/config/covered";
 import { asynchronous, crashStop, noFailures, systemModel } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import { abd, abdMutants, atomicity, readersAndWriters } from "../../src/abd/index.ts";
+import { abd, readersAndWriters } from "../../src/abd/index.ts";
+import { atomicity } from "../../src/abd/properties.ts";
+import { abdMutants } from "./mutants.ts";
 
 const tried = (
   protocol: ReturnType<typeof abd>,

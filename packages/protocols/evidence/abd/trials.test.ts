@@ -1,7 +1,8 @@
 import { covered, deep } from "@lightcone/config/covered";
 import { asynchronous, links, scripted, simulate, systemModel, uniform } from "@lightcone/simulation";
 import { expect, it } from "vitest";
-import { abd, requestedOnce } from "../../src/abd/index.ts";
+import { abd } from "../../src/abd/index.ts";
+import { requestedOnce } from "../../src/abd/properties.ts";
 import { firstFailure } from "../trials/first-failure.ts";
 import { trials } from "./trials.ts";
 

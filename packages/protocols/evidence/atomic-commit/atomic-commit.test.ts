@@ -8,22 +8,19 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import { counterexampleOf } from "../fixtures/counterexample.ts";
-import { readme } from "../fixtures/readme.ts";
-import { messageFlow } from "../message-flow.ts";
-import { costOf } from "./claims.ts";
 import {
   type Acceptor,
   coordinatorCrashes,
   type Manager,
   paxosCommit,
-  paxosCommitMutants,
-  phasesOf,
-  progress,
   twoPhaseCommit,
-  twoPhaseMutants,
-  waiting,
 } from "../../src/atomic-commit/index.ts";
+import { phasesOf, progress, waiting } from "../../src/atomic-commit/properties.ts";
+import { counterexampleOf } from "../fixtures/counterexample.ts";
+import { readme } from "../fixtures/readme.ts";
+import { messageFlow } from "../message-flow.ts";
+import { costOf } from "./claims.ts";
+import { paxosCommitMutants, twoPhaseMutants } from "./mutants.ts";
 
 const votes = ["prepared", "aborted"] as const;
 const phase = (state: object): string | null => ("phase" in state ? (state.phase as string) : null);

@@ -10,17 +10,12 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
+import { benOr, type Bit, keepUndecided } from "../../src/ben-or/index.ts";
+import { keepEverybodyUndecided, playPhase } from "../../src/ben-or/phases.ts";
 import { Mean } from "../../src/shared/estimate.ts";
 import { readme } from "../fixtures/readme.ts";
 import { messageFlow } from "../message-flow.ts";
-import {
-  benOr,
-  benOrMutants,
-  type Bit,
-  keepEverybodyUndecided,
-  keepUndecided,
-  playPhase,
-} from "../../src/ben-or/index.ts";
+import { benOrMutants } from "./mutants.ts";
 
 const model = systemModel({ timing: asynchronous(), failures: crashStop({ f: 2 }) });
 const until = { timeMs: 240 * 3_600_000 };

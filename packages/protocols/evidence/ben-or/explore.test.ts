@@ -3,7 +3,9 @@ import { explore } from "@lightcone/checkers";
 import { covered } from "@lightcone/config/covered";
 import { asynchronous, crashStop, noFailures, systemModel } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import { benOr, benOrMutants, lockedIn, type Options } from "../../src/ben-or/index.ts";
+import { benOr, type Options } from "../../src/ben-or/index.ts";
+import { lockedIn } from "../../src/ben-or/properties.ts";
+import { benOrMutants } from "./mutants.ts";
 
 const options: Options = { inputs: [0, 1, 1], f: 1 };
 

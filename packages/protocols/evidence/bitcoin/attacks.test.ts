@@ -12,20 +12,20 @@ import {
   type Topology,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import { Mean } from "../../src/shared/estimate.ts";
 import {
   activeChain,
   bitcoin,
   commonPrefix,
   confirmationsOf,
   doubleSpender,
-  quality,
   selfishMiner,
-  selfishRevenue,
   type State,
-  undone,
   withholdingMiner,
 } from "../../src/bitcoin/index.ts";
+import { Mean } from "../../src/shared/estimate.ts";
+import { undone } from "./chain.ts";
+import { quality } from "./measures.ts";
+import { selfishRevenue } from "./selfish-race.ts";
 
 const spacingMs = 600_000;
 const honest = ["A", "B", "C", "D", "E", "F"];

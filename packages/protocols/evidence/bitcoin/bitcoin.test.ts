@@ -12,19 +12,13 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
+import { activeChain, bitcoin, confirmationsOf, stage, type State } from "../../src/bitcoin/index.ts";
+import { spentOnce } from "../../src/bitcoin/properties.ts";
 import { counterexampleOf } from "../fixtures/counterexample.ts";
 import { readme } from "../fixtures/readme.ts";
 import { messageFlow } from "../message-flow.ts";
-import {
-  activeChain,
-  bitcoin,
-  confirmationsOf,
-  mutants,
-  stage,
-  type State,
-  undone,
-} from "../../src/bitcoin/index.ts";
-import { spentOnce } from "../../src/bitcoin/properties.ts";
+import { undone } from "./chain.ts";
+import { mutants } from "./mutants.ts";
 import { busy, busyFaults, busyOptions, healed } from "./runs.ts";
 
 describe("a partition heals (§5)", () => {

@@ -1,15 +1,9 @@
 import { describe, expect, it } from "vitest";
+import { exact, mineSelfishly, nakamoto, race, tightThreshold } from "../../src/bitcoin/index.ts";
 import { judge } from "../claim.ts";
 import { claims } from "./claims.ts";
-import {
-  exact,
-  mineSelfishly,
-  nakamoto,
-  outruns,
-  race,
-  selfishThreshold,
-  tightThreshold,
-} from "../../src/bitcoin/index.ts";
+import { outruns } from "./delay-race.ts";
+import { selfishThreshold } from "./selfish-race.ts";
 
 it("claims hold for other seeds too", { tags: "deep" }, () => {
   for (const claim of claims.filter(({ defaults }) => "seed" in defaults)) {

@@ -1,15 +1,10 @@
 /** Published results about attacks on Bitcoin: formulas, and simulated races to compare with. */
+import { tightThreshold } from "../../src/bitcoin/delay-race.ts";
+import { mineSelfishly } from "../../src/bitcoin/selfish-race.ts";
 import { claim, type Claim, type Source } from "../claim.ts";
-import {
-  forkChance,
-  growth,
-  lostShare,
-  mineWithDelay,
-  outruns,
-  tightThreshold,
-} from "../../src/bitcoin/delay-race.ts";
+import { forkChance, growth, lostShare, mineWithDelay, outruns } from "./delay-race.ts";
 import { doubleSpendClaims, rows } from "./double-spend-claims.ts";
-import { mineSelfishly, selfishRevenue, selfishThreshold } from "../../src/bitcoin/selfish-race.ts";
+import { selfishRevenue, selfishThreshold } from "./selfish-race.ts";
 
 const eyalAndSirer: Source = {
   author: "Ittay Eyal and Emin Gün Sirer",

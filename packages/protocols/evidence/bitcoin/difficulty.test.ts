@@ -1,6 +1,7 @@
 import { asynchronous, perfectClocks, simulate, systemModel } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import { activeChain, bitcoin, difficultyAfter, type Placed } from "../../src/bitcoin/index.ts";
+import { difficultyAfter } from "../../src/bitcoin/difficulty.ts";
+import { activeChain, bitcoin, type Placed } from "../../src/bitcoin/index.ts";
 
 const spacingMs = 600_000;
 

@@ -1,6 +1,7 @@
 /** Published results about double spends: the paper's own table, and the true probabilities. */
+import { exact, nakamoto, race } from "../../src/bitcoin/double-spend-race.ts";
 import { claim, type Claim, type Row, type Source } from "../claim.ts";
-import { blocksToWait, exact, nakamoto, race } from "../../src/bitcoin/double-spend-race.ts";
+import { blocksToWait } from "./double-spend-race.ts";
 
 const paper: Source = {
   author: "Satoshi Nakamoto",

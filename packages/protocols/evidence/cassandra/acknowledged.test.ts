@@ -5,11 +5,12 @@ import {
   links,
   partiallySynchronous,
   partition,
+  type ScriptLine,
   simulate,
   systemModel,
 } from "@lightcone/simulation";
 import { expect, it } from "vitest";
-import { cassandra, type Line, type Options, scripted } from "../../src/cassandra/index.ts";
+import { cassandra, type Options, scripted } from "../../src/cassandra/index.ts";
 import { patientClients } from "./patient-clients.ts";
 
 const model = systemModel({
@@ -44,7 +45,7 @@ it("a data center keeps its own acknowledged writes, and need not have those of 
 });
 
 /** A row is written at QUORUM and deleted at ONE. The tombstone's grace period is over after a second. */
-const deletedAtOne: readonly Line[] = [
+const deletedAtOne: readonly ScriptLine[] = [
   { client: "Ann", atMs: 10, at: "A", operation: { f: "write", key: "x", value: "milk" } },
   { client: "Ann", atMs: 100, at: "A", operation: { f: "delete", key: "x", consistency: "ONE" } },
 ];

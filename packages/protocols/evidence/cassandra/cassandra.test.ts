@@ -2,25 +2,22 @@ import { casRegister, checkLinearizability, classify, explore } from "@lightcone
 import { covered, deep } from "@lightcone/config/covered";
 import { links, partiallySynchronous, type Run, simulate, systemModel } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import { counterexampleOf } from "../fixtures/counterexample.ts";
-import { readme } from "../fixtures/readme.ts";
-import { messageFlow } from "../message-flow.ts";
+import { compacted, reconcile } from "../../src/cassandra/cells.ts";
 import {
   cassandra,
   standardRules,
-  compacted,
   lastWritten,
-  linearizable,
-  mutants,
   type Operation,
   type Options,
-  reconcile,
-  type Scene,
   scripted,
-  stage,
-  stillThere,
-  twoClaims,
 } from "../../src/cassandra/index.ts";
+import { stillThere } from "../../src/cassandra/properties.ts";
+import { counterexampleOf } from "../fixtures/counterexample.ts";
+import { readme } from "../fixtures/readme.ts";
+import { messageFlow } from "../message-flow.ts";
+import { mutants, twoClaims } from "./mutants.ts";
+import { linearizable } from "./properties.ts";
+import { type Scene, stage } from "./scene.ts";
 import { deletedRowReturns, failedWriteSurfaces, forgottenWrite, lostUpdate, oldHint } from "./stories.ts";
 
 const answersOf = ({ history }: Run<never>) =>

@@ -8,12 +8,12 @@ import {
   simulate,
   systemModel,
 } from "@lightcone/simulation";
-import { claim, type Claim, type Source } from "../claim.ts";
-import { shareOf } from "../../src/shared/estimate.ts";
-import { steady } from "../steady.ts";
-import { profileNamed } from "../../src/wars/index.ts";
 import { adders, addsIn, ways } from "../../src/cassandra/adders.ts";
 import { cassandra } from "../../src/cassandra/cassandra.ts";
+import { claim, type Claim, type Source } from "../claim.ts";
+import { shareOf } from "../estimate.ts";
+import { steady } from "../steady.ts";
+import { profileNamed } from "../wars/profiles.ts";
 import { freshReads, type Measured, readsWithin } from "./staleness.ts";
 
 const documentation: Source = {

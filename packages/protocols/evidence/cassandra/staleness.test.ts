@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { shareOf } from "../../src/shared/estimate.ts";
 import { drawLegs, freshAfter, outcomesOf, profiles } from "../../src/wars/index.ts";
+import { shareOf } from "../estimate.ts";
 import { freshReads } from "./staleness.ts";
 
 it("the store's reads are as fresh as the WARS model predicts, whenever they begin", { tags: "deep" }, () => {

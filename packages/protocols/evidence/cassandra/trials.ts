@@ -4,14 +4,14 @@
  */
 import { casRegister, checkLinearizability } from "@lightcone/checkers";
 import type { HistoryEvent, NodeId } from "@lightcone/simulation";
-import type { Declaration, Setting } from "../trials/declaration.ts";
-import type { Draws } from "../trials/draws.ts";
 import { cassandra, standard } from "../../src/cassandra/cassandra.ts";
 import type { Operation } from "../../src/cassandra/operations.ts";
-import { patientClients } from "./patient-clients.ts";
 import type { Level } from "../../src/cassandra/placement.ts";
-import { convergence, linearizable, replicasAgree } from "../../src/cassandra/properties.ts";
 import type { Message, Options, State, Timer } from "../../src/cassandra/state.ts";
+import type { Declaration, Setting } from "../trials/declaration.ts";
+import type { Draws } from "../trials/draws.ts";
+import { patientClients } from "./patient-clients.ts";
+import { convergence, linearizable, replicasAgree } from "./properties.ts";
 
 type Drawn = { readonly options: Options; readonly calmAtMs: number };
 

@@ -9,9 +9,10 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
+import { chandraToueg, type State } from "../../src/chandra-toueg/index.ts";
 import { readme } from "../fixtures/readme.ts";
 import { messageFlow } from "../message-flow.ts";
-import { chandraToueg, livenessMutants, type State, termination } from "../../src/chandra-toueg/index.ts";
+import { livenessMutants, termination } from "./mutants.ts";
 
 const model = (f: number, gstMs = 0) =>
   systemModel({ timing: partiallySynchronous({ gstMs, deltaMs: 40 }), failures: crashStop({ f }) });

@@ -2,9 +2,10 @@ import { explore } from "@lightcone/checkers";
 import { covered } from "@lightcone/config/covered";
 import { asynchronous, crashStop, type NodeView, systemModel } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import { counterexampleOf } from "../fixtures/counterexample.ts";
-import { anyDetector, safetyMutants } from "../../src/chandra-toueg/index.ts";
+import { anyDetector } from "../../src/chandra-toueg/index.ts";
 import type { State } from "../../src/chandra-toueg/rounds.ts";
+import { counterexampleOf } from "../fixtures/counterexample.ts";
+import { safetyMutants } from "./mutants.ts";
 
 const roundsUpTo = (most: number) => ({
   within: {

@@ -14,10 +14,11 @@ import {
   systemModel,
   uniform,
 } from "@lightcone/simulation";
-import { type Tagged } from "@lightcone/simulation/parts";
+import type { Tagged } from "@lightcone/simulation/parts";
 import { describe, expect, it } from "vitest";
+import { cristian, networkTime } from "../../src/clock-sync/index.ts";
 import type { Mutant } from "../../src/shared/mutant.ts";
-import { cristian, cristianMutants, networkTime, networkTimeMutants } from "../../src/clock-sync/index.ts";
+import { cristianMutants, networkTimeMutants } from "./mutants.ts";
 
 /** Never faster than 5 ms; usually fast, sometimes very slow. */
 const latency = mixture([

@@ -13,22 +13,21 @@ import {
 } from "@lightcone/simulation";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { skewMs } from "../../src/clock-sync/averaging.ts";
+import { averaging, type State } from "../../src/clock-sync/index.ts";
 import { readme } from "../fixtures/readme.ts";
 import { messageFlow } from "../message-flow.ts";
+import { averagingMutants } from "./mutants.ts";
 import {
   type Algorithm,
-  averaging,
   averagingAlgorithm,
-  averagingMutants,
   readingsOf,
   shift,
   shiftedExecutions,
-  skewMs,
   skewOf,
-  type State,
   worstOfExtremes,
   worstOfShifted,
-} from "../../src/clock-sync/index.ts";
+} from "./shifting.ts";
 
 const d = 50;
 const u = 20;

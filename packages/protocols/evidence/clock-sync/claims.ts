@@ -8,10 +8,10 @@ import {
   systemModel,
   uniform,
 } from "@lightcone/simulation";
-import { claim, type Claim } from "../claim.ts";
 import { cristian } from "../../src/clock-sync/cristian.ts";
 import { networkTime } from "../../src/clock-sync/network-time.ts";
-import { averagingAlgorithm, worstOfExtremes, worstOfShifted } from "../../src/clock-sync/shifting.ts";
+import { claim, type Claim } from "../claim.ts";
+import { averagingAlgorithm, worstOfExtremes, worstOfShifted } from "./shifting.ts";
 
 export const claims: readonly Claim[] = [
   claim({

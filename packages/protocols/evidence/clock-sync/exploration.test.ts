@@ -8,9 +8,10 @@ import {
   simulate,
   systemModel,
 } from "@lightcone/simulation";
-import { type Tagged } from "@lightcone/simulation/parts";
+import type { Tagged } from "@lightcone/simulation/parts";
 import { expect, it } from "vitest";
-import { averaging, cristian, networkTime, skewMs } from "../../src/clock-sync/index.ts";
+import { skewMs } from "../../src/clock-sync/averaging.ts";
+import { averaging, cristian, networkTime } from "../../src/clock-sync/index.ts";
 
 const model = systemModel({ timing: asynchronous(), clocks: offsetClocks({ withinMs: 500 }) });
 

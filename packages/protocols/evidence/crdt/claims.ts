@@ -9,10 +9,10 @@ import {
   simulate,
   systemModel,
 } from "@lightcone/simulation";
-import { claim, type Claim } from "../claim.ts";
 import { type ObservedRemove, observedRemoveSet } from "../../src/crdt/observed-remove-set.ts";
 import { convergence, replicated, type State } from "../../src/crdt/replicated.ts";
-import { objectionTo } from "../../src/crdt/specification.ts";
+import { claim, type Claim } from "../claim.ts";
+import { objectionTo } from "./specification.ts";
 
 export const claims: readonly Claim[] = [
   claim({

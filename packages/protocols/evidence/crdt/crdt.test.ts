@@ -16,18 +16,18 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import { readme } from "../fixtures/readme.ts";
-import { messageFlow } from "../message-flow.ts";
 import {
   growOnlySet,
-  mutants,
-  objectionTo,
   type ObservedRemove,
   observedRemoveSet,
-  type Operation,
   replicated,
   type State,
 } from "../../src/crdt/index.ts";
+import type { Operation } from "../../src/crdt/replicated.ts";
+import { readme } from "../fixtures/readme.ts";
+import { messageFlow } from "../message-flow.ts";
+import { mutants } from "./mutants.ts";
+import { objectionTo } from "./specification.ts";
 
 const nodes = ["A", "B", "C", "D"];
 const model = systemModel({

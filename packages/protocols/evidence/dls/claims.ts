@@ -1,13 +1,13 @@
 /** Known results about consensus in the presence of partial synchrony, and how to check them. */
 import type { RoundAlgorithm } from "@lightcone/simulation";
-import { claim, type Claim, type Source } from "../claim.ts";
 import { algorithm1Rounds } from "../../src/dls/algorithm-1.ts";
 import { algorithm2Rounds } from "../../src/dls/algorithm-2.ts";
 import { algorithm3Rounds } from "../../src/dls/algorithm-3.ts";
 import { always, type Value } from "../../src/dls/consensus.ts";
-import { roundsToDecide, worldsAfter } from "./every-loss.ts";
 import { boundOf, type Options } from "../../src/dls/phases.ts";
-import { traitor } from "../../src/dls/traitors.ts";
+import { claim, type Claim, type Source } from "../claim.ts";
+import { roundsToDecide, worldsAfter } from "./every-loss.ts";
+import { traitor } from "./traitors.ts";
 import { type Deciding, runTrial, type Trial } from "./trial.ts";
 
 const source: Source = {

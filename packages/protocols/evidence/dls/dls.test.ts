@@ -8,17 +8,11 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
+import { algorithm1, algorithm2, decision, type Options, type State } from "../../src/dls/index.ts";
 import { readme } from "../fixtures/readme.ts";
 import { messageFlow } from "../message-flow.ts";
-import {
-  algorithm1,
-  algorithm2,
-  decision,
-  fickle,
-  forger,
-  type Options,
-  type State,
-} from "../../src/dls/index.ts";
+import { forger } from "./forger.ts";
+import { fickle } from "./traitors.ts";
 
 const gstMs = 400;
 const roundMs = 100;

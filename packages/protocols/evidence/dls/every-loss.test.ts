@@ -2,9 +2,9 @@ import { covered, deep } from "@lightcone/config/covered";
 import { describe, expect, it } from "vitest";
 import { algorithm1Rounds } from "../../src/dls/algorithm-1.ts";
 import { always, type Value } from "../../src/dls/consensus.ts";
-import { roundsToDecide, worldsAfter } from "./every-loss.ts";
-import { algorithm1Mutants } from "../../src/dls/index.ts";
 import { boundOf } from "../../src/dls/phases.ts";
+import { roundsToDecide, worldsAfter } from "./every-loss.ts";
+import { algorithm1Mutants } from "./mutants.ts";
 
 const cluster = ["A", "B", "C"];
 const everyInput: readonly (readonly Value[])[] = [

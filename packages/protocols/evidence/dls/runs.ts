@@ -13,7 +13,7 @@ import { algorithm1 } from "../../src/dls/algorithm-1.ts";
 import { algorithm2, algorithm2Rounds } from "../../src/dls/algorithm-2.ts";
 import { algorithm3, algorithm3Rounds } from "../../src/dls/algorithm-3.ts";
 import type { Options } from "../../src/dls/phases.ts";
-import { fickle, traitor } from "../../src/dls/traitors.ts";
+import { fickle, traitor } from "./traitors.ts";
 
 const gstMs = 400;
 const model = (failures: Failures) =>

@@ -1,10 +1,10 @@
 /** One run in lock-step. Its seed determines the inputs, the losses before GST, the faulty nodes, and their behavior. */
 import type { NodeId, RoundAlgorithm } from "@lightcone/simulation";
-import { playRounds } from "../../src/shared/lock-step.ts";
 import { termination, type Value } from "../../src/dls/consensus.ts";
-import { losing } from "./losses.ts";
 import { boundOf, type Options } from "../../src/dls/phases.ts";
-import { amongTraitors, type Face, fickle, twoFaced } from "../../src/dls/traitors.ts";
+import { playRounds } from "../../src/shared/lock-step.ts";
+import { losing } from "./losses.ts";
+import { amongTraitors, type Face, fickle, twoFaced } from "./traitors.ts";
 
 /** The part of a node's state that a trial uses. */
 export type Deciding = { readonly decision: Value | null; readonly locks: readonly unknown[] };

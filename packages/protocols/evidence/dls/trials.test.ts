@@ -7,21 +7,19 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import type { Mutant } from "../../src/shared/mutant.ts";
-import { firstFailure } from "../trials/first-failure.ts";
+import { termination } from "../../src/dls/consensus.ts";
 import {
   algorithm1,
-  algorithm1Mutants,
   algorithm1Rounds,
-  algorithm2Mutants,
   algorithm2Rounds,
-  algorithm3Mutants,
   algorithm3Rounds,
-  forger,
   type Options,
-  termination,
-  traitor,
 } from "../../src/dls/index.ts";
+import type { Mutant } from "../../src/shared/mutant.ts";
+import { firstFailure } from "../trials/first-failure.ts";
+import { forger } from "./forger.ts";
+import { algorithm1Mutants, algorithm2Mutants, algorithm3Mutants } from "./mutants.ts";
+import { traitor } from "./traitors.ts";
 import { type Deciding, type Liar, runTrial } from "./trial.ts";
 import { crashTrials, signedTrials, unsignedTrials } from "./trials.ts";
 

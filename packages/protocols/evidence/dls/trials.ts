@@ -3,16 +3,16 @@
  * decide.
  */
 import { inRounds, type Protocol, type RoundMessage, type RoundState } from "@lightcone/simulation";
-import type { Declaration, Setting } from "../trials/declaration.ts";
-import type { Draws } from "../trials/draws.ts";
-import { minority } from "../trials/setting.ts";
 import { algorithm1 } from "../../src/dls/algorithm-1.ts";
 import { algorithm2, algorithm2Rounds } from "../../src/dls/algorithm-2.ts";
 import { algorithm3, algorithm3Rounds } from "../../src/dls/algorithm-3.ts";
 import type { Value } from "../../src/dls/consensus.ts";
-import { forger } from "../../src/dls/forger.ts";
 import { boundOf, stableFrom, type Timed } from "../../src/dls/phases.ts";
-import { fickle, traitor, twoFaced } from "../../src/dls/traitors.ts";
+import type { Declaration, Setting } from "../trials/declaration.ts";
+import type { Draws } from "../trials/draws.ts";
+import { minority } from "../trials/setting.ts";
+import { forger } from "./forger.ts";
+import { fickle, traitor, twoFaced } from "./traitors.ts";
 
 type State = RoundState<unknown, unknown>;
 type Message = RoundMessage<unknown>;

@@ -1,9 +1,9 @@
 /** Known results about Byzantine broadcast with signatures, and how to check them. */
 import type { NodeId } from "@lightcone/simulation";
-import { claim, type Claim, type Source } from "../claim.ts";
-import { playRounds } from "../../src/shared/lock-step.ts";
-import { allPlots, plotting } from "../../src/dolev-strong/coalition.ts";
 import { dolevStrongRounds } from "../../src/dolev-strong/dolev-strong.ts";
+import { playRounds } from "../../src/shared/lock-step.ts";
+import { claim, type Claim, type Source } from "../claim.ts";
+import { allPlots, plotting } from "./coalition.ts";
 
 const dolevStrong: Source = {
   author: "Danny Dolev and H. Raymond Strong",

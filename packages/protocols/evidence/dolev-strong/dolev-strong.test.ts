@@ -8,23 +8,14 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import { readme } from "../fixtures/readme.ts";
+import { chainOf } from "../../src/dolev-strong/coalition.ts";
+import { agreement, dolevStrongRounds, isProper, validity } from "../../src/dolev-strong/dolev-strong.ts";
+import { conspirator, dolevStrong, type Move, type Options } from "../../src/dolev-strong/index.ts";
 import { playRounds } from "../../src/shared/lock-step.ts";
+import { readme } from "../fixtures/readme.ts";
 import { messageFlow } from "../message-flow.ts";
-import {
-  agreement,
-  allPlots,
-  chainOf,
-  conspirator,
-  dolevStrong,
-  dolevStrongMutants,
-  dolevStrongRounds,
-  isProper,
-  type Move,
-  type Options,
-  plotting,
-  validity,
-} from "../../src/dolev-strong/index.ts";
+import { allPlots, plotting } from "./coalition.ts";
+import { dolevStrongMutants } from "./mutants.ts";
 
 const timing = synchronous({ deltaMs: 50 });
 const signed = systemModel({ timing, failures: authenticatedByzantine({ f: 2 }) });

@@ -2,7 +2,9 @@ import { explore } from "@lightcone/checkers";
 import { covered } from "@lightcone/config/covered";
 import { authenticatedByzantine, byzantine, synchronous, systemModel } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import { agreement, chainOf, dolevStrong, type Options } from "../../src/dolev-strong/index.ts";
+import { chainOf } from "../../src/dolev-strong/coalition.ts";
+import { agreement } from "../../src/dolev-strong/dolev-strong.ts";
+import { dolevStrong, type Options } from "../../src/dolev-strong/index.ts";
 
 const say = (round: number, value: number, ...signers: string[]) => ({
   type: "Round",

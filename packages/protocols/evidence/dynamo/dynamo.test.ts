@@ -16,21 +16,15 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
+import { dynamo, merge, type Rules, shoppers, type Version } from "../../src/dynamo/index.ts";
+import { nothingLost } from "../../src/dynamo/properties.ts";
+import { reconcile } from "../../src/dynamo/versions.ts";
 import { counterexampleOf } from "../fixtures/counterexample.ts";
 import { readme } from "../fixtures/readme.ts";
 import { messageFlow } from "../message-flow.ts";
-import {
-  dynamo,
-  merge,
-  mutants,
-  nothingLost,
-  reconcile,
-  type Rules,
-  shoppers,
-  stage,
-  type Version,
-} from "../../src/dynamo/index.ts";
+import { mutants } from "./mutants.ts";
 import { deletedItemReturns, oneNodeTwoShoppers, sloppyQuorumMisses, truncationForgets } from "./runs.ts";
+import { stage } from "./scene.ts";
 
 /** The cart of the last get, with all siblings merged. */
 const cartIn = ({ history }: ReturnType<typeof deletedItemReturns>) => {

@@ -15,9 +15,9 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { dynamo, standardRules } from "../../src/dynamo/dynamo.ts";
-import { convergesAfter } from "../../src/dynamo/properties.ts";
 import { type Errand, shoppers } from "../../src/dynamo/shoppers.ts";
 import type { Options, Rules } from "../../src/dynamo/state.ts";
+import { convergesAfter } from "./properties.ts";
 
 const steady = systemModel({
   timing: synchronous({ deltaMs: 5 }),

@@ -1,10 +1,10 @@
 /** Random trials of Dynamo: all options, shoppers, and administrators that add and remove nodes. */
 import { closedLoop, type NodeId } from "@lightcone/simulation";
-import type { Declaration } from "../trials/declaration.ts";
 import { dynamo } from "../../src/dynamo/dynamo.ts";
-import { convergesAfter } from "../../src/dynamo/properties.ts";
 import { type Errand, shoppers } from "../../src/dynamo/shoppers.ts";
 import type { Message, Options, State, Timer } from "../../src/dynamo/state.ts";
+import type { Declaration } from "../trials/declaration.ts";
+import { convergesAfter } from "./properties.ts";
 
 /** The number of round trips after the last fault. A trial lasts twice as long. */
 const answersWithin = 500;

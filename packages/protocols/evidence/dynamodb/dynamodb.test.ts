@@ -2,23 +2,16 @@ import { checkLinearizability, explore } from "@lightcone/checkers";
 import { covered, deep } from "@lightcone/config/covered";
 import { partiallySynchronous, simulate, systemModel } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
+import { unitsOf } from "../../src/dynamodb/admission.ts";
+import { admitted, dynamodb, type Operation, type Rules } from "../../src/dynamodb/index.ts";
+import { oneLease } from "../../src/dynamodb/properties.ts";
 import { counterexampleOf } from "../fixtures/counterexample.ts";
 import { chaos } from "./chaos.ts";
-import {
-  admitted,
-  atomic,
-  dynamodb,
-  linearizable,
-  mutants,
-  ofKey,
-  oneLease,
-  type Operation,
-  type Rules,
-  specification,
-  stage,
-  unitsOf,
-} from "../../src/dynamodb/index.ts";
+import { mutants } from "./mutants.ts";
+import { atomic, linearizable } from "./properties.ts";
 import { inTurn, cutOff, onClocks, race, twoCrashes } from "./runs.ts";
+import { stage } from "./scene.ts";
+import { ofKey, specification } from "./specification.ts";
 
 const isLegal = (history: Parameters<typeof checkLinearizability>[1]) =>
   checkLinearizability(specification, history).kind === "ok";

@@ -1,12 +1,12 @@
 /** Random trials of DynamoDB: all options, all kinds of requests, and partitions that are split and moved. */
 import { checkLinearizability } from "@lightcone/checkers";
 import { closedLoop, type HistoryEvent, type NodeId } from "@lightcone/simulation";
+import { dynamodb } from "../../src/dynamodb/dynamodb.ts";
+import type { Message, Operation, Options, Server, Timer } from "../../src/dynamodb/state.ts";
 import type { Declaration, Setting } from "../trials/declaration.ts";
 import type { Draws } from "../trials/draws.ts";
-import { dynamodb } from "../../src/dynamodb/dynamodb.ts";
-import { atomic, linearizable } from "../../src/dynamodb/properties.ts";
-import { ofKey, specification } from "../../src/dynamodb/specification.ts";
-import type { Message, Operation, Options, Server, Timer } from "../../src/dynamodb/state.ts";
+import { atomic, linearizable } from "./properties.ts";
+import { ofKey, specification } from "./specification.ts";
 
 type Make = (value: string, n: number) => Operation;
 

@@ -15,22 +15,13 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import {
-  etcd,
-  standardRules,
-  leaseLasted,
-  leasesLast,
-  linearizable,
-  missedNothing,
-  mutants,
-  type Operation,
-  type Rules,
-  type Server,
-  specification,
-  watchers,
-  watchesMissNothing,
-} from "../../src/etcd/index.ts";
+import { etcd, standardRules, type Operation, type Rules, type Server } from "../../src/etcd/index.ts";
+import { leaseLasted, missedNothing } from "./clients-saw.ts";
+import { mutants } from "./mutants.ts";
+import { leasesLast, linearizable, watchesMissNothing } from "./properties.ts";
+import { specification } from "./specification.ts";
 import { requests } from "./trials.ts";
+import { watchers } from "./watcher.ts";
 
 const nodes = ["A", "B", "C"];
 const model = systemModel({

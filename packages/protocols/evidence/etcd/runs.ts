@@ -8,10 +8,10 @@ import {
   simulate,
   systemModel,
 } from "@lightcone/simulation";
-import { steady } from "../steady.ts";
 import { etcd } from "../../src/etcd/etcd.ts";
 import type { Operation } from "../../src/etcd/operations.ts";
-import { watchers } from "../../src/etcd/watcher.ts";
+import { steady } from "../steady.ts";
+import { watchers } from "./watcher.ts";
 
 /** The requests of the run in the README: one client sends them one after the other. */
 const requests: readonly Operation[] = [

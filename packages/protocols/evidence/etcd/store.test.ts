@@ -1,13 +1,8 @@
 import type { Value } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import {
-  apply,
-  emptyStore,
-  type KeyOperation,
-  type Operation,
-  type Store,
-  type Transaction,
-} from "../../src/etcd/index.ts";
+import { emptyStore, type Operation, type Store } from "../../src/etcd/index.ts";
+import { apply } from "../../src/etcd/machine.ts";
+import type { KeyOperation, Transaction } from "../../src/etcd/operations.ts";
 
 /** The answers to these operations, performed one after the other. */
 function told(...operations: readonly Operation[]): readonly string[] {

@@ -1,14 +1,14 @@
 /** Random trials of etcd: clients send all kinds of requests, and administrators change members and leaders. */
 import { checkLinearizability } from "@lightcone/checkers";
 import { closedLoop, type HistoryEvent, type NodeId } from "@lightcone/simulation";
-import { administration, type Drawn, drawnOptions } from "../raft/trials.ts";
-import type { Declaration } from "../trials/declaration.ts";
 import { etcd } from "../../src/etcd/etcd.ts";
 import type { Operation } from "../../src/etcd/operations.ts";
-import { linearizable } from "../../src/etcd/properties.ts";
 import type { Server, Timer } from "../../src/etcd/server.ts";
-import { specification } from "../../src/etcd/specification.ts";
 import type { Message } from "../../src/raft/index.ts";
+import { administration, type Drawn, drawnOptions } from "../raft/trials.ts";
+import type { Declaration } from "../trials/declaration.ts";
+import { linearizable } from "./properties.ts";
+import { specification } from "./specification.ts";
 
 type Make = (said: string, n: number) => Operation;
 

@@ -11,19 +11,16 @@ import {
   systemModel,
   type Timing,
 } from "@lightcone/simulation";
-import { claim, type Claim, type Source } from "../claim.ts";
-import { shareOf } from "../../src/shared/estimate.ts";
 import { classesOf } from "../../src/failure-detectors/classes.ts";
 import { heartbeat } from "../../src/failure-detectors/heartbeat.ts";
-import { estimateQuality, qualityOf } from "../../src/failure-detectors/nfd-s-quality.ts";
+import { qualityOf } from "../../src/failure-detectors/nfd-s-quality.ts";
 import { type Gaps, silenceAt } from "../../src/failure-detectors/phi.ts";
 import { suspicionsOf } from "../../src/failure-detectors/suspicions.ts";
 import { type State as SwimState, swim } from "../../src/failure-detectors/swim.ts";
-import {
-  estimatePeriods,
-  periodsToDetection,
-  periodsToDetectionInLargeGroups,
-} from "../../src/failure-detectors/swim-model.ts";
+import { claim, type Claim, type Source } from "../claim.ts";
+import { shareOf } from "../estimate.ts";
+import { estimateQuality } from "./nfd-s-quality.ts";
+import { estimatePeriods, periodsToDetection, periodsToDetectionInLargeGroups } from "./swim-model.ts";
 
 const chandraToueg: Source = {
   author: "Tushar Deepak Chandra and Sam Toueg",

@@ -7,22 +7,19 @@ import {
   simulate,
   systemModel,
 } from "@lightcone/simulation";
-import { type Tagged } from "@lightcone/simulation/parts";
+import type { Tagged } from "@lightcone/simulation/parts";
 import { describe, expect, it } from "vitest";
-import type { Mutant } from "../../src/shared/mutant.ts";
 import {
   heartbeat,
-  heartbeatMutants,
   nfdS,
-  nfdSMutants,
   objectionsTo,
   type Output,
   phiAccrual,
-  phiMutants,
   suspicionsOf,
   swim,
-  swimMutants,
 } from "../../src/failure-detectors/index.ts";
+import type { Mutant } from "../../src/shared/mutant.ts";
+import { heartbeatMutants, nfdSMutants, phiMutants, swimMutants } from "./mutants.ts";
 
 const model = systemModel({
   timing: partiallySynchronous({ gstMs: 1_000, deltaMs: 60 }),

@@ -12,14 +12,8 @@ import {
   uniform,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import {
-  estimateQuality,
-  mistakesIn,
-  mistakesOfNfdS,
-  nfdS,
-  qualityOf,
-  suspicionsOf,
-} from "../../src/failure-detectors/index.ts";
+import { mistakesIn, nfdS, qualityOf, suspicionsOf } from "../../src/failure-detectors/index.ts";
+import { estimateQuality, mistakesOfNfdS } from "./nfd-s-quality.ts";
 
 const seeds = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
 

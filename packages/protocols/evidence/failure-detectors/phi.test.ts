@@ -12,15 +12,8 @@ import {
 } from "@lightcone/simulation";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import {
-  classesOf,
-  describeGaps,
-  type Gaps,
-  phiAccrual,
-  phiAfter,
-  silenceAt,
-  suspicionsOf,
-} from "../../src/failure-detectors/index.ts";
+import { classesOf, phiAccrual, suspicionsOf } from "../../src/failure-detectors/index.ts";
+import { describeGaps, type Gaps, phiAfter, silenceAt } from "../../src/failure-detectors/phi.ts";
 
 const failures = crashStop({ f: 1 });
 

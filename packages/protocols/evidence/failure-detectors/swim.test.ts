@@ -10,13 +10,8 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import {
-  classesOf,
-  estimatePeriods,
-  periodsToDetection,
-  suspicionsOf,
-  swim,
-} from "../../src/failure-detectors/index.ts";
+import { classesOf, suspicionsOf, swim } from "../../src/failure-detectors/index.ts";
+import { estimatePeriods, periodsToDetection } from "./swim-model.ts";
 
 const failures = crashStop({ f: 1 });
 

@@ -2,18 +2,13 @@
 import { covered } from "@lightcone/config/covered";
 import type { RoundAlgorithm } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
+import { crashing, crashPatterns } from "../../src/flood-set/crash-patterns.ts";
+import { earlyStoppingRounds, floodSetRounds, type Options } from "../../src/flood-set/index.ts";
+import { optFloodSetRounds } from "../../src/flood-set/opt-flood-set.ts";
 import { playRounds } from "../../src/shared/lock-step.ts";
 import type { Mutant } from "../../src/shared/mutant.ts";
-import { crashing, crashPatterns, inputVectors } from "../../src/flood-set/crash-patterns.ts";
-import {
-  earlyStoppingMutants,
-  earlyStoppingRounds,
-  floodSetMutants,
-  floodSetRounds,
-  type Options,
-  optFloodSetMutants,
-  optFloodSetRounds,
-} from "../../src/flood-set/index.ts";
+import { inputVectors } from "./crash-patterns.ts";
+import { earlyStoppingMutants, floodSetMutants, optFloodSetMutants } from "./mutants.ts";
 
 type Make<Inner, Content> = (options: Options) => RoundAlgorithm<Inner, Content>;
 

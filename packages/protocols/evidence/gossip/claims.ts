@@ -1,9 +1,10 @@
 /** Published results about epidemics, and the computations that check them. */
-import { claim, type Claim, type Parameters, type Row, type Source } from "../claim.ts";
-import { Mean } from "../../src/shared/estimate.ts";
-import { chancesOf, type Epidemic, spread, spreadOneByOne } from "../../src/gossip/epidemic-model.ts";
+import { chancesOf, type Epidemic, spread } from "../../src/gossip/epidemic-model.ts";
 import { pushFeedbackCounter, simpleEpidemic, type Variant } from "../../src/gossip/interest.ts";
-import { pushCycles, residueByEquation } from "../../src/gossip/residue-equation.ts";
+import { Mean } from "../../src/shared/estimate.ts";
+import { claim, type Claim, type Parameters, type Row, type Source } from "../claim.ts";
+import { spreadOneByOne } from "./epidemic-model.ts";
+import { pushCycles, residueByEquation } from "./residue-equation.ts";
 
 const demers: Source = {
   author:

@@ -11,11 +11,7 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import { readme } from "../fixtures/readme.ts";
-import { messageFlow } from "../message-flow.ts";
 import {
-  afterCycle,
-  mutants,
   pullFeedbackCounter,
   pushBlindCoin,
   pushFeedbackCounter,
@@ -24,6 +20,10 @@ import {
   type State,
   type Variant,
 } from "../../src/gossip/index.ts";
+import { afterCycle } from "../../src/gossip/interest.ts";
+import { readme } from "../fixtures/readme.ts";
+import { messageFlow } from "../message-flow.ts";
+import { mutants } from "./mutants.ts";
 
 const model = systemModel({ timing: synchronous({ deltaMs: 30 }) });
 const cycleMs = 100;

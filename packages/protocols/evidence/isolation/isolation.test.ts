@@ -1,7 +1,8 @@
 import { checkTransactions, type IsolationLevel } from "@lightcone/checkers/transactions";
 import { covered, deep } from "@lightcone/config/covered";
 import { describe, expect, it } from "vitest";
-import { levels, type RandomOptions, runRandom } from "../../src/isolation/index.ts";
+import { type RandomOptions, runRandom } from "../../src/isolation/index.ts";
+import { levels } from "../../src/isolation/levels.ts";
 import { mutants } from "./mutants.ts";
 
 const count = deep(6, 150);

@@ -1,6 +1,7 @@
 /** Levels with one mechanism removed, and the isolation level whose check must catch each of them. */
 import type { IsolationLevel } from "@lightcone/checkers/transactions";
-import { type LevelName, levels, type Rules } from "../../src/isolation/index.ts";
+import type { LevelName, Rules } from "../../src/isolation/index.ts";
+import { levels } from "../../src/isolation/levels.ts";
 import type { Mutant } from "../../src/shared/mutant.ts";
 
 const mutant = (level: LevelName, broken: Partial<Rules>, killedBy: IsolationLevel): Mutant<Rules> => ({

@@ -2,8 +2,10 @@ import { explore, type ExploreOptions } from "@lightcone/checkers";
 import { covered, deep } from "@lightcone/config/covered";
 import { asynchronous, crashRecovery, perfectClocks, systemModel } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
+import { fencing, leasedLock, type State } from "../../src/leased-lock/index.ts";
+import { newTokens } from "../../src/leased-lock/leased-lock.ts";
 import { counterexampleOf } from "../fixtures/counterexample.ts";
-import { fencing, leasedLock, mutants, newTokens, type State } from "../../src/leased-lock/index.ts";
+import { mutants } from "./mutants.ts";
 
 /** Nothing has a bound: leases end at any time, clocks stand still, and one node at a time crashes and restarts. */
 const anything: ExploreOptions<State> = {

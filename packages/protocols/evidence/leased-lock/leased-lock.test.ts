@@ -19,16 +19,16 @@ import {
   uniform,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import { readme } from "../fixtures/readme.ts";
-import { messageFlow } from "../message-flow.ts";
 import {
   fencing,
   leasedLock,
-  mutants,
   mutualExclusion,
   type State,
   type Storage,
 } from "../../src/leased-lock/index.ts";
+import { readme } from "../fixtures/readme.ts";
+import { messageFlow } from "../message-flow.ts";
+import { mutants } from "./mutants.ts";
 
 const nodes = ["lock", "store", "c1", "c2", "c3"];
 const timely = systemModel({ timing: synchronous({ deltaMs: 10 }) });

@@ -2,8 +2,9 @@ import { explore } from "@lightcone/checkers";
 import { covered } from "@lightcone/config/covered";
 import { asynchronous, systemModel } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
+import { lamport, vector } from "../../src/logical-clocks/index.ts";
 import { counterexampleOf } from "../fixtures/counterexample.ts";
-import { lamport, lamportMutants, vector, vectorMutants } from "../../src/logical-clocks/index.ts";
+import { lamportMutants, vectorMutants } from "./mutants.ts";
 
 const everything = { nodes: 3, model: systemModel({ timing: asynchronous() }) };
 

@@ -9,27 +9,24 @@ import {
   synchronous,
   systemModel,
 } from "@lightcone/simulation";
-import { type Tagged } from "@lightcone/simulation/parts";
+import type { Tagged } from "@lightcone/simulation/parts";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { readme } from "../fixtures/readme.ts";
-import { messageFlow } from "../message-flow.ts";
-import type { Mutant } from "../../src/shared/mutant.ts";
+import { isEarlierHybrid } from "../../src/logical-clocks/hybrid.ts";
 import {
-  areConcurrent,
   eachPair,
   hybrid,
-  hybridMutants,
-  isBefore,
-  isEarlierHybrid,
   isWithin,
   lamport,
-  lamportMutants,
   merged,
   type Vector,
   vector,
-  vectorMutants,
 } from "../../src/logical-clocks/index.ts";
+import { areConcurrent, isBefore } from "../../src/logical-clocks/vector.ts";
+import type { Mutant } from "../../src/shared/mutant.ts";
+import { readme } from "../fixtures/readme.ts";
+import { messageFlow } from "../message-flow.ts";
+import { hybridMutants, lamportMutants, vectorMutants } from "./mutants.ts";
 
 const asynchronousModel = systemModel({ timing: asynchronous({ medianMs: 20 }) });
 const offsetModel = systemModel({

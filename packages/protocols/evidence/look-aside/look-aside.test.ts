@@ -11,7 +11,9 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { expect, it } from "vitest";
-import { freshness, lookAside, mutants, type Options } from "../../src/look-aside/index.ts";
+import { lookAside, type Options } from "../../src/look-aside/index.ts";
+import { freshness } from "../../src/look-aside/look-aside.ts";
+import { mutants } from "./mutants.ts";
 import { network, script } from "./runs.ts";
 
 const count = deep(100, 10_000);

@@ -16,20 +16,16 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
+import { type Command, multiPaxos, type Promised } from "../../src/multi-paxos/index.ts";
+import { toFinish } from "../../src/multi-paxos/leader.ts";
 import { counterexampleOf } from "../fixtures/counterexample.ts";
 import { withPatientClients } from "../fixtures/patient-clients.ts";
 import { readme } from "../fixtures/readme.ts";
 import { messageFlow } from "../message-flow.ts";
-import {
-  type Command,
-  linearizable,
-  multiPaxos,
-  mutants,
-  type Promised,
-  stage,
-  toFinish,
-} from "../../src/multi-paxos/index.ts";
+import { mutants } from "./mutants.ts";
+import { linearizable } from "./properties.ts";
 import { gap } from "./runs.ts";
+import { stage } from "./scene.ts";
 
 const operation = (id: string): Command => ({ type: "Operation", id, operation: null });
 const write = (value: string) => ({ f: "write", value });

@@ -15,13 +15,9 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import {
-  standardRules,
-  linearizable,
-  multiPaxos,
-  mutantsOfLongRuns,
-  type Rules,
-} from "../../src/multi-paxos/index.ts";
+import { standardRules, multiPaxos, type Rules } from "../../src/multi-paxos/index.ts";
+import { mutantsOfLongRuns } from "./mutants.ts";
+import { linearizable } from "./properties.ts";
 
 const write = (value: unknown) => ({ f: "write", value });
 const configure = (...members: NodeId[]) => ({ f: "configure", members });

@@ -9,19 +9,15 @@ import {
   sweep,
   systemModel,
 } from "@lightcone/simulation";
-import { type Tagged } from "@lightcone/simulation/parts";
+import type { Tagged } from "@lightcone/simulation/parts";
 import { describe, expect, it } from "vitest";
+import { lamportExclusion, ricartAgrawala } from "../../src/mutual-exclusion/index.ts";
+import { exclusion } from "../../src/mutual-exclusion/properties.ts";
+import type { Mutant } from "../../src/shared/mutant.ts";
 import { counterexampleOf } from "../fixtures/counterexample.ts";
 import { readme } from "../fixtures/readme.ts";
 import { messageFlow } from "../message-flow.ts";
-import type { Mutant } from "../../src/shared/mutant.ts";
-import {
-  exclusion,
-  lamportExclusion,
-  lamportMutants,
-  ricartAgrawala,
-  ricartAgrawalaMutants,
-} from "../../src/mutual-exclusion/index.ts";
+import { lamportMutants, ricartAgrawalaMutants } from "./mutants.ts";
 
 const timing = asynchronous({ medianMs: 10 });
 const anyOrder = systemModel({ timing });

@@ -10,7 +10,9 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { expect, it } from "vitest";
-import { exclusion, ricartAgrawala, timely } from "../../src/mutual-exclusion/index.ts";
+import { ricartAgrawala } from "../../src/mutual-exclusion/index.ts";
+import { exclusion } from "../../src/mutual-exclusion/properties.ts";
+import { timely } from "../../src/mutual-exclusion/ricart-agrawala.ts";
 import { firstFailure } from "../trials/first-failure.ts";
 import { lamportTrials, ricartAgrawalaTrials, timelyTrials } from "./trials.ts";
 

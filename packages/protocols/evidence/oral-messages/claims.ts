@@ -1,9 +1,10 @@
 /** Published results about agreement with oral messages, and the computations that check them. */
 import type { NodeId } from "@lightcone/simulation";
-import { claim, type Claim, type Source } from "../claim.ts";
-import { playRounds } from "../../src/shared/lock-step.ts";
 import { oralMessagesRounds, type Order } from "../../src/oral-messages/oral-messages.ts";
-import { allLies, fickle, liar, type Lie, lying, twoFaced } from "../../src/oral-messages/traitors.ts";
+import { liar, type Lie, twoFaced } from "../../src/oral-messages/traitors.ts";
+import { playRounds } from "../../src/shared/lock-step.ts";
+import { claim, type Claim, type Source } from "../claim.ts";
+import { allLies, fickle, lying } from "./traitors.ts";
 
 const lamportShostakPease: Source = {
   author: "Leslie Lamport, Robert Shostak and Marshall Pease",

@@ -9,25 +9,22 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import { readme } from "../fixtures/readme.ts";
-import { playRounds } from "../../src/shared/lock-step.ts";
-import { messageFlow } from "../message-flow.ts";
 import {
-  allLies,
-  fickle,
   ic2,
   liar,
   type Lie,
-  lying,
-  majority,
   oralMessages,
-  oralMessagesMutants,
-  oralMessagesRounds,
   type Order,
   silent,
   traitor,
   twoFaced,
 } from "../../src/oral-messages/index.ts";
+import { majority, oralMessagesRounds } from "../../src/oral-messages/oral-messages.ts";
+import { playRounds } from "../../src/shared/lock-step.ts";
+import { readme } from "../fixtures/readme.ts";
+import { messageFlow } from "../message-flow.ts";
+import { oralMessagesMutants } from "./mutants.ts";
+import { allLies, fickle, lying } from "./traitors.ts";
 
 const model = systemModel({ timing: synchronous({ deltaMs: 50 }), failures: byzantine({ f: 2 }) });
 

@@ -1,6 +1,7 @@
 import { byzantine, simulate, synchronous, systemModel } from "@lightcone/simulation";
 import { oralMessages } from "../../src/oral-messages/oral-messages.ts";
-import { fickle, liar, traitor, twoFaced } from "../../src/oral-messages/traitors.ts";
+import { liar, traitor, twoFaced } from "../../src/oral-messages/traitors.ts";
+import { fickle } from "./traitors.ts";
 
 const model = (f: number) =>
   systemModel({ timing: synchronous({ deltaMs: 50 }), failures: byzantine({ f }) });

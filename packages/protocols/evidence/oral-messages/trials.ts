@@ -1,14 +1,15 @@
 /** Random trials of OM(m): up to m generals crash in the middle of sending, or lie. */
 import type { RoundMessage, RoundState } from "@lightcone/simulation";
-import type { Declaration } from "../trials/declaration.ts";
-import { fewFail, roundMsFor } from "../trials/lock-step.ts";
 import {
   type Content,
   oralMessages,
   type Options,
   type State,
 } from "../../src/oral-messages/oral-messages.ts";
-import { fickle, liar, silent, traitor, twoFaced } from "../../src/oral-messages/traitors.ts";
+import { liar, silent, traitor, twoFaced } from "../../src/oral-messages/traitors.ts";
+import type { Declaration } from "../trials/declaration.ts";
+import { fewFail, roundMsFor } from "../trials/lock-step.ts";
+import { fickle } from "./traitors.ts";
 
 const synchrony =
   "the absence of a message can be detected (Lamport, Shostak & Pease 1982, §3, A3), which takes a longest delay (§6)";

@@ -1,9 +1,9 @@
 /** Published results about Paxos, and the computations that check them. */
 import { type Run, simulate } from "@lightcone/simulation";
-import { claim, type Claim, type Source } from "../claim.ts";
-import { shareOf } from "../../src/shared/estimate.ts";
-import { steady } from "../steady.ts";
 import { type Options, singleDecree, type State } from "../../src/paxos/single-decree.ts";
+import { claim, type Claim, type Source } from "../claim.ts";
+import { shareOf } from "../estimate.ts";
+import { steady } from "../steady.ts";
 
 const lamport: Source = {
   author: "Leslie Lamport",

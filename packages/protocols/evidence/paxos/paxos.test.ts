@@ -13,20 +13,13 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
+import { explorable, flexible, singleDecree, type State, symmetryOf, votes } from "../../src/paxos/index.ts";
+import { consistency } from "../../src/paxos/properties.ts";
 import { counterexampleOf } from "../fixtures/counterexample.ts";
 import { readme } from "../fixtures/readme.ts";
 import { messageFlow } from "../message-flow.ts";
 import { steady } from "../steady.ts";
-import {
-  consistency,
-  explorable,
-  flexible,
-  mutants,
-  singleDecree,
-  type State,
-  symmetryOf,
-  votes,
-} from "../../src/paxos/index.ts";
+import { mutants } from "./mutants.ts";
 
 const model = steady(10);
 

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { isPrepared } from "../../src/pbft/certificates.ts";
-import { standard, standardRules } from "../../src/pbft/index.ts";
+import { standardRules } from "../../src/pbft/index.ts";
+import { standard } from "../../src/pbft/pbft.ts";
 
 it.each([
   [["B", "C"], true],

@@ -1,19 +1,17 @@
 import { explore } from "@lightcone/checkers";
 import { covered, deep } from "@lightcone/config/covered";
 import { describe, expect, it } from "vitest";
-import { counterexampleOf } from "../fixtures/counterexample.ts";
 import {
   standardRules,
   type Certificate,
-  committedStays,
   deposed,
   equivocation,
-  oneCertificate,
-  oneOrder,
   type Rules,
   takeover,
   viewOf,
 } from "../../src/pbft/index.ts";
+import { committedStays, oneCertificate, oneOrder } from "../../src/pbft/properties.ts";
+import { counterexampleOf } from "../fixtures/counterexample.ts";
 
 type Scene = ReturnType<typeof equivocation | typeof deposed | typeof takeover>;
 

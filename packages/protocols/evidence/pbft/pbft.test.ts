@@ -2,25 +2,24 @@ import { casRegister, checkLinearizability } from "@lightcone/checkers";
 import { covered, deep } from "@lightcone/config/covered";
 import { executionOf, isolate, type MessageContext, simulate, sweep } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import { readme } from "../fixtures/readme.ts";
-import { messageFlow } from "../message-flow.ts";
 import {
   type Attack,
   attacks,
   standardRules,
   type Certificate,
-  linearizable,
-  live,
-  mutants,
-  oneOrder,
   pbft,
   pbftClients,
   type Request,
-  toPropose,
   type Trial,
   trial,
-  type ViewChange,
 } from "../../src/pbft/index.ts";
+import { toPropose } from "../../src/pbft/new-view.ts";
+import { oneOrder } from "../../src/pbft/properties.ts";
+import type { ViewChange } from "../../src/pbft/state.ts";
+import { readme } from "../fixtures/readme.ts";
+import { messageFlow } from "../message-flow.ts";
+import { mutants } from "./mutants.ts";
+import { linearizable, live } from "./properties.ts";
 import { silentPrimary } from "./runs.ts";
 
 type History = Parameters<typeof checkLinearizability>[1];

@@ -10,9 +10,10 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
+import { ping, type State } from "../../src/ping/index.ts";
 import { readme } from "../fixtures/readme.ts";
 import { messageFlow } from "../message-flow.ts";
-import { ping, pingMutants, type State } from "../../src/ping/index.ts";
+import { pingMutants } from "./mutants.ts";
 
 const accuracy = "strong accuracy: no node is suspected before it crashes";
 const count = deep(60, 3_000);

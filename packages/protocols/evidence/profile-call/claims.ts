@@ -1,19 +1,16 @@
 /** Published results about latency, load and overload, and the computations that check them. */
 import { logNormal, Mistake } from "@lightcone/simulation";
-import { claim, type Claim } from "../claim.ts";
-import { Mean, shareOf } from "../../src/shared/estimate.ts";
 import { type BackoffPolicy, backoffPolicies } from "../../src/profile-call/backoff.ts";
 import { contend } from "../../src/profile-call/contention.ts";
-import {
-  anySlow,
-  drawFanOuts,
-  fanOutQuantileMs,
-  type Leaf,
-  leafBeyond,
-} from "../../src/profile-call/fan-out.ts";
-import { claims as overload } from "./overload-claims.ts";
+import { anySlow, fanOutQuantileMs, type Leaf, leafBeyond } from "../../src/profile-call/fan-out.ts";
 import { playProgram, quantileOf } from "../../src/profile-call/programs.ts";
-import { playQueue, timeInSystem } from "../../src/profile-call/queue.ts";
+import { playQueue } from "../../src/profile-call/queue.ts";
+import { Mean } from "../../src/shared/estimate.ts";
+import { claim, type Claim } from "../claim.ts";
+import { shareOf } from "../estimate.ts";
+import { drawFanOuts } from "./fan-out.ts";
+import { claims as overload } from "./overload-claims.ts";
+import { timeInSystem } from "./queue.ts";
 import * as sources from "./sources.ts";
 
 const batches = 20;

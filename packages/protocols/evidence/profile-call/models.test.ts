@@ -1,24 +1,20 @@
 import { draw, stream } from "@lightcone/simulation";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { backoffChoices, backoffMs } from "../../src/profile-call/backoff.ts";
+import { allows, called, cooled } from "../../src/profile-call/circuit-breaker.ts";
 import {
-  allows,
-  backoffChoices,
-  backoffMs,
   backoffPolicies,
   type Breaker,
-  called,
-  callsAtTheBottom,
   closed,
   contend,
-  cooled,
-  earn,
   ended,
   goodput,
   meanOf,
-  refusalProbability,
-  spend,
 } from "../../src/profile-call/index.ts";
+import { earn, spend } from "../../src/profile-call/retry-budget.ts";
+import { refusalProbability } from "../../src/profile-call/throttling.ts";
+import { callsAtTheBottom } from "./retry-layers.ts";
 
 const unit = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });
 const breaking = { failures: 10, window: 20, coolMs: 1_000 };

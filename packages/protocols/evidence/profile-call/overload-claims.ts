@@ -1,9 +1,9 @@
 /** Published results about overload, and the computations that check them. */
-import { claim, type Claim } from "../claim.ts";
 import { goodput, meanOf } from "../../src/profile-call/metastable.ts";
-import { callsAtTheBottom } from "../../src/profile-call/retry-layers.ts";
+import { claim, type Claim } from "../claim.ts";
+import { callsAtTheBottom } from "./retry-layers.ts";
 import * as sources from "./sources.ts";
-import { sentForEachAccepted } from "../../src/profile-call/throttling.ts";
+import { sentForEachAccepted } from "./throttling.ts";
 
 export const claims: readonly Claim[] = [
   claim({

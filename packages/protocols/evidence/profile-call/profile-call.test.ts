@@ -9,15 +9,10 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
+import { type Front, type Options, play, profileCall } from "../../src/profile-call/index.ts";
 import { readme } from "../fixtures/readme.ts";
 import { messageFlow } from "../message-flow.ts";
-import {
-  type Front,
-  type Options,
-  play,
-  profileCall,
-  profileCallMutants,
-} from "../../src/profile-call/index.ts";
+import { profileCallMutants } from "./mutants.ts";
 
 const frontOf = (run: ReturnType<typeof play>): Front =>
   run.worldAt(run.metrics.events - 1).nodes[0]!.state as Front;

@@ -1,9 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { readme } from "../fixtures/readme.ts";
+import { choices } from "../../src/quorums/availability.ts";
 import {
   availability,
-  choices,
   grid,
   hybridQuorum,
   intersects,
@@ -17,6 +16,7 @@ import {
   thresholdAvailability,
   tolerates,
 } from "../../src/quorums/index.ts";
+import { readme } from "../fixtures/readme.ts";
 
 const names = (n: number) => "ABCDEFGHIJ".slice(0, n).split("");
 const rows = [names(3), "DEF".split(""), "GHI".split("")];

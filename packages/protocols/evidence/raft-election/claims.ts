@@ -1,9 +1,10 @@
 /** Claims about how long Raft takes to elect a leader. */
 import { Mistake } from "@lightcone/simulation";
-import { claim, type Claim, type Figure, type Row, type Source } from "../claim.ts";
-import { Mean, shareOf } from "../../src/shared/estimate.ts";
 import { type Between, chance, type Cluster, elect } from "../../src/raft-election/elect.ts";
 import { meanElectionTime } from "../../src/raft-election/split-votes.ts";
+import { Mean } from "../../src/shared/estimate.ts";
+import { claim, type Claim, type Figure, type Row, type Source } from "../claim.ts";
+import { shareOf } from "../estimate.ts";
 
 const ongaro: Source = {
   author: "Diego Ongaro",

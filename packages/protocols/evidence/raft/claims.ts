@@ -1,15 +1,10 @@
 /** Claims about Raft: known mistakes, stale reads, and networks on which no leader lasts. */
 import { casRegister, checkLinearizability, explore } from "@lightcone/checkers";
 import type { HistoryEvent } from "@lightcone/simulation";
-import { claim, type Claim, type Source } from "../claim.ts";
 import { linearizable, mutants, type Options, stage } from "../../src/raft/index.ts";
-import {
-  hasStableLeader,
-  howardAndAbraham,
-  leaderChanges,
-  shapes,
-  withATriangle,
-} from "../../src/raft/missing-links.ts";
+import { howardAndAbraham, leaderChanges } from "../../src/raft/missing-links.ts";
+import { claim, type Claim, type Source } from "../claim.ts";
+import { hasStableLeader, shapes, withATriangle } from "./missing-links.ts";
 import { askTheDeposed, type Reads } from "./stale-reads.ts";
 
 const ongaro: Source = {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { type Configuration, configurationOf, isQuorum, reachedByQuorum } from "../../src/raft/index.ts";
+import { isQuorum, reachedByQuorum } from "../../src/raft/configuration.ts";
+import { type Configuration, configurationOf } from "../../src/raft/index.ts";
 
 const joint = (voters: string, outgoing: string): Configuration => ({
   voters: [...voters],

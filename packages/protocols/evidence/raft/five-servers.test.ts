@@ -1,8 +1,9 @@
 import { explore } from "@lightcone/checkers";
 import { covered } from "@lightcone/config/covered";
 import { describe, expect, it } from "vitest";
+import { standardRules } from "../../src/raft/index.ts";
+import { leaderCompleteness, oneVote } from "../../src/raft/properties.ts";
 import { counterexampleOf } from "../fixtures/counterexample.ts";
-import { leaderCompleteness, oneVote, standardRules } from "../../src/raft/index.ts";
 import { committing, oneCrash, type Scope } from "./one-crash.ts";
 import { symmetry } from "./symmetry.ts";
 

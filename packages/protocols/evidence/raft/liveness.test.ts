@@ -1,12 +1,7 @@
 import { covered, deep } from "@lightcone/config/covered";
 import { describe, expect, it } from "vitest";
-import {
-  hasStableLeader,
-  howardAndAbraham,
-  leaderChanges,
-  shapes,
-  withATriangle,
-} from "../../src/raft/missing-links.ts";
+import { howardAndAbraham, leaderChanges } from "../../src/raft/missing-links.ts";
+import { hasStableLeader, shapes, withATriangle } from "./missing-links.ts";
 
 const seeds = [1, 2];
 const changes = (options: object) =>

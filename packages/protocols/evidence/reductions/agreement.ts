@@ -9,23 +9,30 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { abdInDoubt } from "../../src/abd/in-doubt.ts";
-import { abd, abdMutants, readersAndWriters } from "../../src/abd/index.ts";
+import { abd, readersAndWriters } from "../../src/abd/index.ts";
 import { paxosCommit, twoPhaseCommit } from "../../src/atomic-commit/index.ts";
-import { benOr, benOrMutants } from "../../src/ben-or/index.ts";
+import { benOr } from "../../src/ben-or/index.ts";
 import { anyDetector, chandraToueg } from "../../src/chandra-toueg/index.ts";
 import * as dls from "../../src/dls/index.ts";
-import { chainOf, dolevStrong } from "../../src/dolev-strong/index.ts";
+import { chainOf } from "../../src/dolev-strong/coalition.ts";
+import { dolevStrong } from "../../src/dolev-strong/index.ts";
 import { earlyStopping, floodSet, optFloodSet } from "../../src/flood-set/index.ts";
 import { oralMessages } from "../../src/oral-messages/index.ts";
 import * as paxos from "../../src/paxos/index.ts";
 import * as broadcast from "../../src/reliable-broadcast/index.ts";
-import * as slow from "../../src/slow-nodes/index.ts";
-import { paxosCommitMutants, twoPhaseMutants } from "../../src/atomic-commit/mutants.ts";
-import { livenessMutants, safetyMutants } from "../../src/chandra-toueg/mutants.ts";
-import { dolevStrongMutants } from "../../src/dolev-strong/mutants.ts";
-import { earlyStoppingMutants, floodSetMutants, optFloodSetMutants } from "../../src/flood-set/mutants.ts";
 import type { Mutant } from "../../src/shared/mutant.ts";
-import { oralMessagesMutants } from "../../src/oral-messages/mutants.ts";
+import * as slow from "../../src/slow-nodes/index.ts";
+import { abdMutants } from "../abd/mutants.ts";
+import { paxosCommitMutants, twoPhaseMutants } from "../atomic-commit/mutants.ts";
+import { benOrMutants } from "../ben-or/mutants.ts";
+import { livenessMutants, safetyMutants } from "../chandra-toueg/mutants.ts";
+import { algorithm1Mutants, algorithm2Mutants, algorithm3Mutants } from "../dls/mutants.ts";
+import { dolevStrongMutants } from "../dolev-strong/mutants.ts";
+import { earlyStoppingMutants, floodSetMutants, optFloodSetMutants } from "../flood-set/mutants.ts";
+import { oralMessagesMutants } from "../oral-messages/mutants.ts";
+import { mutants as paxosMutants } from "../paxos/mutants.ts";
+import { brachaMutants } from "../reliable-broadcast/mutants.ts";
+import { mutants as slowMutants } from "../slow-nodes/mutants.ts";
 import { anyOrder, built, byName, type Case, type Cases, type Options, restarts, stops } from "./case.ts";
 
 const lies = { failures: byzantine({ f: 1 }) };
@@ -132,9 +139,9 @@ export const agreement: Readonly<Record<string, Cases>> = {
     const inStep = lockStep(2, {});
     const late = { options: anyOrder(2, 5 + 3 * size) };
     return {
-      ...inAndOutOfStep("Algorithm 1", dls.algorithm1, given, dls.algorithm1Mutants, inStep, late),
-      ...inAndOutOfStep("Algorithm 2", dls.algorithm2, given, dls.algorithm2Mutants, inStep, late),
-      ...inAndOutOfStep("Algorithm 3", dls.algorithm3, given, dls.algorithm3Mutants, inStep, {
+      ...inAndOutOfStep("Algorithm 1", dls.algorithm1, given, algorithm1Mutants, inStep, late),
+      ...inAndOutOfStep("Algorithm 2", dls.algorithm2, given, algorithm2Mutants, inStep, late),
+      ...inAndOutOfStep("Algorithm 3", dls.algorithm3, given, algorithm3Mutants, inStep, {
         options: anyOrder(2, 2 + size),
       }),
     };
@@ -184,7 +191,7 @@ export const agreement: Readonly<Record<string, Cases>> = {
       "single decree": {
         protocol: paxos.singleDecree(),
         options: anyOrder(3, 1, size > 0 ? restarts : {}, onlyA),
-        mutants: paxos.mutants(),
+        mutants: paxosMutants(),
       },
       "one proposer": {
         protocol: paxos.explorable(),
@@ -206,7 +213,7 @@ export const agreement: Readonly<Record<string, Cases>> = {
       Bracha: {
         protocol: broadcast.brachaBroadcast(given),
         options: anyOrder(4, 0, lies, silent),
-        mutants: broadcast.brachaMutants(given),
+        mutants: brachaMutants(given),
       },
     };
   },
@@ -214,7 +221,7 @@ export const agreement: Readonly<Record<string, Cases>> = {
     "slow nodes": {
       protocol: slow.slowNodes({ inputs: [0, 1] }),
       options: anyOrder(2, 2 + size),
-      mutants: built(slow.mutants, ({ rules }) => ({ protocol: slow.slowNodes({ inputs: [0, 1], rules }) })),
+      mutants: built(slowMutants, ({ rules }) => ({ protocol: slow.slowNodes({ inputs: [0, 1], rules }) })),
     },
   }),
 };

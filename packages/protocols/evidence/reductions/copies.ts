@@ -1,6 +1,8 @@
 /** The cases for caches and collaborative text. Their scripts name nodes, so they have no symmetry. */
 import * as cache from "../../src/look-aside/index.ts";
 import * as text from "../../src/rga/index.ts";
+import { mutants as cacheMutants } from "../look-aside/mutants.ts";
+import { mutants as textMutants } from "../rga/mutants.ts";
 import { anyOrder, type Cases } from "./case.ts";
 
 const requests = {
@@ -23,14 +25,14 @@ export const copies: Readonly<Record<string, Cases>> = {
     "a read and a write": {
       protocol: cache.lookAside(requests),
       options: anyOrder(["cache", "db", "A", "B"], 3 + size),
-      mutants: cache.mutants(requests),
+      mutants: cacheMutants(requests),
     },
   }),
   rga: (size) => ({
     "three edits": {
       protocol: text.rga(edits),
       options: anyOrder(2 + size, 3),
-      mutants: text.mutants(edits),
+      mutants: textMutants(edits),
     },
   }),
 };

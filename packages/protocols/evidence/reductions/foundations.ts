@@ -18,20 +18,32 @@ import { bank, election } from "../../src/stable-storage/index.ts";
 import * as transfer from "../../src/transfer/index.ts";
 import { twoGenerals } from "../../src/two-generals/index.ts";
 import { payments } from "../../src/two-generals/payments.ts";
-import { partialQuorumMutants, partialQuorums } from "../../src/wars/index.ts";
-import { averagingMutants, cristianMutants, networkTimeMutants } from "../../src/clock-sync/mutants.ts";
+import { partialQuorums } from "../../src/wars/index.ts";
+import { averagingMutants, cristianMutants, networkTimeMutants } from "../clock-sync/mutants.ts";
+import { mutants as crdtMutants } from "../crdt/mutants.ts";
+import { heartbeatMutants, nfdSMutants, phiMutants, swimMutants } from "../failure-detectors/mutants.ts";
+import { mutants as gossipMutants } from "../gossip/mutants.ts";
+import { mutants as lockMutants } from "../leased-lock/mutants.ts";
+import { lamportMutants, vectorMutants, hybridMutants } from "../logical-clocks/mutants.ts";
 import {
-  heartbeatMutants,
-  nfdSMutants,
-  phiMutants,
-  swimMutants,
-} from "../../src/failure-detectors/mutants.ts";
-import { hybridMutants } from "../../src/logical-clocks/mutants.ts";
-import { pingMutants } from "../../src/ping/mutants.ts";
-import { profileCallMutants } from "../../src/profile-call/mutants.ts";
-import { bankMutants, electionMutants } from "../../src/stable-storage/mutants.ts";
-import { crashMutants } from "../../src/transfer/mutants.ts";
-import { mutants as generalMutants } from "../../src/two-generals/mutants.ts";
+  lamportMutants as exclusionLamportMutants,
+  ricartAgrawalaMutants,
+} from "../mutual-exclusion/mutants.ts";
+import { pingMutants } from "../ping/mutants.ts";
+import { profileCallMutants } from "../profile-call/mutants.ts";
+import { mutants as ringMutants } from "../ring-election/mutants.ts";
+import { shopMutants } from "../shop/mutants.ts";
+import { mutants as snapshotMutants } from "../snapshot/mutants.ts";
+import { bankMutants, electionMutants } from "../stable-storage/mutants.ts";
+import {
+  stopAndWaitMutants,
+  hopMutants,
+  fileTransferMutants,
+  workQueueMutants,
+  crashMutants,
+} from "../transfer/mutants.ts";
+import { mutants as generalMutants } from "../two-generals/mutants.ts";
+import { partialQuorumMutants } from "../wars/mutants.ts";
 import { anyOrder, asking, byName, type Cases, restarts, stops } from "./case.ts";
 
 const fifo = { links: links({ fifo: true }) };
@@ -76,7 +88,7 @@ export const foundations: Readonly<Record<string, Cases>> = {
       "observed-remove set": {
         protocol: crdt.replicated(crdt.observedRemoveSet),
         options,
-        mutants: crdt.mutants(),
+        mutants: crdtMutants(),
       },
     };
   },
@@ -100,7 +112,7 @@ export const foundations: Readonly<Record<string, Cases>> = {
     "rumor mongering": {
       protocol: gossip.rumorMongering({ cycles: 2 }),
       options: anyOrder(3, 3 + size),
-      mutants: gossip.mutants({ cycles: 2 }),
+      mutants: gossipMutants({ cycles: 2 }),
       symmetry: others,
     },
   }),
@@ -108,7 +120,7 @@ export const foundations: Readonly<Record<string, Cases>> = {
     "leased lock": {
       protocol: lock.leasedLock({ turns: 1, writes: 1 }),
       options: anyOrder(["lock", "store", "c1", "c2"], 2 + size, restarts),
-      mutants: lock.mutants({ turns: 1, writes: 1 }),
+      mutants: lockMutants({ turns: 1, writes: 1 }),
       symmetry: byName(["c1", "c2"]),
     },
   }),
@@ -119,10 +131,10 @@ export const foundations: Readonly<Record<string, Cases>> = {
       Lamport: {
         protocol: clocks.lamport(acts),
         options,
-        mutants: clocks.lamportMutants(acts),
+        mutants: lamportMutants(acts),
         symmetry: pair,
       },
-      vector: { protocol: clocks.vector(acts), options, mutants: clocks.vectorMutants(acts), symmetry: pair },
+      vector: { protocol: clocks.vector(acts), options, mutants: vectorMutants(acts), symmetry: pair },
       hybrid: { protocol: clocks.hybrid(acts), options, mutants: hybridMutants(acts), symmetry: pair },
     };
   },
@@ -131,12 +143,12 @@ export const foundations: Readonly<Record<string, Cases>> = {
     Lamport: {
       protocol: exclusion.lamportExclusion({ turns: 1 }),
       options: anyOrder(2 + size, 4 - size, fifo),
-      mutants: exclusion.lamportMutants({ turns: 1 }),
+      mutants: exclusionLamportMutants({ turns: 1 }),
     },
     "Ricart and Agrawala": {
       protocol: exclusion.ricartAgrawala({ turns: 1 }),
       options: anyOrder(2 + size, 4),
-      mutants: exclusion.ricartAgrawalaMutants({ turns: 1 }),
+      mutants: ricartAgrawalaMutants({ turns: 1 }),
     },
   }),
   ping: (size) => ({
@@ -155,7 +167,7 @@ export const foundations: Readonly<Record<string, Cases>> = {
       "Chang and Roberts": {
         protocol: ring.changRoberts({ numbers }),
         options: anyOrder(numbers.length, 5),
-        mutants: ring.mutants({ numbers }),
+        mutants: ringMutants({ numbers }),
       },
     };
   },
@@ -165,7 +177,7 @@ export const foundations: Readonly<Record<string, Cases>> = {
       shop: {
         protocol: shop.shop(small),
         options: anyOrder(shop.nodes, 2 + size),
-        mutants: shop.shopMutants(small),
+        mutants: shopMutants(small),
       },
     };
   },
@@ -175,7 +187,7 @@ export const foundations: Readonly<Record<string, Cases>> = {
       "Chandy and Lamport": {
         protocol: snapshot.chandyLamport(few),
         options: anyOrder(3, 2, fifo),
-        mutants: snapshot.mutants(few),
+        mutants: snapshotMutants(few),
         symmetry: others,
       },
     };
@@ -209,7 +221,7 @@ export const foundations: Readonly<Record<string, Cases>> = {
       "stop-and-wait": {
         protocol: transfer.stopAndWait(items),
         options: repeating(false),
-        mutants: transfer.stopAndWaitMutants(items),
+        mutants: stopAndWaitMutants(items),
       },
       "alternating bit": { protocol: transfer.alternatingBit(items), options: repeating(true) },
       "alternating bit on disk": {
@@ -220,17 +232,17 @@ export const foundations: Readonly<Record<string, Cases>> = {
       hops: {
         protocol: transfer.hops({ packets: 1 }),
         options: anyOrder(3, 1 + size),
-        mutants: transfer.hopMutants({ packets: 1 }),
+        mutants: hopMutants({ packets: 1 }),
       },
       "file transfer": {
         protocol: transfer.fileTransfer(),
         options: anyOrder(2, 1 + size),
-        mutants: transfer.fileTransferMutants(),
+        mutants: fileTransferMutants(),
       },
       "work queue": {
         protocol: transfer.workQueue(transfer.remember, { durable: true }),
         options: crashing,
-        mutants: transfer.workQueueMutants(),
+        mutants: workQueueMutants(),
       },
     };
   },

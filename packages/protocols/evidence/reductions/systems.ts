@@ -1,19 +1,29 @@
 /** The cases for replicated systems. */
 import { trueTime } from "@lightcone/simulation";
 import * as bitcoin from "../../src/bitcoin/index.ts";
-import * as cassandra from "../../src/cassandra/index.ts";
-import * as dynamo from "../../src/dynamo/index.ts";
-import * as dynamodb from "../../src/dynamodb/index.ts";
 import * as etcd from "../../src/etcd/index.ts";
-import * as multiPaxos from "../../src/multi-paxos/index.ts";
 import * as pbft from "../../src/pbft/index.ts";
 import * as raft from "../../src/raft/index.ts";
 import * as spanner from "../../src/spanner/index.ts";
-import * as tcp from "../../src/tcp/index.ts";
-import * as zab from "../../src/zab/index.ts";
-import * as zookeeper from "../../src/zookeeper/index.ts";
+import { mutants as bitcoinMutants } from "../bitcoin/mutants.ts";
+import { mutants as cassandraMutants } from "../cassandra/mutants.ts";
+import { stage as cassandraStage } from "../cassandra/scene.ts";
+import { mutants as dynamoMutants } from "../dynamo/mutants.ts";
+import { stage as dynamoStage } from "../dynamo/scene.ts";
+import { mutants as dynamodbMutants } from "../dynamodb/mutants.ts";
+import { stage as dynamodbStage } from "../dynamodb/scene.ts";
+import { mutants as etcdMutants } from "../etcd/mutants.ts";
+import { mutants as multiPaxosMutants } from "../multi-paxos/mutants.ts";
+import { stage as multiPaxosStage } from "../multi-paxos/scene.ts";
+import { mutants as pbftMutants } from "../pbft/mutants.ts";
 import { oneCrash } from "../raft/one-crash.ts";
 import { symmetry } from "../raft/symmetry.ts";
+import { mutants as spannerMutants } from "../spanner/mutants.ts";
+import { mutants as tcpMutants } from "../tcp/mutants.ts";
+import { stage as tcpStage } from "../tcp/scene.ts";
+import { mutants as zabMutants } from "../zab/mutants.ts";
+import { stage as zabStage, oneAfterTheOther } from "../zab/scene.ts";
+import { mutants as zookeeperMutants } from "../zookeeper/mutants.ts";
 import { stage as zookeeperStage } from "../zookeeper/scene.ts";
 import { anyOrder, asking, built, type Case, type Cases, type Setup } from "./case.ts";
 
@@ -40,12 +50,12 @@ const staged = <Rules>(
 
 export const systems: Readonly<Record<string, Cases>> = {
   bitcoin: (size) => ({
-    Bitcoin: inScenes(bitcoin.stage, { blocks: { A: 1, B: size }, pays: 30 }, bitcoin.mutants),
+    Bitcoin: inScenes(bitcoin.stage, { blocks: { A: 1, B: size }, pays: 30 }, bitcoinMutants),
   }),
   cassandra(size) {
     const write = { f: "write", key: "x", value: "new", timestamp: 1 } as const;
     const scene = { asks: { c1: [write, { f: "read", key: "x" } as const] }, crashes: size };
-    return { Cassandra: inScenes(cassandra.stage, scene, cassandra.mutants) };
+    return { Cassandra: inScenes(cassandraStage, scene, cassandraMutants) };
   },
   dynamo(size) {
     const scene = {
@@ -54,7 +64,7 @@ export const systems: Readonly<Record<string, Cases>> = {
       timers: ["patience", "gossip"],
       timeouts: 1 + size,
     } as const;
-    return { Dynamo: inScenes(dynamo.stage, scene, dynamo.mutants) };
+    return { Dynamo: inScenes(dynamoStage, scene, dynamoMutants) };
   },
   dynamodb(size) {
     const scene = {
@@ -63,21 +73,21 @@ export const systems: Readonly<Record<string, Cases>> = {
       ballots: [1],
       timeouts: 2 + size,
     } as const;
-    return { DynamoDB: staged((rules) => dynamodb.stage(scene, rules), dynamodb.mutants) };
+    return { DynamoDB: staged((rules) => dynamodbStage(scene, rules), dynamodbMutants) };
   },
   etcd(size) {
     const options = anyOrder(2, 1 + size, {}, asking({ f: "put", key: "x", value: "new" }));
-    return { etcd: staged((rules) => ({ protocol: etcd.etcd({}, rules), options }), etcd.mutants) };
+    return { etcd: staged((rules) => ({ protocol: etcd.etcd({}, rules), options }), etcdMutants) };
   },
   "multi-paxos"(size) {
     const scene = {
       ballots: [1, 2].slice(0, 1 + size),
       asks: size > 0 ? {} : { c1: { f: "write", value: "x" } },
     };
-    return { "Multi-Paxos": inScenes(multiPaxos.stage, scene, multiPaxos.mutants) };
+    return { "Multi-Paxos": inScenes(multiPaxosStage, scene, multiPaxosMutants) };
   },
   pbft: (size) => ({
-    PBFT: staged((rules) => pbft.equivocation({ replicas: 3, traitors: ["A"] }, rules), pbft.mutants),
+    PBFT: staged((rules) => pbft.equivocation({ replicas: 3, traitors: ["A"] }, rules), pbftMutants),
     ...(size > 0 && { "PBFT, four replicas": pbft.equivocation({ replicas: 4, traitors: ["A"] }) }),
   }),
   raft(size) {
@@ -100,14 +110,14 @@ export const systems: Readonly<Record<string, Cases>> = {
     });
     const options = anyOrder(2, 2 + size, { clocks: trueTime({ baseMs: 4 }) }, { workload });
     return {
-      Spanner: staged((rules) => ({ protocol: spanner.spanner({}, rules), options }), spanner.mutants),
+      Spanner: staged((rules) => ({ protocol: spanner.spanner({}, rules), options }), spannerMutants),
     };
   },
   tcp: (size) => ({
-    TCP: inScenes(tcp.stage, { users: { A: { bytes: 1 + size } }, timeouts: 0 }, tcp.mutants),
+    TCP: inScenes(tcpStage, { users: { A: { bytes: 1 + size } }, timeouts: 0 }, tcpMutants),
   }),
   zab: (size) => ({
-    Zab: inScenes(zab.stage, { leaders: zab.oneAfterTheOther("A"), clients: size }, zab.mutants),
+    Zab: inScenes(zabStage, { leaders: oneAfterTheOther("A"), clients: size }, zabMutants),
   }),
   zookeeper(size) {
     const asks = [
@@ -115,6 +125,6 @@ export const systems: Readonly<Record<string, Cases>> = {
       { f: "get", path: "/x" },
     ] as const;
     const scene = { znodes: { "/x": 0 }, at: { c1: "A" }, asks: { c1: asks }, moves: { c1: size } };
-    return { ZooKeeper: staged((rules) => zookeeperStage(scene, rules), zookeeper.mutants) };
+    return { ZooKeeper: staged((rules) => zookeeperStage(scene, rules), zookeeperMutants) };
   },
 };

@@ -1,17 +1,17 @@
 import { covered } from "@lightcone/config/covered";
 import { asynchronous, byzantine, delay, simulate, storyOf, systemModel } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import { readme } from "../fixtures/readme.ts";
-import { messageFlow } from "../message-flow.ts";
 import {
   anyScript,
   bracha,
   brachaBroadcast,
-  brachaMutants,
   type Script,
   speaker,
   twoFaced,
 } from "../../src/reliable-broadcast/index.ts";
+import { readme } from "../fixtures/readme.ts";
+import { messageFlow } from "../message-flow.ts";
+import { brachaMutants } from "./mutants.ts";
 
 const model = systemModel({ timing: asynchronous(), failures: byzantine({ f: 1 }) });
 const day = { timeMs: 24 * 3_600_000 };

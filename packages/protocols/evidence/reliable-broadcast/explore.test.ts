@@ -4,10 +4,10 @@ import { asynchronous, byzantine, crashStop, systemModel } from "@lightcone/simu
 import { describe, expect, it } from "vitest";
 import {
   brachaBroadcast,
-  brachaMutants,
   reliableBroadcast,
   reliableBroadcastMutants,
 } from "../../src/reliable-broadcast/index.ts";
+import { brachaMutants } from "./mutants.ts";
 
 const timing = asynchronous();
 

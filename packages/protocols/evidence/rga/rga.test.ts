@@ -1,7 +1,8 @@
 import { covered, deep } from "@lightcone/config/covered";
 import { simulate } from "@lightcone/simulation";
 import { expect, it } from "vitest";
-import { type Item, mutants, rga, sessionOf, textsOf } from "../../src/rga/index.ts";
+import { type Item, rga, sessionOf, textsOf } from "../../src/rga/index.ts";
+import { mutants } from "./mutants.ts";
 import { editing, network, runs } from "./runs.ts";
 
 const seeds = Array.from({ length: deep(60, 3_000) }, (_, index) => index + 1);

@@ -3,9 +3,10 @@ import { covered, deep } from "@lightcone/config/covered";
 import { asynchronous, ring, simulate, storyOf, systemModel } from "@lightcone/simulation";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { changRoberts, meanMessages, messagesFor } from "../../src/ring-election/index.ts";
 import { readme } from "../fixtures/readme.ts";
 import { messageFlow } from "../message-flow.ts";
-import { changRoberts, meanMessages, messagesFor, mutants } from "../../src/ring-election/index.ts";
+import { mutants } from "./mutants.ts";
 
 const model = systemModel({ timing: asynchronous(), topology: ring });
 const arrangement = fc.uniqueArray(fc.nat(99), { minLength: 2, maxLength: 8 });

@@ -10,8 +10,6 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import { readme } from "../fixtures/readme.ts";
-import { messageFlow } from "../message-flow.ts";
 import {
   bytesCarried,
   careful,
@@ -21,8 +19,10 @@ import {
   nodes,
   open,
   report,
-  shopMutants,
 } from "../../src/shop/index.ts";
+import { readme } from "../fixtures/readme.ts";
+import { messageFlow } from "../message-flow.ts";
+import { shopMutants } from "./mutants.ts";
 
 const seedsTo = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
 

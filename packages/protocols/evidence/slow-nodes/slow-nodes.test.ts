@@ -1,22 +1,16 @@
 import { quorums } from "@lightcone/checkers/impossibility";
 import { covered, deep } from "@lightcone/config/covered";
 import { describe, expect, it } from "vitest";
+import { inBrief } from "../../src/slow-nodes/in-brief.ts";
+import { type Bit, decision, slowNodes, type State, trial } from "../../src/slow-nodes/index.ts";
+import { agreement } from "../../src/slow-nodes/properties.ts";
+import { rules } from "../../src/slow-nodes/slow-nodes.ts";
+import { attacks } from "../../src/slow-nodes/traitors.ts";
 import { readme } from "../fixtures/readme.ts";
 import { messageFlow } from "../message-flow.ts";
-import {
-  agreement,
-  attacks,
-  type Bit,
-  decision,
-  mutants,
-  rules,
-  slowNodes,
-  type State,
-  trial,
-} from "../../src/slow-nodes/index.ts";
-import { inBrief } from "../../src/slow-nodes/in-brief.ts";
+import { mutants } from "./mutants.ts";
 import { lateMessages, lateRiser } from "./runs.ts";
-import { undecided } from "../../src/slow-nodes/trial.ts";
+import { undecided } from "./trial.ts";
 
 const decides = ({ decision }: State) => (decision === null ? null : `decides ${decision}`);
 

@@ -1,9 +1,9 @@
 /** Claims about distributed snapshots. */
 import { asynchronous, links, simulate, systemModel } from "@lightcone/simulation";
-import { claim, type Claim } from "../claim.ts";
 import { chandyLamport } from "../../src/snapshot/chandy-lamport.ts";
 import { objectionsToSnapshot } from "../../src/snapshot/cut.ts";
-import { conservation } from "../../src/snapshot/mutants.ts";
+import { claim, type Claim } from "../claim.ts";
+import { conservation } from "./mutants.ts";
 
 const source = {
   author: "K. Mani Chandy and Leslie Lamport",

@@ -3,8 +3,9 @@ import { explore } from "@lightcone/checkers";
 import { covered } from "@lightcone/config/covered";
 import { asynchronous, links, systemModel } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
+import { chandyLamport } from "../../src/snapshot/index.ts";
 import { counterexampleOf } from "../fixtures/counterexample.ts";
-import { chandyLamport, mutants } from "../../src/snapshot/index.ts";
+import { mutants } from "./mutants.ts";
 
 const fifo = (isFifo: boolean) => systemModel({ timing: asynchronous(), links: links({ fifo: isFifo }) });
 const few = { tokens: 1, passes: 1 };

@@ -1,16 +1,10 @@
 import { covered, deep } from "@lightcone/config/covered";
 import { asynchronous, links, simulate, storyOf, systemModel } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
+import { chandyLamport, objectionsToSnapshot, snapshotOf, tokensIn } from "../../src/snapshot/index.ts";
 import { readme } from "../fixtures/readme.ts";
 import { messageFlow } from "../message-flow.ts";
-import {
-  chandyLamport,
-  conservation,
-  mutants,
-  objectionsToSnapshot,
-  snapshotOf,
-  tokensIn,
-} from "../../src/snapshot/index.ts";
+import { conservation, mutants } from "./mutants.ts";
 
 const timing = asynchronous({ medianMs: 20 });
 const fifo = systemModel({ timing, links: links({ fifo: true }) });

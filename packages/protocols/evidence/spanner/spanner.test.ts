@@ -13,23 +13,19 @@ import {
   trueTime,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import { readme } from "../fixtures/readme.ts";
-import { messageFlow } from "../message-flow.ts";
 import {
-  asSeen,
-  database,
-  disjointLeases,
-  exactReads,
   externalConsistency,
-  mutants,
   type Rules,
-  sawExactly,
   spanner,
   type State,
-  strictSerializability,
   transactions,
   trueTime as trueTimeIsRight,
 } from "../../src/spanner/index.ts";
+import { disjointLeases } from "../../src/spanner/properties.ts";
+import { readme } from "../fixtures/readme.ts";
+import { messageFlow } from "../message-flow.ts";
+import { asSeen, database, exactReads, sawExactly, strictSerializability } from "./client-history.ts";
+import { mutants } from "./mutants.ts";
 import { mix, nodes, transfer } from "./runs.ts";
 
 /** The properties that a run violated, of the servers and of the clients' history. */

@@ -1,9 +1,9 @@
 import { covered, deep } from "@lightcone/config/covered";
 import { expect, it } from "vitest";
-import { firstFailure } from "../trials/first-failure.ts";
-import { strictSerializability } from "../../src/spanner/client-history.ts";
 import { standardRules } from "../../src/spanner/rules.ts";
 import { spanner } from "../../src/spanner/spanner.ts";
+import { firstFailure } from "../trials/first-failure.ts";
+import { strictSerializability } from "./client-history.ts";
 import { trials } from "./trials.ts";
 
 it("Spanner keeps its properties in random trials", () => {

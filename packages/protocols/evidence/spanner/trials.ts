@@ -1,18 +1,12 @@
 /** Random trials of Spanner: one to three groups, clocks of any uncertainty, transactions, and reads without locks. */
 import { checkLinearizability } from "@lightcone/checkers";
 import { trueTime } from "@lightcone/simulation";
-import type { Declaration } from "../trials/declaration.ts";
 import { transactions } from "../../src/spanner/client.ts";
-import {
-  asSeen,
-  database,
-  exactReads,
-  sawInHistory,
-  strictSerializability,
-} from "../../src/spanner/client-history.ts";
-import { mix } from "./runs.ts";
 import { spanner } from "../../src/spanner/spanner.ts";
 import { type Message, type Options, standard, type State, type Timer } from "../../src/spanner/state.ts";
+import type { Declaration } from "../trials/declaration.ts";
+import { asSeen, database, exactReads, sawInHistory, strictSerializability } from "./client-history.ts";
+import { mix } from "./runs.ts";
 
 type Drawn = Omit<Options, "groupOf">;
 

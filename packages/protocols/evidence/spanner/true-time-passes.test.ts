@@ -1,7 +1,9 @@
 import { explore } from "@lightcone/checkers";
 import { covered } from "@lightcone/config/covered";
 import { describe, expect, it } from "vitest";
-import { exactReads, externalConsistency, mutants, standardRules } from "../../src/spanner/index.ts";
+import { externalConsistency, standardRules } from "../../src/spanner/index.ts";
+import { exactReads } from "./client-history.ts";
+import { mutants } from "./mutants.ts";
 import { type Scene, trueTimePasses } from "./true-time-passes.ts";
 
 const writes = (...keys: string[]) => ({ writes: keys });

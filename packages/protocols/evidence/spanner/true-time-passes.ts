@@ -5,15 +5,15 @@
  * Left out: crashes, elections, and reads without locks, which random runs cover.
  */
 import type { MessageContext, NodeId, TimeInterval } from "@lightcone/simulation";
-import { exactReads } from "../../src/spanner/client-history.ts";
-import { Numbered, remembering } from "./known-values.ts";
 import { atomicity, externalConsistency, properties } from "../../src/spanner/properties.ts";
 import { type Rules, standardRules } from "../../src/spanner/rules.ts";
 import { spanner } from "../../src/spanner/spanner.ts";
 import { type Key, standard, type State, type Step, type Values } from "../../src/spanner/state.ts";
 import { type Logged, valuesAt } from "../../src/spanner/store.ts";
-import { type Asked, commitOf, type Envelope, heardBy, nodes, readsOf } from "./transaction-messages.ts";
 import { justBefore } from "../../src/spanner/true-time.ts";
+import { exactReads } from "./client-history.ts";
+import { Numbered, remembering } from "./known-values.ts";
+import { type Asked, commitOf, type Envelope, heardBy, nodes, readsOf } from "./transaction-messages.ts";
 
 const increasingTimestamps = "a leader assigns timestamps in increasing order";
 

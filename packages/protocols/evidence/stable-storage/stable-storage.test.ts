@@ -15,16 +15,11 @@ import {
   torn,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
+import { oneLeader } from "../../src/stable-storage/election.ts";
+import { bank, election, type Voter } from "../../src/stable-storage/index.ts";
 import { readme } from "../fixtures/readme.ts";
 import { messageFlow } from "../message-flow.ts";
-import {
-  bank,
-  bankMutants,
-  election,
-  electionMutants,
-  oneLeader,
-  type Voter,
-} from "../../src/stable-storage/index.ts";
+import { bankMutants, electionMutants } from "./mutants.ts";
 
 const failures = crashRecovery({ f: 1 });
 

@@ -1,4 +1,4 @@
-import { roughPath } from "../../src/tcp/timed-runs.ts";
+import { roughPath } from "./timed-runs.ts";
 
 /** The fingerprinted runs. */
 export const runs = { "a rough path, two connections": (seed: number) => roughPath(seed) };

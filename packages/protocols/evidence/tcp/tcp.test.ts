@@ -13,19 +13,15 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
+import type { State } from "../../src/tcp/index.ts";
+import { abruptFailure, between, goodbye, halfOpen, oldSegment } from "../../src/tcp/scenarios.ts";
 import { counterexampleOf } from "../fixtures/counterexample.ts";
 import { readme } from "../fixtures/readme.ts";
 import { messageFlow } from "../message-flow.ts";
-import { mutants, mutantsInTime, type Scene, stage, type State } from "../../src/tcp/index.ts";
-import {
-  abruptFailure,
-  between,
-  fastRetransmit,
-  goodbye,
-  halfOpen,
-  oldSegment,
-} from "../../src/tcp/scenarios.ts";
-import { lostSyn, roughPath } from "../../src/tcp/timed-runs.ts";
+import { mutants, mutantsInTime } from "./mutants.ts";
+import { fastRetransmit } from "./scenarios.ts";
+import { type Scene, stage } from "./scene.ts";
+import { lostSyn, roughPath } from "./timed-runs.ts";
 
 const last = (run: Run<State>) => run.worldAt(run.metrics.events - 1).nodes.map(({ state }) => state!);
 

@@ -1,11 +1,15 @@
 /** Claims about reliable transfer. */
 import { lossy, Mistake, simulate, synchronous, systemModel } from "@lightcone/simulation";
+import { Mean } from "../../src/shared/estimate.ts";
+import { costOfEndToEnd, costOfHopRetries } from "../../src/transfer/hop-costs.ts";
+import { hops } from "../../src/transfer/hops.ts";
+import { stopAndWait } from "../../src/transfer/stop-and-wait.ts";
 import { claim, type Claim, type Source } from "../claim.ts";
-import { Mean, shareOf } from "../../src/shared/estimate.ts";
+import { shareOf } from "../estimate.ts";
 import { congestionConstant } from "./congestion.ts";
-import { costOfEndToEnd, costOfHopRetries, damagedWithoutEnds } from "../../src/transfer/hop-costs.ts";
-import { hops, transmissionsOf } from "../../src/transfer/hops.ts";
-import { stopAndWait, transmissionsPerItem } from "../../src/transfer/stop-and-wait.ts";
+import { damagedWithoutEnds } from "./hop-costs.ts";
+import { transmissionsOf } from "./hops.ts";
+import { transmissionsPerItem } from "./stop-and-wait.ts";
 
 const bartlett: Source = {
   author: "Keith A. Bartlett, Roger A. Scantlebury and Peter T. Wilkinson",

@@ -12,11 +12,11 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import { counterexampleOf } from "../fixtures/counterexample.ts";
-import { alternatingBit, fileTransfer, hops, remember, workQueue } from "../../src/transfer/index.ts";
 import { oneAtATime } from "../../src/transfer/file-transfer.ts";
+import { alternatingBit, fileTransfer, hops, remember, workQueue } from "../../src/transfer/index.ts";
 import { remembers } from "../../src/transfer/on-disk.ts";
-import { crashMutants } from "../../src/transfer/mutants.ts";
+import { counterexampleOf } from "../fixtures/counterexample.ts";
+import { crashMutants } from "./mutants.ts";
 
 const failures = crashRecovery({ f: 1 });
 

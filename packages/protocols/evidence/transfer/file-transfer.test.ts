@@ -2,7 +2,8 @@ import { explore } from "@lightcone/checkers";
 import { covered, deep } from "@lightcone/config/covered";
 import { asynchronous, simulate, storyOf, synchronous, systemModel } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import { type Check, fileTransfer, fileTransferMutants, timesCarried } from "../../src/transfer/index.ts";
+import { type Check, fileTransfer, timesCarried } from "../../src/transfer/index.ts";
+import { fileTransferMutants } from "./mutants.ts";
 
 const model = systemModel({ timing: synchronous({ deltaMs: 20 }) });
 const explored = { nodes: ["A", "router", "B"], model: systemModel({ timing: asynchronous() }) };

@@ -2,14 +2,9 @@ import { explore } from "@lightcone/checkers";
 import { covered, deep } from "@lightcone/config/covered";
 import { asynchronous, simulate, storyOf, sweep, synchronous, systemModel } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import {
-  complete,
-  costOfEndToEnd,
-  costOfHopRetries,
-  forgetfulRouters,
-  hopMutants,
-  hops,
-} from "../../src/transfer/index.ts";
+import { complete } from "../../src/transfer/hops.ts";
+import { costOfEndToEnd, costOfHopRetries, hops } from "../../src/transfer/index.ts";
+import { forgetfulRouters, hopMutants } from "./mutants.ts";
 
 const model = systemModel({ timing: synchronous({ deltaMs: 20 }) });
 const until = { timeMs: 2_100_000, events: 1_000_000 };

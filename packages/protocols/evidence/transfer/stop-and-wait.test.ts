@@ -12,10 +12,12 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
+import { alternatingBit, stopAndWait } from "../../src/transfer/index.ts";
+import { inOrder } from "../../src/transfer/stop-and-wait.ts";
 import { counterexampleOf } from "../fixtures/counterexample.ts";
 import { readme } from "../fixtures/readme.ts";
 import { messageFlow } from "../message-flow.ts";
-import { alternatingBit, inOrder, stopAndWait, stopAndWaitMutants } from "../../src/transfer/index.ts";
+import { stopAndWaitMutants } from "./mutants.ts";
 
 const timing = synchronous({ deltaMs: 40 });
 const unreliable = links({ loss: 0.25, duplication: 0.1 });

@@ -14,9 +14,10 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
+import { workQueue } from "../../src/transfer/index.ts";
 import { readme } from "../fixtures/readme.ts";
 import { messageFlow } from "../message-flow.ts";
-import { workQueue, workQueueMutants } from "../../src/transfer/index.ts";
+import { workQueueMutants } from "./mutants.ts";
 
 const failures = crashRecovery({ f: 1 });
 const storage = durable({ write: { afterMs: 5 } });

@@ -1,9 +1,10 @@
 /** Claims about the Two Generals. */
 import { lossy, simulate, synchronous, systemModel } from "@lightcone/simulation";
-import { claim, type Claim, type Source } from "../claim.ts";
-import { shareOf } from "../../src/shared/estimate.ts";
-import { allDeliveries, badKeys } from "../../src/two-generals/random-attack.ts";
+import { badKeys } from "../../src/two-generals/random-attack.ts";
 import { twoGenerals } from "../../src/two-generals/two-generals.ts";
+import { claim, type Claim, type Source } from "../claim.ts";
+import { shareOf } from "../estimate.ts";
+import { allDeliveries } from "./random-attack.ts";
 
 const gray: Source = {
   author: "Jim Gray",

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { allDeliveries, badKeys, informationLevels } from "../../src/two-generals/random-attack.ts";
+import { badKeys, informationLevels } from "../../src/two-generals/random-attack.ts";
+import { allDeliveries } from "./random-attack.ts";
 
 describe("information levels", () => {
   it("rise by one per round if nothing is lost", () => {

@@ -2,10 +2,12 @@ import { explore } from "@lightcone/checkers";
 import { covered } from "@lightcone/config/covered";
 import { drop, lossy, simulate, storyOf, synchronous, systemModel } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
+import { twoGenerals } from "../../src/two-generals/index.ts";
+import { agreement } from "../../src/two-generals/two-generals.ts";
 import { counterexampleOf } from "../fixtures/counterexample.ts";
 import { readme } from "../fixtures/readme.ts";
 import { messageFlow } from "../message-flow.ts";
-import { agreement, mutants, twoGenerals } from "../../src/two-generals/index.ts";
+import { mutants } from "./mutants.ts";
 
 const lossModel = (probability: number) =>
   systemModel({ timing: synchronous({ deltaMs: 50 }), links: lossy({ probability }) });

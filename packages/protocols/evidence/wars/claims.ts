@@ -1,8 +1,5 @@
 /** Claims about the staleness of partial quorums. */
-import { claim, type Claim, type Parameters, type Row, type Source } from "../claim.ts";
-import { shareOf } from "../../src/shared/estimate.ts";
 import { countFreshWithin, freshWithin } from "../../src/wars/k-staleness.ts";
-import { profileNamed } from "../../src/wars/profiles.ts";
 import {
   drawLegs,
   freshAfter,
@@ -11,6 +8,9 @@ import {
   quantileMs,
   visibleAfterMs,
 } from "../../src/wars/wars.ts";
+import { claim, type Claim, type Parameters, type Row, type Source } from "../claim.ts";
+import { shareOf } from "../estimate.ts";
+import { profileNamed } from "./profiles.ts";
 
 const bailis: Source = {
   author: "Peter Bailis, Shivaram Venkataraman, Michael J. Franklin, Joseph M. Hellerstein and Ion Stoica",

@@ -2,7 +2,9 @@ import { explore } from "@lightcone/checkers";
 import { covered } from "@lightcone/config/covered";
 import { asynchronous, systemModel } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import { consistency, partialQuorumMutants, partialQuorums } from "../../src/wars/index.ts";
+import { partialQuorums } from "../../src/wars/index.ts";
+import { consistency } from "../../src/wars/partial-quorums.ts";
+import { partialQuorumMutants } from "./mutants.ts";
 
 const cluster = ["coordinator", "A", "B", "C"];
 

@@ -13,7 +13,8 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { expect, it } from "vitest";
-import { consistency, noFaults, partialQuorums } from "../../src/wars/index.ts";
+import { partialQuorums } from "../../src/wars/index.ts";
+import { consistency, noFaults } from "../../src/wars/partial-quorums.ts";
 import { firstFailure } from "../trials/first-failure.ts";
 import { trials } from "./trials.ts";
 

@@ -11,20 +11,20 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
-import { readme } from "../fixtures/readme.ts";
-import { messageFlow } from "../message-flow.ts";
 import {
-  consistency,
   drawLegs,
   freshAfter,
   type Legs,
   outcomesOf,
-  partialQuorumMutants,
   partialQuorums,
   type Profile,
   profiles,
   visibleAfterMs,
 } from "../../src/wars/index.ts";
+import { consistency } from "../../src/wars/partial-quorums.ts";
+import { readme } from "../fixtures/readme.ts";
+import { messageFlow } from "../message-flow.ts";
+import { partialQuorumMutants } from "./mutants.ts";
 
 const model = systemModel({ timing: asynchronous() });
 const cluster = ["coordinator", "A", "B", "C"];

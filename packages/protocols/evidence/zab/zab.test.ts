@@ -16,21 +16,14 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
+import { differenceTo, synchronized, type Transaction } from "../../src/zab/history.ts";
+import { type History, zab, type Zxid } from "../../src/zab/index.ts";
 import { counterexampleOf } from "../fixtures/counterexample.ts";
 import { readme } from "../fixtures/readme.ts";
 import { messageFlow } from "../message-flow.ts";
-import {
-  differenceTo,
-  type History,
-  mutants,
-  oneAfterTheOther,
-  stage,
-  synchronized,
-  type Transaction,
-  zab,
-  type Zxid,
-} from "../../src/zab/index.ts";
+import { mutants } from "./mutants.ts";
 import { takeover } from "./runs.ts";
+import { oneAfterTheOther, stage } from "./scene.ts";
 
 it("a new primary completes the broadcasts of the old one, and a proposal that reached no other server is deleted", () => {
   const run = takeover();

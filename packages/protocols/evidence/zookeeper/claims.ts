@@ -9,15 +9,16 @@ import {
   simulate,
   systemModel,
 } from "@lightcone/simulation";
-import { claim, type Claim, type Source } from "../claim.ts";
-import { asOne, neverGoesBack } from "../../src/zookeeper/client-history.ts";
+import { asOne } from "../../src/zookeeper/client-history.ts";
 import { sessions } from "../../src/zookeeper/client.ts";
 import { lockAndCounter, locking, theHolder, theOneBefore, type WaitFor } from "../../src/zookeeper/lock.ts";
 import type { Operation } from "../../src/zookeeper/operations.ts";
-import { deposed, lateServer } from "./runs.ts";
 import { script } from "../../src/zookeeper/script.ts";
-import { specification } from "../../src/zookeeper/specification.ts";
 import { zookeeper } from "../../src/zookeeper/zookeeper.ts";
+import { claim, type Claim, type Source } from "../claim.ts";
+import { neverGoesBack } from "./client-history.ts";
+import { deposed, lateServer } from "./runs.ts";
+import { specification } from "./specification.ts";
 
 const hunt: Source = {
   author: "Patrick Hunt, Mahadev Konar, Flavio P. Junqueira and Benjamin Reed",

@@ -2,20 +2,13 @@ import { checkLinearizability, explore } from "@lightcone/checkers";
 import { covered, deep } from "@lightcone/config/covered";
 import type { HistoryEvent } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
+import { asOne, type Operation, type Rules } from "../../src/zookeeper/index.ts";
 import { counterexampleOf } from "../fixtures/counterexample.ts";
-import {
-  asOne,
-  clientOrder,
-  mutants,
-  neverGoesBack,
-  type Operation,
-  type Rules,
-  specification,
-  watchesCameFirst,
-  watchesFirst,
-} from "../../src/zookeeper/index.ts";
-import { notBehind } from "../../src/zookeeper/mutants.ts";
+import { neverGoesBack, watchesCameFirst } from "./client-history.ts";
+import { mutants, notBehind } from "./mutants.ts";
+import { clientOrder, watchesFirst } from "./properties.ts";
 import { type Scene, stage } from "./scene.ts";
+import { specification } from "./specification.ts";
 
 const znodes = { "/x": 0 };
 const set = (data: number): Operation => ({ f: "set", path: "/x", data });

@@ -14,11 +14,13 @@ import {
   systemModel,
 } from "@lightcone/simulation";
 import { type Handlers, withHandlers } from "../../src/shared/changed-handlers.ts";
-import { compacted, oneAfterTheOther, standardRules as zabRules, told } from "../../src/zab/index.ts";
+import { compacted } from "../../src/zab/history.ts";
+import { standardRules as zabRules } from "../../src/zab/index.ts";
 import { type Program, sessions } from "../../src/zookeeper/client.ts";
 import type { Operation } from "../../src/zookeeper/operations.ts";
 import type { Rules, Server } from "../../src/zookeeper/server.ts";
 import { type Options, zookeeper, standardRules } from "../../src/zookeeper/zookeeper.ts";
+import { oneAfterTheOther, told } from "../zab/scene.ts";
 
 export type Scene = {
   readonly znodes: NonNullable<Options["znodes"]>;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { SessionOperation, Write } from "../../src/zookeeper/index.ts";
 import { execute } from "../../src/zookeeper/execute.ts";
+import type { SessionOperation, Write } from "../../src/zookeeper/operations.ts";
 import { apply, childrenOf, type Tree, treeOf } from "../../src/zookeeper/tree.ts";
 import { fired } from "../../src/zookeeper/watches.ts";
 

@@ -4,18 +4,18 @@
  */
 import { checkLinearizability } from "@lightcone/checkers";
 import type { HistoryEvent, NodeId } from "@lightcone/simulation";
-import type { Declaration, Setting } from "../trials/declaration.ts";
-import type { Draws } from "../trials/draws.ts";
 import { type Rules as ZabRules, standardRules as zabRules } from "../../src/zab/index.ts";
-import { type Drawn as ZabsDrawn, trials as zabs } from "../zab/trials.ts";
 import { type Program, sessions, type Wish } from "../../src/zookeeper/client.ts";
-import { neverGoesBack, watchesCameFirst, writesOf } from "../../src/zookeeper/client-history.ts";
 import { lockAndCounter, locking, theHolder, theOneBefore } from "../../src/zookeeper/lock.ts";
 import type { Operation } from "../../src/zookeeper/operations.ts";
-import { clientOrder, linearizableWrites, watchesFirst } from "../../src/zookeeper/properties.ts";
 import { type Message, type Rules, type Server, type Timer, treeIn } from "../../src/zookeeper/server.ts";
-import { specification } from "../../src/zookeeper/specification.ts";
 import { zookeeper, standardRules } from "../../src/zookeeper/zookeeper.ts";
+import type { Declaration, Setting } from "../trials/declaration.ts";
+import type { Draws } from "../trials/draws.ts";
+import { type Drawn as ZabsDrawn, trials as zabs } from "../zab/trials.ts";
+import { neverGoesBack, watchesCameFirst, writesOf } from "./client-history.ts";
+import { clientOrder, linearizableWrites, watchesFirst } from "./properties.ts";
+import { specification } from "./specification.ts";
 
 type Drawn = ZabsDrawn & {
   /** Whether a sync commits a transaction; if not, it asks the leader, as in ZooKeeper. */

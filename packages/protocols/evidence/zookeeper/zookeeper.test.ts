@@ -2,19 +2,14 @@ import { checkLinearizability } from "@lightcone/checkers";
 import { covered } from "@lightcone/config/covered";
 import type { HistoryEvent } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
+import { asOne, type Operation } from "../../src/zookeeper/index.ts";
 import { readme } from "../fixtures/readme.ts";
 import { messageFlow } from "../message-flow.ts";
 import { runOf, whatBroke } from "../trials/judge.ts";
 import { trial } from "../trials/trial.ts";
-import {
-  asOne,
-  clientOrder,
-  mutants,
-  neverGoesBack,
-  type Operation,
-  specification,
-} from "../../src/zookeeper/index.ts";
-import { notBehind } from "../../src/zookeeper/mutants.ts";
+import { neverGoesBack } from "./client-history.ts";
+import { mutants, notBehind } from "./mutants.ts";
+import { clientOrder } from "./properties.ts";
 import {
   behind,
   deposed,
@@ -27,6 +22,7 @@ import {
   threeRequests,
   writeAndSync,
 } from "./runs.ts";
+import { specification } from "./specification.ts";
 import { trialsWith } from "./trials.ts";
 
 /** The answers in a readable form. */

@@ -4,7 +4,7 @@
  */
 import { defineProtocol, effects, type HistoryEvent, Mistake } from "@lightcone/simulation";
 import { checkedOptions } from "@lightcone/simulation/parts";
-import { abd, type Message, type Pending, type State, type Value } from "./abd.ts";
+import { abd, type Message, type Pending, type State } from "./abd.ts";
 
 /**
  * What the node tells the client of an unfinished operation: nothing yet; that it did not happen, and the node gives it
@@ -12,9 +12,6 @@ import { abd, type Message, type Pending, type State, type Value } from "./abd.t
  * trying.
  */
 export type InDoubt = "wait" | "refuse" | "guess" | "label";
-
-/** A labeled answer: the value that this node has, or that the client asked it to write. */
-export type Unconfirmed = { readonly unconfirmed: Value };
 
 const { reply, refuse, setTimer } = effects<Message, "patience">();
 

@@ -9,8 +9,9 @@ import {
   type NodeId,
   type Step as StepOf,
 } from "@lightcone/simulation";
-import { type Ballot, proposerOf } from "../paxos/index.ts";
-import { type Message as Common, type Outcome, type Vote } from "./state.ts";
+import { proposerOf } from "../paxos/ballot.ts";
+import type { Ballot } from "../paxos/index.ts";
+import type { Message as Common, Outcome, Vote } from "./state.ts";
 
 export type Message =
   | Common

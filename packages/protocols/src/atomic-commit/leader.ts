@@ -4,8 +4,8 @@
  * if none was.
  */
 import type { Context, MessageContext, TimerContext } from "@lightcone/simulation";
+import { ballotAfter } from "../paxos/ballot.ts";
 import { andThen } from "../shared/and-then.ts";
-import { ballotAfter } from "../paxos/index.ts";
 import {
   type Accepted,
   type Acceptor,

@@ -6,17 +6,6 @@ export {
   type Options,
   type Rules,
   type State,
-  type Vote,
 } from "./ben-or.ts";
-export { benOrMutants } from "./mutants.ts";
-export {
-  atRandom,
-  firstDecision,
-  keepEverybodyUndecided,
-  keepOneApart,
-  playPhase,
-  type Schedule,
-  type Size,
-} from "./phases.ts";
-export { agreement, lockedIn, oneProposal, termination, validity } from "./properties.ts";
+export { firstDecision, type Size } from "./phases.ts";
 export { keepUndecided } from "./scheduler.ts";

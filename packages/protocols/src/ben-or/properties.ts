@@ -4,7 +4,7 @@ import type { Bit, Message, State } from "./ben-or.ts";
 
 type Properties = Pick<Protocol<State, Message, never>, "always" | "onStep" | "eventually" | "sometimes">;
 
-export const agreement = "agreement: no two nodes decide differently";
+const agreement = "agreement: no two nodes decide differently";
 export const validity = "validity: if all begin with the same value, no other is decided";
 export const termination = "termination: every node that stays up decides";
 export const oneProposal = "no two nodes propose different values in one phase";

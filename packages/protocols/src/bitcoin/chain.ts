@@ -64,10 +64,6 @@ export function confirmationsOf(state: Pick<State, "blocks" | "tip">, id: string
 export const isKnown = (state: State, id: string): boolean =>
   state.mempool.some((transaction) => transaction.id === id) || confirmationsOf(state, id) > 0;
 
-/** Payments that are no longer in this node's chain, although it has handed over the goods. */
-export const undone = (state: State): readonly string[] =>
-  state.delivered.filter((id) => confirmationsOf(state, id) === 0);
-
 const emptyCoinCache = (_: Bitcoin) => new WeakMap<Placed, Coins>();
 
 /** The coins after each block, cached because competing chains share most of their blocks. */

@@ -2,20 +2,14 @@
  * The probability that a double-spender wins. It starts when it pays, and the merchant waits for z blocks. It has the
  * share q of the hash power, and the honest miners have p = 1 - q. It wins as soon as it draws level.
  */
-import { draw, exp, log, Mistake, pow, stream } from "@lightcone/simulation";
-import { checkedOptions, requireRanges, share, whole, zeroOrMore } from "@lightcone/simulation/parts";
+import { draw, exp, log, pow, stream } from "@lightcone/simulation";
+import { checkedOptions, requireRanges, share, whole } from "@lightcone/simulation/parts";
 import { type Estimate, Mean } from "../shared/estimate.ts";
 
 /** The formulas add one term per block. */
 const blocks = whole(0, 1_000_000);
 
-/** The probability of ever catching up from `behind` blocks: a gambler's ruin (Nakamoto 2008, §11). */
-export function catchUp(q: number, behind: number): number {
-  requireRanges("catchUp", { q: [q, share], behind: [Math.max(0, behind), zeroOrMore] });
-  return drawLevel(q, behind);
-}
-
-const drawLevel = (q: number, behind: number): number =>
+export const drawLevel = (q: number, behind: number): number =>
   behind <= 0 || 2 * q >= 1 ? 1 : pow(q / (1 - q), behind);
 
 /**
@@ -69,22 +63,6 @@ export function exact(q: number, z: number): number {
   const p = 1 - q;
   const next = (found: number) => (q * (found + z)) / (found + 1);
   return chanceOf(q, z, z - 1, { none: pow(p, z), logOfNone: z * log(p), next });
-}
-
-/** Each further block takes longer to compute than the one before. */
-const mostToWait = 5_000;
-
-/** The smallest number of blocks to wait for until the probability is below `risk`. */
-export function blocksToWait(chance: (q: number, z: number) => number, q: number, risk: number): number {
-  requireRanges("blocksToWait", { q: [q, share], risk: [risk, share] });
-  if (2 * q >= 1) return Infinity;
-  let z = 0;
-  while (chance(q, z) >= risk)
-    if (z++ === mostToWait)
-      throw new Mistake(
-        `After 5,000 blocks the chance is still not below ${risk}: give blocksToWait a greater risk, or a smaller q than ${q}.`,
-      );
-  return z;
 }
 
 /**

@@ -12,13 +12,15 @@ import {
 } from "@lightcone/simulation";
 import { cassandra, type Level } from "../cassandra/index.ts";
 import { dynamo } from "../dynamo/index.ts";
-import { dynamodb, isLeading } from "../dynamodb/index.ts";
+import { dynamodb } from "../dynamodb/index.ts";
+import { isLeading } from "../dynamodb/lease.ts";
 import { etcd } from "../etcd/index.ts";
 import { preferenceList, ringOf } from "../hash-ring/index.ts";
-import { isLeading as leadsGroup, spanner } from "../spanner/index.ts";
+import { isLeading as leadsGroup } from "../spanner/group.ts";
+import { spanner } from "../spanner/index.ts";
 import { zookeeper } from "../zookeeper/index.ts";
-import { zookeeperClients } from "./zookeeper-clients.ts";
 import { spannerClients } from "./spanner-clients.ts";
+import { zookeeperClients } from "./zookeeper-clients.ts";
 
 export const nodes: readonly NodeId[] = ["A", "B", "C", "D", "E"];
 

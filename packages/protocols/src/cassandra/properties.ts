@@ -1,39 +1,18 @@
-/** The invariants of the nodes; and, once the system is calm and repaired, of the replicas of every key. */
-import type { NodeView, Protocol } from "@lightcone/simulation";
+/** The invariants of the nodes. */
+import type { Protocol } from "@lightcone/simulation";
 import { cachedByFields, type NodesWith } from "../shared/cached.ts";
 import { digestOf } from "../shared/digest.ts";
 import { acknowledged } from "./acknowledged.ts";
 import { reconcile } from "./cells.ts";
-import { replicasOf, type Topology } from "./placement.ts";
 import type { Acceptor, Message, Pending, State, Timer } from "./state.ts";
 
 type Properties = Pick<Protocol<State, Message, Timer>, "always" | "onStep" | "monitors" | "sometimes">;
-type Nodes = readonly NodeView<State>[];
 
 export const lastWriteStays = "a replica gives up a cell only for one that was written later";
 export const promise = "an acceptor's promise never goes back, and it accepts nothing below it";
-export const oneUpdate = "in a ballot one update is proposed for a partition";
+const oneUpdate = "in a ballot one update is proposed for a partition";
 export const stillThere =
   "what was acknowledged is on as many replicas as were waited for, or something that was written later is";
-export const convergence = "the replicas of a key have the same row, with the last written cells";
-/** A property of client histories: a checker tests it, not the simulator. */
-export const linearizable = "clients see one register";
-
-/** Holds after repair, when no request is in progress. A test decides when to check it. */
-export const replicasAgree = (topology: Topology): ((nodes: Nodes) => boolean) => {
-  function haveNewestRows(nodes: NodesWith<Pick<State, "table">>) {
-    const keys = new Set(nodes.flatMap(({ state }) => Object.keys(state.table)));
-    const cluster = nodes.map(({ id }) => id);
-    return [...keys].every((key) => {
-      const newest = nodes.reduce((row, { state }) => reconcile(row, state.table[key] ?? {}), {});
-      return replicasOf(key, topology, cluster).every((replica) => {
-        const { state } = nodes.find(({ id }) => id === replica)!;
-        return digestOf(state.table[key] ?? {}) === digestOf(newest);
-      });
-    });
-  }
-  return cachedByFields(["table"], haveNewestRows);
-};
 
 const isDoing = (what: Pending["doing"]) => {
   const hasPending = (nodes: NodesWith<Pick<State, "pending">>) =>

@@ -4,8 +4,9 @@
  * must also be above all ballots that a quorum has promised, so the order of transactions does not depend on clocks.
  */
 import type { Context, MessageContext, NodeId } from "@lightcone/simulation";
+import { ballotAfter } from "../paxos/ballot.ts";
+import type { Ballot } from "../paxos/index.ts";
 import { andThen } from "../shared/and-then.ts";
-import { type Ballot, ballotAfter } from "../paxos/index.ts";
 import { valueOf } from "./cells.ts";
 import { type Operation, resultOf } from "./operations.ts";
 import { needsOf, replicasOf } from "./placement.ts";

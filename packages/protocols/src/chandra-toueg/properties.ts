@@ -34,8 +34,8 @@ const locked: Monitor<State, { readonly nodes: number; readonly adoptions: Adopt
 };
 
 export const agreement = "uniform agreement: no two nodes decide differently";
-export const validity = "uniform validity: what is decided was some node's input";
-export const integrity = "uniform integrity: a decision is taken once";
+const validity = "uniform validity: what is decided was some node's input";
+const integrity = "uniform integrity: a decision is taken once";
 export const locking = "a value that a majority adopted in a round is the only one adopted in later rounds";
 
 export const properties = {

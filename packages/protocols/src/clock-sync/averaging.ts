@@ -4,7 +4,7 @@
  * takes between d - u and d. Each node sends its clock's reading to all others. From the readings it receives, it
  * estimates how far each clock is ahead of its own, as if every message had taken d - u / 2. It then corrects its clock
  * by the average of all n differences, including 0 for its own. No two corrected clocks differ by more than
- * u (1 - 1 / n), and no algorithm does better (`shifting.ts`).
+ * u (1 - 1 / n), and no algorithm does better (`evidence/clock-sync/shifting.ts`).
  * Left out: drift, faulty clocks, and repeated synchronization.
  */
 import { type Context, defineProtocol, effects, type NodeId, type NodeView } from "@lightcone/simulation";

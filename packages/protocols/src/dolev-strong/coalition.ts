@@ -5,7 +5,7 @@
  */
 import { inRounds, type NodeId } from "@lightcone/simulation";
 import { checkedOptions } from "@lightcone/simulation/parts";
-import type { Adversary, Sends } from "../shared/lock-step.ts";
+import type { Sends } from "../shared/lock-step.ts";
 import { type Chain, dolevStrongRounds, type Options } from "./dolev-strong.ts";
 import { dolevStrongOptions } from "./option-rules.ts";
 
@@ -28,7 +28,7 @@ export function chainOf(value: number, signers: readonly NodeId[]): Chain {
  * The coalition's messages in a phase. If more signatures are needed than it has members, the last member signs several
  * times.
  */
-const sendsOf = (plot: Plot, coalition: readonly NodeId[], phase: number): Sends<Chain> =>
+export const sendsOf = (plot: Plot, coalition: readonly NodeId[], phase: number): Sends<Chain> =>
   plot
     .filter((move) => move.phase === phase)
     .map(({ to, value, isShort }) => {
@@ -36,14 +36,6 @@ const sendsOf = (plot: Plot, coalition: readonly NodeId[], phase: number): Sends
       const signers = Array.from({ length: due }, (_, i) => coalition[i] ?? coalition.at(-1)!);
       return { to, content: chainOf(value, signers) };
     });
-
-/** The coalition in lock-step: its first member sends all messages. */
-export const plotting =
-  (plot: Plot, coalition: readonly NodeId[]): Adversary<Chain> =>
-  (node, phase, sends) => ({
-    sends: node === coalition[0] ? sendsOf(plot, coalition, phase) : coalition.includes(node) ? [] : sends,
-    halts: false,
-  });
 
 /**
  * The protocol of the first member on the simulator. The other members can use the one with an empty plot.
@@ -72,34 +64,5 @@ export function conspirator(given: Options, plot: Plot, coalition: readonly Node
   return inRounds(
     { ...correct, name: "conspirator", send, view: () => ({ role: "traitor" }) },
     { roundMs: options.phaseMs ?? 100 },
-  );
-}
-
-/**
- * Every plot against these nodes with these values: in each phase, each node gets each value fully signed, with one
- * signature, or not at all.
- */
-export function allPlots(
-  victims: readonly NodeId[],
-  options: { phases: number; values: readonly number[]; short?: boolean },
-): readonly Plot[] {
-  const {
-    phases,
-    values,
-    short = true,
-  } = checkedOptions("allPlots", options, { phases: "number", values: "list", short: "flag" });
-  const choices: readonly (readonly Plot[])[] = Array.from({ length: phases }, (_, i) => i + 1).flatMap(
-    (phase) =>
-      victims.flatMap((to) =>
-        values.map((value) => [
-          [],
-          [{ phase, to, value, isShort: false }],
-          ...(short && phase > 1 ? [[{ phase, to, value, isShort: true }]] : []),
-        ]),
-      ),
-  );
-  return choices.reduce<readonly Plot[]>(
-    (plots, moves) => plots.flatMap((plot) => moves.map((move) => [...plot, ...move])),
-    [[]],
   );
 }

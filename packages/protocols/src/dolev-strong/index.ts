@@ -1,14 +1,2 @@
-export { allPlots, chainOf, conspirator, type Move, type Plot, plotting } from "./coalition.ts";
-export {
-  agreement,
-  type Chain,
-  dolevStrong,
-  dolevStrongRounds,
-  isProper,
-  opened,
-  type Options,
-  senderFault,
-  type State,
-  validity,
-} from "./dolev-strong.ts";
-export { dolevStrongMutants } from "./mutants.ts";
+export { conspirator, type Move, type Plot } from "./coalition.ts";
+export { type Chain, dolevStrong, opened, type Options, senderFault, type State } from "./dolev-strong.ts";

@@ -1,22 +1,18 @@
-/** The properties of Dynamo, after every event and at the end. */
-import type { Eventually, Monitor, Protocol } from "@lightcone/simulation";
+/** The properties of Dynamo that hold after every event. */
+import type { Monitor, Protocol } from "@lightcone/simulation";
+import { areConcurrent } from "../logical-clocks/vector.ts";
 import { cached, cachedByFields, type NodesWith } from "../shared/cached.ts";
-import { areConcurrent } from "../logical-clocks/index.ts";
-import { nodesOf } from "./preference-list.ts";
 import type { Key, Message, Objects, State, Timer } from "./state.ts";
 import { covers, reconcile, type Version } from "./versions.ts";
 
 type Properties = Pick<Protocol<State, Message, Timer>, "always" | "monitors" | "sometimes">;
-type Holding = Pick<State, "stored" | "kept">;
+export type Holding = Pick<State, "stored" | "kept">;
 type Nodes = NodesWith<Holding>;
 
 export const siblings = "versions that lie side by side did not know of one another";
 export const oneValue = "a vector clock belongs to one version";
 export const nothingLost =
   "a write that was acknowledged stays, until a version that descends from it takes its place";
-/** Holds only after the last fault: see `convergesAfter`. */
-export const convergence =
-  "in the end all who should store a key have the same versions of it, and nobody else has any";
 
 const all = ({ stored, kept }: Holding): readonly Objects[] => [stored, ...Object.values(kept)];
 
@@ -84,31 +80,4 @@ export const properties: Properties = {
     "a node keeps something for another one": (nodes) =>
       nodes.some(({ state }) => Object.keys(state.kept).length > 0),
   },
-};
-
-/** For runs whose faults end: `{ ...dynamo(), eventually: convergesAfter(5_000) }`. */
-export const convergesAfter = (
-  afterMs: number,
-  withinMs = 20_000,
-  N = 3,
-): Readonly<Record<string, Eventually<State>>> => ({
-  [convergence]: {
-    afterMs,
-    withinMs,
-    holds: cachedByFields(["members", "stored", "kept"], haveConverged(N)),
-  },
-});
-
-const isSame = ([first, ...others]: readonly unknown[]): boolean =>
-  others.every((other) => other === first || JSON.stringify(other) === JSON.stringify(first));
-
-const haveConverged = (N: number) => (nodes: NodesWith<Holding & Pick<State, "members">>) => {
-  if (nodes.some(({ state }) => Object.keys(state.kept).length > 0)) return false;
-  if (!isSame(nodes.map(({ state }) => state.members))) return false;
-  const replicas = Math.min(N, nodesOf(nodes[0]!.state.members).length);
-  const keys = new Set(nodes.flatMap(({ state }) => Object.keys(state.stored)));
-  return [...keys].every((key) => {
-    const have = nodes.flatMap(({ state }) => (key in state.stored ? [state.stored[key]] : []));
-    return have.length === replicas && isSame(have);
-  });
 };

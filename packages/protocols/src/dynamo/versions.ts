@@ -3,7 +3,8 @@
  * DeCandia et al., "Dynamo", SOSP 2007, §4.4. Pure functions.
  */
 import type { NodeId, Value } from "@lightcone/simulation";
-import { isBefore, isWithin, merged, type Vector } from "../logical-clocks/index.ts";
+import { isWithin, merged, type Vector } from "../logical-clocks/index.ts";
+import { isBefore } from "../logical-clocks/vector.ts";
 
 /** The versions from which a write descends. A client receives it with a read, and returns it with its next write. */
 export type Past = {

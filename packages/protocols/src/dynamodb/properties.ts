@@ -1,6 +1,6 @@
 /** The invariants of DynamoDB's nodes. */
 import type { Monitor, NodeId, NodeView, Protocol } from "@lightcone/simulation";
-import { properties as paxosProperties } from "../multi-paxos/index.ts";
+import { properties as paxosProperties } from "../multi-paxos/properties.ts";
 import { isLeading, leases } from "./lease.ts";
 import { overlap, type PartitionId } from "./partitions.ts";
 import { listOf, type Message, type Replica, type Server, tableOf, type Timer } from "./state.ts";
@@ -9,9 +9,6 @@ type Properties = Pick<Protocol<Server, Message, Timer>, "always" | "monitors" |
 type Nodes = readonly NodeView<Server>[];
 
 export const oneLease = "no two leaders hold a lease for the same key";
-/** A property of client histories: a checker tests it, not the simulator. */
-export const linearizable = "writes and strong reads of a key take effect one after the other";
-export const atomic = "a transaction sees all of another one or nothing";
 
 /** Caches a result for each node until its state changes. States are immutable. */
 function inEach<Found>(

@@ -3,8 +3,8 @@
  * al. (2022).
  */
 import type { Context } from "@lightcone/simulation";
-import { isUnderWay } from "../multi-paxos/index.ts";
-import { proposerOf } from "../paxos/index.ts";
+import { isUnderWay } from "../multi-paxos/leader.ts";
+import { proposerOf } from "../paxos/ballot.ts";
 import { unitsOf } from "./admission.ts";
 import { isLeased, isLeading } from "./lease.ts";
 import { type Partition, partitionOf, replaced, split } from "./partitions.ts";

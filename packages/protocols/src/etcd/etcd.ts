@@ -16,9 +16,10 @@ import {
   type TimerContext,
 } from "@lightcone/simulation";
 import { checkedOptions, checkRules } from "@lightcone/simulation/parts";
-import { andThen } from "../shared/and-then.ts";
-import { type Message, type Options, raft, standard as raftsStandard } from "../raft/index.ts";
+import { type Message, type Options, raft } from "../raft/index.ts";
 import { isAdministration } from "../raft/membership.ts";
+import { standard as raftsStandard } from "../raft/raft.ts";
+import { andThen } from "../shared/and-then.ts";
 import {
   isEnding,
   isFromLease,
@@ -41,9 +42,9 @@ import {
   storeOf,
   type Timer,
 } from "./server.ts";
+import { storeView } from "./view.ts";
 import { answerWatches, changesSince } from "./watches.ts";
 import { abandon, accept, answerWrites, hold, holdMs, isAppliedWrite } from "./writes.ts";
-import { storeView } from "./view.ts";
 
 export const standard: Partial<Options> = {
   machine,

@@ -1,22 +1,17 @@
 /** Properties of etcd's stores, in addition to all properties of Raft. */
 import type { NodeView } from "@lightcone/simulation";
+import { properties as raftsProperties } from "../raft/properties.ts";
 import { sharedPrefix } from "../shared/changes.ts";
 import { ofEachNode } from "../shared/each-node.ts";
 import { ofEachPair } from "../shared/each-pair.ts";
-import { properties as raftsProperties } from "../raft/index.ts";
 import type { KeyValue } from "./operations.ts";
 import { type Server, storeOf } from "./server.ts";
 import { find, type Store } from "./store.ts";
 
 export const oneHistory = "a revision is the same change on every server";
-export const inOrder =
+const inOrder =
   "each change of a store has a later revision than the ones before, and none later than the store's";
-export const leasesTakeTheirKeys = "no key outlives its lease";
-/** These three are not properties of servers, but of the clients' history. */
-export const linearizable =
-  "transactions and reads take effect one after the other, between question and answer";
-export const watchesMissNothing = "a watch is told every change, in order and once";
-export const leasesLast = "a lease that was kept alive lasts for its time";
+const leasesTakeTheirKeys = "no key outlives its lease";
 
 const isSame = (a: KeyValue, b: KeyValue): boolean =>
   a.key === b.key && a.modRevision === b.modRevision && a.version === b.version && a.lease === b.lease;

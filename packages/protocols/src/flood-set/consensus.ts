@@ -16,7 +16,7 @@ const areEqual = (values: readonly number[]): boolean => values.every((value) =>
 
 export const agreement = "agreement: no two nodes decide differently";
 export const validity = "validity: if all begin with the same value, no other is decided";
-export const termination = "termination: every node that stays up decides";
+const termination = "termination: every node that stays up decides";
 
 export const alwaysOf = (inputs: Inputs) => ({
   [agreement]: (nodes: Nodes) => areEqual(decisionsOf(nodes)),

@@ -13,7 +13,7 @@ export type CrashPattern = readonly Crash[];
 
 /** The limit for the length of a list of patterns, subsets or vectors: longer lists do not fit into memory. */
 const limit = 10_000_000;
-const refuseMany = (count: number, what: string): void => {
+export const refuseMany = (count: number, what: string): void => {
   if (!(count <= limit)) throw new Mistake(`There are over 10,000,000 ${what}: take fewer nodes.`);
 };
 
@@ -61,15 +61,6 @@ export function crashPatterns(
     return [...spared, ...crashesOf(node).flatMap((crash) => rest.map((others) => [crash, ...others]))];
   };
   return from(0, f);
-}
-
-/** All ways to assign one of the values to each of n nodes. */
-export function inputVectors(n: number, values: readonly number[]): readonly (readonly number[])[] {
-  requireRanges("inputVectors", { n: [n, whole(0, 1_000)] });
-  refuseMany(values.length ** n, "vectors of inputs");
-  return n === 0
-    ? [[]]
-    : inputVectors(n - 1, values).flatMap((vector) => values.map((value) => [...vector, value]));
 }
 
 /**

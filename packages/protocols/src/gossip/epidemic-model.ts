@@ -26,8 +26,8 @@ export type Epidemic = {
 };
 
 /** There must be another site to tell. */
-const sizes = whole(2, 100_000);
-const patience: Range = orInfinity(
+export const sizes = whole(2, 100_000);
+export const patience: Range = orInfinity(
   { holds: (k) => k >= 1 && k <= 10_000, advice: "give a number from 1 to 10,000" },
   "for sites that never lose interest",
 );
@@ -114,39 +114,4 @@ export function spread(variant: Variant, sites: number, chances: Chances): Epide
     last: Math.max(...cycles),
     learnedIn,
   };
-}
-
-/**
- * Spreads a rumor with one contact at a time, as in the paper's differential equation: a random site that still spreads
- * the rumor tells it to another one, and learns at once whether it was new there. If sites never lose interest, this
- * ends when all know the rumor. Returns the residue.
- */
-export function spreadOneByOne(variant: Variant, sites: number, seed: number): number {
-  checkedOptions("spreadOneByOne", variant, variantOptions);
-  requireRanges("spreadOneByOne", { sites: [sites, sizes], "variant.k": [variant.k, patience] });
-  const who = stream(seed, "gossip", "who");
-  const { partner, coin } = chancesOf(sites, seed);
-  const knows = new Uint8Array(sites);
-  const counters = new Int32Array(sites);
-  const hot = [0];
-  knows[0] = 1;
-  let known = 1;
-  for (let step = 0; hot.length > 0 && !(variant.k === Infinity && known === sites); step++) {
-    const place = Math.floor(draw(who, step) * hot.length);
-    const site = hot[place]!;
-    const hearer = partner(step, site);
-    const wasNew = knows[hearer] === 0;
-    if (wasNew) {
-      knows[hearer] = 1;
-      known++;
-    }
-    const { counter, interest } = afterCycle(variant, counters[site]!, wasNew ? 1 : 0, wasNew ? 0 : 1);
-    counters[site] = counter;
-    if (interest === "lost" || (interest === "coin" && coin(step, site) < 1 / variant.k)) {
-      hot[place] = hot.at(-1)!;
-      hot.pop();
-    }
-    if (wasNew) hot.push(hearer);
-  }
-  return 1 - known / sites;
 }

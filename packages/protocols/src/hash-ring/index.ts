@@ -1,10 +1,1 @@
-export {
-  preferenceList,
-  type Ring,
-  ringOf,
-  sharesOf,
-  type Token,
-  tokenOf,
-  type VirtualNode,
-  walkFrom,
-} from "./hash-ring.ts";
+export { preferenceList, type Ring, ringOf, sharesOf, type Token, tokenOf, walkFrom } from "./hash-ring.ts";

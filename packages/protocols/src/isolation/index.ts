@@ -1,4 +1,3 @@
-export { type LevelName, levels, type Rules } from "./levels.ts";
+export type { LevelName, Rules } from "./levels.ts";
 export { type RandomOptions, type RandomRun, runRandom } from "./run-random.ts";
 export { runSchedule, type ScheduleRun } from "./run-schedule.ts";
-export { type Stored } from "./transaction.ts";

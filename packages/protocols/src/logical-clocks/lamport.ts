@@ -3,7 +3,7 @@
  * names as tie-breakers, the times define a total order of all events.
  * Paper: Lamport, "Time, clocks, and the ordering of events in a distributed system", CACM 21(7), 1978.
  */
-import { defineProtocol, type NodeId } from "@lightcone/simulation";
+import { defineProtocol } from "@lightcone/simulation";
 import { type Clock, hasTime, type Options, received, stampedEvents } from "./stamped-events.ts";
 
 /** IR1: a node's clock advances between any two of its events. IR2: a message is received later than its timestamp. */
@@ -13,12 +13,6 @@ export const lamportClock: Clock<number> = {
   next: (time) => time + 1,
   receipt: (time, received) => Math.max(time, received) + 1,
 };
-
-/** The total order of events: by time, then by node. */
-export const isEarlier = (
-  a: { readonly time: number; readonly node: NodeId },
-  b: { readonly time: number; readonly node: NodeId },
-): boolean => a.time < b.time || (a.time === b.time && a.node < b.node);
 
 /**
  * `onStep` contains the two parts of the paper's clock condition.

@@ -4,9 +4,9 @@
  * open at once, and they may be chosen out of order.
  */
 import type { Context, MessageContext, NodeId } from "@lightcone/simulation";
+import { ballotAfter } from "../paxos/ballot.ts";
 import { andThen } from "../shared/and-then.ts";
 import { updated } from "../shared/changed-keys.ts";
-import { ballotAfter } from "../paxos/index.ts";
 import { follow, patience } from "./acceptor.ts";
 import { isMember, isQuorumOf, latest, membersAt } from "./configuration.ts";
 import { acceptedFrom, install, learn } from "./replica.ts";

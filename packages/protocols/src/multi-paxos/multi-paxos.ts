@@ -16,9 +16,9 @@ import {
   type RequestContext,
 } from "@lightcone/simulation";
 import { checkedOptions, checkRules } from "@lightcone/simulation/parts";
-import { benignFaults } from "../shared/assumptions.ts";
-import { proposerOf } from "../paxos/index.ts";
+import { proposerOf } from "../paxos/ballot.ts";
 import { register } from "../raft/register.ts";
+import { benignFaults } from "../shared/assumptions.ts";
 import { acceptor, patience } from "./acceptor.ts";
 import { isConfigure, isQuorumOf, membersAt } from "./configuration.ts";
 import { isUnderWay, leader, proposeNext, runOutOfPatience, sendHeartbeats, toFinish } from "./leader.ts";

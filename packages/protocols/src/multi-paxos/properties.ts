@@ -13,8 +13,6 @@ export const onePrefix =
 export const oneValue = "in a ballot one command is proposed for a slot";
 export const promise = "an acceptor's promise never goes back, and it accepts nothing below it";
 export const chosenStays = "once a command is chosen for a slot, every later ballot has it there (P2b)";
-/** Not a property of nodes, but of the clients' history. */
-export const linearizable = "clients see one register";
 
 const isSame = (a: Command, b: Command): boolean =>
   a === b || (a.type === "Operation" ? b.type === "Operation" && a.id === b.id : b.type === "Noop");

@@ -22,7 +22,7 @@ const those = (nodes: Nodes, phase: Contender["phase"]) =>
   nodes.filter(({ up, state }) => up && state.phase === phase).map(({ state }) => state);
 
 export const exclusion = "mutual exclusion: at most one node is inside";
-export const order = "whoever is inside asked before all who wait";
+const order = "whoever is inside asked before all who wait";
 export const progress = "everybody has been inside as often as it wanted";
 
 export const properties = {

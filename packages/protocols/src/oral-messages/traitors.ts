@@ -2,9 +2,9 @@
  * Traitors that send messages only when a loyal general would, with any content they like. More is not needed: other
  * messages are detected and ignored, so silence and contradictory orders are the worst that a traitor can do.
  */
-import { draw, inRounds, type NodeId, stream } from "@lightcone/simulation";
+import { inRounds, type NodeId } from "@lightcone/simulation";
 import { checkedOptions } from "@lightcone/simulation/parts";
-import type { Adversary, Sends } from "../shared/lock-step.ts";
+import type { Sends } from "../shared/lock-step.ts";
 import { oralMessagesOptions } from "./option-rules.ts";
 import { type Content, type Options, type Order, oralMessagesRounds } from "./oral-messages.ts";
 
@@ -44,7 +44,7 @@ export const twoFaced =
 
 export const silent: Lie = () => null;
 
-const distorted = (sends: Sends<Content>, lie: Lie): Sends<Content> =>
+export const distorted = (sends: Sends<Content>, lie: Lie): Sends<Content> =>
   sends.flatMap(({ to, content: { path, value } }) => {
     const said = lie(to, path, value);
     return said === null ? [] : [{ to, content: { path, value: said } }];
@@ -70,29 +70,3 @@ export function traitor(given: Options, lie: Lie) {
     { roundMs: options.roundMs ?? 100 },
   );
 }
-
-/** The same traitors for `playRounds`. */
-export const lying =
-  (lies: Readonly<Record<NodeId, Lie>>): Adversary<Content> =>
-  (node, _round, sends) => {
-    const lie = lies[node];
-    return { sends: lie ? distorted(sends, lie) : sends, halts: false };
-  };
-
-/** He says something random for each path and receiver, but always the same. */
-export const fickle =
-  (seed: number): Lie =>
-  (to, path) =>
-    words[Math.floor(words.length * draw(stream(seed, "lie", to, ...path), 0))]!;
-
-const words = ["attack", "retreat", null] as const;
-
-/**
- * Everything that one traitor can say in OM(1): to each receiver either order, or nothing. He passes on only one value,
- * so this covers all his strategies.
- */
-export const allLies = (audience: readonly NodeId[]): readonly Lie[] =>
-  Array.from({ length: words.length ** audience.length }, (_, strategy) => (to: NodeId) => {
-    const digit = Math.floor(strategy / words.length ** audience.indexOf(to)) % words.length;
-    return words[digit]!;
-  });

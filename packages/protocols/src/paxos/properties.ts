@@ -7,7 +7,7 @@ type Nodes = readonly NodeView<State>[];
 const learned = (nodes: Nodes) => nodes.map(({ state }) => state.chosen).filter((value) => value !== null);
 
 export const consistency = "only a single value is learned";
-export const nontriviality = "only a value that was proposed is learned";
+const nontriviality = "only a value that was proposed is learned";
 export const promise = "an acceptor's ballot never goes back, and it accepts nothing below its promise";
 export const p2b = "once a value is chosen, every later proposal has that value (P2b)";
 

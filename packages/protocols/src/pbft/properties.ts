@@ -15,9 +15,6 @@ export const oneOrder = "no two correct replicas commit different requests with 
 export const oneCertificate = "for a view and a sequence number only one request is prepared";
 export const committedStays = "what is committed is what every later view prepares in its place";
 export const oneState = "correct replicas that have executed as many requests have the same state";
-/** These two are not properties of replicas, but of the clients' history. */
-export const linearizable = "clients see one register";
-export const live = "every client is answered, once messages arrive in time";
 
 type Committed = { readonly view: View; readonly seq: Seq; readonly digest: Digest };
 

@@ -1,2 +1,1 @@
-export { pingMutants } from "./mutants.ts";
 export { type Message, type Options, ping, type State, type Timer } from "./ping.ts";

@@ -3,7 +3,7 @@
  * 2013). Here, leaf latencies are bimodal: most leaves are fast, and a few are stragglers. Both are exponential, so
  * there are formulas for all results.
  */
-import { draw, exp, log, Mistake, pow, stream } from "@lightcone/simulation";
+import { exp, Mistake, pow } from "@lightcone/simulation";
 import {
   checkedOptions,
   positive,
@@ -30,7 +30,7 @@ export function anySlow(slow: number, leaves: number): number {
   return 1 - pow(1 - slow, leaves);
 }
 
-function requireLeaf(where: string, leaf: Leaf, hedge: Hedge): void {
+export function requireLeaf(where: string, leaf: Leaf, hedge: Hedge): void {
   const { fastMs, straggleMs, stragglers } = checkedOptions(where, leaf, [
     "fastMs",
     "straggleMs",
@@ -90,28 +90,4 @@ export function fanOutQuantileMs(leaf: Leaf, hedge: Hedge, leaves: number, wante
       "fanOutQuantileMs finds no time up to 1,000,000 ms: give a smaller share, or faster leaves.",
     );
   return high;
-}
-
-/** Simulates answers leaf by leaf. Returns the latency of each answer, and the share of additional requests. */
-export function drawFanOuts(leaf: Leaf, hedge: Hedge, leaves: number, trials: number, seed: number) {
-  requireLeaf("drawFanOuts", leaf, hedge);
-  requireRanges("drawFanOuts", { leaves: [leaves, whole(1)], trials: [trials, whole(1, 100_000_000)] });
-  const first = stream(seed, "leaf");
-  const second = stream(seed, "hedge");
-  const leafMs = (chance: typeof first, place: number) => {
-    const mean = draw(chance, 2 * place) < leaf.stragglers ? leaf.straggleMs : leaf.fastMs;
-    return -mean * log(1 - draw(chance, 2 * place + 1));
-  };
-  const slowest = new Float64Array(trials);
-  let hedges = 0;
-  for (let place = 0; place < trials * leaves; place++) {
-    let ms = leafMs(first, place);
-    if (hedge !== null && ms > hedge.afterMs) {
-      hedges++;
-      ms = Math.min(ms, hedge.afterMs + leafMs(second, place));
-    }
-    const trial = Math.floor(place / leaves);
-    if (ms > slowest[trial]!) slowest[trial] = ms;
-  }
-  return { slowest, extra: hedges / (trials * leaves) };
 }

@@ -5,21 +5,10 @@
  */
 import { draw, log, stream } from "@lightcone/simulation";
 import { requireRanges, whole } from "@lightcone/simulation/parts";
-
-const bearable = {
-  holds: (load: number) => load >= 0 && load < 1,
-  advice: "give a load from 0 up to, but not including, 1, where the queue would grow forever",
-};
 const playable = {
   holds: (load: number) => load >= 0.001 && load <= 1_000,
   advice: "give a load from 0.001 to 1,000, where 1 is all that the server can do",
 };
-
-/** The mean time in the system, including the wait, in mean service times: 1 / (1 - rho). */
-export function timeInSystem(load: number): number {
-  requireRanges("timeInSystem", { load: [load, bearable] });
-  return 1 / (1 - load);
-}
 
 export type Queueing = {
   /** The time that each customer spent in the system, in the order of arrival. */

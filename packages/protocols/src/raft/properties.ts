@@ -15,8 +15,7 @@ export const leaderCompleteness =
   "Leader Completeness: an entry committed in a term is in the logs of the leaders of all later terms";
 export const stateMachineSafety = "State Machine Safety: no two servers apply different entries at one index";
 export const oneVote = "a server's vote counts for one candidate in a term";
-export const noWayBack =
-  "terms and commit indices never go back, and nothing is applied that is not committed";
+const noWayBack = "terms and commit indices never go back, and nothing is applied that is not committed";
 export const oneChange = "a leader begins no change of the configuration before the last one is committed";
 /** This is a property of the clients' history, not of the servers' states. A linearizability checker judges it. */
 export const linearizable = "clients see one register";

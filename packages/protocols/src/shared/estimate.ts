@@ -4,12 +4,6 @@ import { Mistake } from "@lightcone/simulation";
 /** An estimate with its standard error; both are NaN if there were no samples. */
 export type Estimate = { readonly value: number; readonly standardError: number };
 
-/** The share of trials that succeeded. */
-export const shareOf = (hits: number, trials: number): Estimate => {
-  const value = hits / trials;
-  return { value, standardError: Math.sqrt((value * (1 - value)) / trials) };
-};
-
 /** The mean of samples that arrive one at a time (Welford, Technometrics 4(3), 1962). */
 export class Mean {
   count = 0;

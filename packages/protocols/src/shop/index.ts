@@ -1,5 +1,4 @@
-export { type Incident, incidents, fallacies, type Fallacy } from "./incidents.ts";
+export { incidents, fallacies, type Fallacy } from "./incidents.ts";
 export { careful, type Machine, naive, nodes, type Options, type State } from "./messages.ts";
-export { shopMutants } from "./mutants.ts";
 export { bytesCarried, type Network, open, photoTimesMs, report } from "./open.ts";
-export { exact, kept, once, shop, sold } from "./shop.ts";
+export { once, shop, sold } from "./shop.ts";

@@ -12,7 +12,7 @@ const decisions = (nodes: Nodes): readonly Bit[] =>
   nodes.flatMap(({ state }) => (state.decision === null ? [] : [state.decision]));
 
 export const agreement = "consistency: no two nodes decide differently";
-export const validity = "weak unanimity: where nobody lies and all begin with one value, that is decided";
+const validity = "weak unanimity: where nobody lies and all begin with one value, that is decided";
 
 export const propertiesFor = (inputs: readonly Bit[]) => ({
   always: {

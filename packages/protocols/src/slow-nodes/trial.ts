@@ -91,12 +91,3 @@ export function trial(given: Trial): Run<State> {
     until: { timeMs: decidedByMs(count) },
   });
 }
-
-/** The correct nodes that are up but have not decided at the end of the run. */
-export const undecided = (run: Run<State>): readonly NodeId[] =>
-  run
-    .worldAt(run.metrics.events - 1)
-    .nodes.filter(
-      ({ id, up, state }) => up && !(id in (run.options.byzantine ?? {})) && state?.decision === null,
-    )
-    .map(({ id }) => id);

@@ -1,4 +1,4 @@
-/** The properties that must hold after every event. `client-history.ts` judges the clients' results. */
+/** The properties that must hold after every event. `evidence/spanner/client-history.ts` judges the clients' results. */
 import type { Monitor, NodeId, NodeView, Protocol } from "@lightcone/simulation";
 import { changedKeys } from "../shared/changed-keys.ts";
 import { groupOfPlace } from "./group.ts";

@@ -9,12 +9,12 @@
  */
 import { defineProtocol, type MessageContext, type NodeId } from "@lightcone/simulation";
 import { checkedOptions, checkRules } from "@lightcone/simulation/parts";
-import { benignFaults } from "../shared/assumptions.ts";
-import { clocksWithinBounds } from "../shared/timing-assumptions.ts";
-import { andThen } from "../shared/and-then.ts";
-import { cached } from "../shared/cached.ts";
 import { multiPaxos } from "../multi-paxos/index.ts";
-import { proposerOf } from "../paxos/index.ts";
+import { proposerOf } from "../paxos/ballot.ts";
+import { andThen } from "../shared/and-then.ts";
+import { benignFaults } from "../shared/assumptions.ts";
+import { cached } from "../shared/cached.ts";
+import { clocksWithinBounds } from "../shared/timing-assumptions.ts";
 import { election, requestVotes, startElection } from "./election.ts";
 import {
   afterPaxos,
@@ -30,6 +30,7 @@ import { noLease, type Vote } from "./leases.ts";
 import { spannerOptions } from "./option-rules.ts";
 import { properties } from "./properties.ts";
 import { answer, promiseSafeTime } from "./reads.ts";
+import { type Rules, standardRules } from "./rules.ts";
 import {
   type Message,
   type Options,
@@ -41,7 +42,6 @@ import {
   type Timer,
   withNow,
 } from "./state.ts";
-import { type Rules, standardRules } from "./rules.ts";
 import { empty } from "./store.ts";
 import { transactions } from "./transactions.ts";
 import { label, view } from "./view.ts";

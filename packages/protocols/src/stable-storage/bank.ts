@@ -71,7 +71,7 @@ export const writeAhead: Rules = {
 };
 
 export const noMoneyLost = "no money is lost";
-export const paidOnce = "no payment is made twice";
+const paidOnce = "no payment is made twice";
 export const paidForGood = "a payment that was acknowledged is not forgotten";
 
 /**

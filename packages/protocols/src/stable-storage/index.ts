@@ -9,10 +9,8 @@ export {
   noMoneyLost,
   onceOnDisk,
   paidForGood,
-  paidOnce,
   type Rules,
   sayPaid,
   writeAhead,
 } from "./bank.ts";
-export { election, type ElectionOptions, oneLeader, type Voter } from "./election.ts";
-export { bankMutants, electionMutants } from "./mutants.ts";
+export { election, type ElectionOptions, type Voter } from "./election.ts";

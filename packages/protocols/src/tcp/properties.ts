@@ -9,7 +9,7 @@ type Nodes = readonly NodeView<State>[];
 
 export const prefix = "what is delivered is a beginning of what was sent: no gap, nothing twice, in order";
 export const incarnation = "nothing is delivered that belongs to an older connection";
-export const conserved = "what is acknowledged has arrived, and what has arrived was sent";
+const conserved = "what is acknowledged has arrived, and what has arrived was sent";
 export const inWindow =
   "SND.UNA ≤ SND.NXT ≤ SND.UNA + SND.WND, but for a byte that asks whether a window is open";
 export const uncrowded = "what is sent leaves no more under way than the congestion window allows";

@@ -43,10 +43,6 @@ export const between = (
     ...rest,
   });
 
-/** The first of four data segments is lost, and the next three cause duplicate acknowledgments. */
-export const fastRetransmit = (): Run<State> =>
-  between({ users: { A: { bytes: 4_000 } } }, { faults: [drop("A", "B", { nth: 2 })] });
-
 /**
  * B crashes, and either the only data segment or its acknowledgment was lost. A cannot distinguish the two.
  *

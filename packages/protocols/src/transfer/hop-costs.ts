@@ -1,7 +1,7 @@
-/** Formulas for a transfer over h hops (see `hops.ts`): its cost, and the share of undetected damage. */
-import { requireRanges, share, shareBelowOne, whole } from "@lightcone/simulation/parts";
+/** Formulas for the cost of a transfer over h hops (see `hops.ts`). */
+import { requireRanges, shareBelowOne, whole } from "@lightcone/simulation/parts";
 
-const lengths = whole(0, 1_000_000);
+export const lengths = whole(0, 1_000_000);
 
 /**
  * How often links carry a packet for each one that arrives, over h links that lose packets with probability p.
@@ -29,12 +29,4 @@ export function costOfEndToEnd(h: number, p: number): number {
     arrives *= 1 - p;
   }
   return attempt / arrives;
-}
-
-/** The share of packets with undetected damage if only links check, and each node damages packets with probability c. */
-export function damagedWithoutEnds(h: number, c: number): number {
-  requireRanges("damagedWithoutEnds", { h: [h, lengths], c: [c, share] });
-  let unharmed = 1;
-  for (let node = 0; node < h; node++) unharmed *= 1 - c;
-  return 1 - unharmed;
 }

@@ -9,7 +9,7 @@
  * Departs from real networks: `loss` affects only packets, although the model's links may lose any message; and acknowledgements of
  * the last node reach the first one directly.
  */
-import { type Context, defineProtocol, effects, type NodeId, type NodeView } from "@lightcone/simulation";
+import { type Context, defineProtocol, effects, type NodeId } from "@lightcone/simulation";
 import { checkedOptions } from "@lightcone/simulation/parts";
 import { benignFaults } from "../shared/assumptions.ts";
 import { onDisk, rememberingEnds } from "./on-disk.ts";
@@ -67,9 +67,6 @@ const { send, setTimer, cancelTimer, choose } = effects<Message, Timer>();
 const isFirst = ({ self, cluster }: Context) => self === cluster[0];
 const isLast = ({ self, cluster }: Context) => self === cluster.at(-1);
 const nextHop = ({ self, cluster }: Context): NodeId => cluster[cluster.indexOf(self) + 1]!;
-
-export const transmissionsOf = (nodes: readonly NodeView<State>[]): number =>
-  nodes.reduce((sum, { state }) => sum + state.transmissions, 0);
 
 export const intact = "what is delivered is intact";
 export const complete = "everything is delivered";

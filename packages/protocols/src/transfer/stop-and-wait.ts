@@ -9,7 +9,7 @@
  * Left out: several packets in flight (sliding windows), and connections.
  */
 import { defineProtocol, effects, type NodeView } from "@lightcone/simulation";
-import { checkedOptions, requireRanges, shareBelowOne } from "@lightcone/simulation/parts";
+import { checkedOptions } from "@lightcone/simulation/parts";
 import { benignFaults, fifo } from "../shared/assumptions.ts";
 import { onDisk, rememberingEnds } from "./on-disk.ts";
 import { stopAndWaitOptions } from "./option-rules.ts";
@@ -128,9 +128,3 @@ export const stopAndWait = (options: Partial<Options> = {}) => {
  */
 export const alternatingBit = (options: Partial<Omit<Options, "modulo">> = {}) =>
   stopAndWait({ ...checkedOptions("alternatingBit", options, stopAndWaitOptions), modulo: 2 });
-
-/** How often an item is sent on average if packets are lost with probability p and acknowledgements with q. */
-export function transmissionsPerItem(p: number, q: number): number {
-  requireRanges("transmissionsPerItem", { p: [p, shareBelowOne], q: [q, shareBelowOne] });
-  return 1 / ((1 - p) * (1 - q));
-}

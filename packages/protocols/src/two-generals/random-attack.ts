@@ -4,7 +4,6 @@
  * letters. A general attacks if it knows the key and its information level has reached the key.
  * Left out: generals who do not want to attack, and more than two generals.
  */
-import { requireRanges, whole } from "@lightcone/simulation/parts";
 
 /** Which letters arrive in each round: the one from the first general to the second, and the one back. */
 export type Deliveries = readonly (readonly [toSecond: boolean, toFirst: boolean])[];
@@ -34,15 +33,4 @@ export function informationLevels(deliveries: Deliveries): readonly [first: numb
 export function badKeys(deliveries: Deliveries): number {
   const [first, second] = informationLevels(deliveries);
   return deliveries.filter((_, place) => first >= place + 1 !== second >= place + 1).length;
-}
-
-/** All 4^r patterns of lost letters in r rounds. */
-export function allDeliveries(rounds: number): Deliveries[] {
-  requireRanges("allDeliveries", { rounds: [rounds, whole(0, 10)] });
-  const bits = (pattern: number) =>
-    Array.from({ length: rounds }, (_, round) => {
-      const both = (pattern >> (2 * round)) & 3;
-      return [(both & 1) === 1, (both & 2) === 2] as const;
-    });
-  return Array.from({ length: 4 ** rounds }, (_, pattern) => bits(pattern));
 }

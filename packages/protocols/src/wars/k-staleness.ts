@@ -4,7 +4,7 @@
  */
 import { draw, stream } from "@lightcone/simulation";
 import { checkedOptions, requireRanges, whole } from "@lightcone/simulation/parts";
-import { choices } from "../quorums/index.ts";
+import { choices } from "../quorums/availability.ts";
 import { checkReplication, type Replication, type Trials } from "./wars.ts";
 
 const versions = whole(0, 1_000_000);

@@ -4,7 +4,7 @@
  * The paper prints 3.35 for the exponent of YMMR's writes; its authors' simulator has 3.5, and only that gives the 89.3 % of the
  * paper's text. So we use 3.5.
  */
-import { exponential, type Latency, Mistake, mixture, pareto } from "@lightcone/simulation";
+import { exponential, type Latency, mixture, pareto } from "@lightcone/simulation";
 
 export type Profile = {
   readonly W: Latency;
@@ -48,10 +48,3 @@ export const profiles = {
 } as const satisfies Record<string, Profile>;
 
 export type ProfileName = keyof typeof profiles;
-
-/** The profile with this name. Throws a `Mistake` with all names if there is none. */
-export function profileNamed(name: string): Profile {
-  const found = Object.entries(profiles).find(([known]) => known === name);
-  if (found) return found[1];
-  throw new Mistake(`There is no profile "${name}": choose one of ${Object.keys(profiles).join(", ")}.`);
-}

@@ -11,12 +11,12 @@ type Properties = Pick<Protocol<State, Message, Timer>, "onStep" | "monitors" | 
 
 export const integrity = "integrity: only what a primary has broadcast is delivered";
 export const totalOrder = "total order and agreement: all deliver the same transactions in the same order";
-export const primaryOrder =
+const primaryOrder =
   "local and global primary order: what a primary broadcasts comes in its order without a gap, and after what earlier ones did";
 export const primaryIntegrity =
   "primary integrity: before a primary broadcasts, it has delivered all that is ever delivered of earlier ones";
 export const onePrimary = "an epoch has one primary";
-export const epochs = "epochs never go back, and none is current that was not accepted";
+const epochs = "epochs never go back, and none is current that was not accepted";
 
 const isPrimary = ({ role }: State): boolean => role.is === "leading" && role.phase === "broadcast";
 

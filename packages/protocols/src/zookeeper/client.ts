@@ -15,7 +15,8 @@ import {
 } from "@lightcone/simulation";
 import { checkedOptions } from "@lightcone/simulation/parts";
 import { andThen } from "../shared/and-then.ts";
-import { first, type Zxid } from "../zab/index.ts";
+import type { Zxid } from "../zab/index.ts";
+import { first } from "../zab/zxid.ts";
 import { isRead, type Operation, type Result } from "./operations.ts";
 import { sessionsOptions } from "./option-rules.ts";
 import type { Message as ServersMessage } from "./server.ts";

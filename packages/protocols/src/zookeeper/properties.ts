@@ -1,18 +1,14 @@
 /** The properties of ZooKeeper's servers, in addition to those of Zab. */
 import type { NodeView } from "@lightcone/simulation";
 import { cached } from "../shared/cached.ts";
-import { isSame, properties as zabsProperties } from "../zab/index.ts";
+import { properties as zabsProperties } from "../zab/properties.ts";
+import { isSame } from "../zab/zxid.ts";
 import { type Server, treeIn } from "./server.ts";
 import { parentOf, type Tree } from "./tree.ts";
 
-export const oneTree = "servers that have delivered the same have the same tree";
-export const ephemeralsEnd = "no ephemeral znode outlives its session";
-export const noOrphans = "every znode has a parent";
-/** This and the next two are properties of the clients' history, which `client-history.ts` checks. */
-export const linearizableWrites = "writes are linearizable";
-export const clientOrder =
-  "what a client asks for is done in its order, and it never sees an older state than before";
-export const watchesFirst = "a client hears of a change by its watch before it sees what comes after it";
+const oneTree = "servers that have delivered the same have the same tree";
+const ephemeralsEnd = "no ephemeral znode outlives its session";
+const noOrphans = "every znode has a parent";
 
 const isEqual = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b);
 

@@ -3,7 +3,9 @@
  * transactions.
  */
 import type { NodeId } from "@lightcone/simulation";
-import { isAfter, type Transaction, type Zxid } from "../zab/index.ts";
+import type { Transaction } from "../zab/history.ts";
+import type { Zxid } from "../zab/index.ts";
+import { isAfter } from "../zab/zxid.ts";
 import { isRead, type Read, type Result } from "./operations.ts";
 import {
   type Connection,

@@ -3,7 +3,8 @@
  * operation. So it is idempotent, but changes must be applied in order.
  */
 import type { Value } from "@lightcone/simulation";
-import { first, type Zxid } from "../zab/index.ts";
+import type { Zxid } from "../zab/index.ts";
+import { first } from "../zab/zxid.ts";
 import type { Answer, Read } from "./operations.ts";
 
 export type Znode = {

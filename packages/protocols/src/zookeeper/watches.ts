@@ -2,7 +2,8 @@
  * Watches: a read may ask for one event when its result changes. A watch stores the transaction from which it starts. A client
  * that moves to another server takes its open watches along, with the last transaction that it has seen, and so misses no event.
  */
-import { isAfter, type Zxid } from "../zab/index.ts";
+import type { Zxid } from "../zab/index.ts";
+import { isAfter } from "../zab/zxid.ts";
 import type { Answer, Read } from "./operations.ts";
 import type { Znode } from "./tree.ts";
 

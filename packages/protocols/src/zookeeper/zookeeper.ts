@@ -11,11 +11,9 @@
 import { type Context, defineProtocol, type RequestContext } from "@lightcone/simulation";
 import { checkedOptions, checkRules } from "@lightcone/simulation/parts";
 import { andThen } from "../shared/and-then.ts";
+import { between, lastOf } from "../zab/history.ts";
 import {
   type Application,
-  between,
-  isAfter,
-  lastOf,
   type Options as ZabsOptions,
   type Rules as ZabRules,
   type State,
@@ -24,6 +22,7 @@ import {
   standardRules as zabRules,
   type Zxid,
 } from "../zab/index.ts";
+import { isAfter } from "../zab/zxid.ts";
 import { type Asking, execute } from "./execute.ts";
 import { isRead } from "./operations.ts";
 import { zookeeperOptions } from "./option-rules.ts";
