@@ -31,7 +31,7 @@ const notImported = {
     entry: [
       "batch/*.ts",
       "build/hash.mjs",
-      "src/{lightcone,root,authoring,dev/recorder,*/*-thread}.ts",
+      "src/{lightcone,root,dev/recorder,*/*-thread}.ts",
       "src/node/services/fixtures/programs.js",
       "test/fixtures/*.ts",
     ],

@@ -3,9 +3,9 @@ import { builtFile } from "../src/built/built.ts";
 
 type Main = (args: readonly string[], context?: object) => Promise<number>;
 
-/** The entry point `lightcone/authoring` as users run it. It includes the command, whose sources are in a later layer. */
-const { lightcone } = (await import(/* @vite-ignore */ pathToFileURL(builtFile("authoring")).href)) as {
-  readonly lightcone: Main;
+/** The command as users run it. Its sources are in a later layer. */
+const { main: lightcone } = (await import(/* @vite-ignore */ pathToFileURL(builtFile("main")).href)) as {
+  readonly main: Main;
 };
 
 /** Unless a test gives it a cache, the command computes everything. */

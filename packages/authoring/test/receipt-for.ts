@@ -1,7 +1,7 @@
 import { hashOf, type Receipt2 } from "@lightcone/notebook/exercises";
 import { judgeRequest } from "../src/exercises/judge-request.ts";
 import { thisRelease } from "../src/compare/release.ts";
-import { loadLesson } from "../src/course/load.ts";
+import { loadLesson } from "./load-lesson.ts";
 
 /** The receipt that the page gives for an answer to an exercise of a lesson, by default the first, if the answer has this verdict. */
 export async function receiptFor(

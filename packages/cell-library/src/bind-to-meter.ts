@@ -6,6 +6,7 @@
 import type * as checkers from "@lightcone/checkers";
 import type * as impossibility from "@lightcone/checkers/impossibility";
 import type * as judge from "@lightcone/checkers/judge";
+import type { Explorer } from "@lightcone/checkers/sharing";
 import type * as transactions from "@lightcone/checkers/transactions";
 import type * as services from "@lightcone/services";
 import type * as simulation from "@lightcone/simulation";
@@ -22,11 +23,20 @@ export type Divide = <Result>(work: {
   merge(a: Result, b: Result): Result;
   write(result: Result): string;
   read(text: string): Result;
-  join?(member: number, size: number): checkers.Explorer;
+  join?(member: number, size: number): Explorer;
 }) => Result;
 
-/** The exports of a module that replace its own, because they use the meter. */
+/** The checkers export these names only for this file, and mark them as internal. */
+const internalNames = ["shareExploration", "judging", "verbs"];
+
+/** A module as cells get it: with its public names, and with functions that use the meter. */
 export function bindToMeter(name: string, module: Module, meter: Meter, divide: Divide): Module {
+  const published = Object.entries(module).filter(([exported]) => !internalNames.includes(exported));
+  return { ...Object.fromEntries(published), ...meteredExports(name, module, meter, divide) };
+}
+
+/** The exports of a module that replace its own, because they use the meter. */
+function meteredExports(name: string, module: Module, meter: Meter, divide: Divide): Module {
   if (name === "lightcone/simulation")
     return withFailedSweeps(withOrigins(meteredSimulation(module as Simulation, meter, divide)), meter);
   if (name === "lightcone/checkers") return meteredCheckers(module as Checkers, meter, divide);
@@ -96,7 +106,6 @@ const meteredCheckers = (
     options?.parallel === true
       ? exploreInParallel(shareExploration, [subject, options], meter, divide)
       : explore(subject, options as never, meter)) as typeof explore,
-  shareExploration: (subject, options, _, sharing) => shareExploration(subject, options, meter, sharing),
   checkLinearizability: (specification, history, options) =>
     checkLinearizability(specification, history, options, meter),
   classify: (history, options) => classify(history, options, meter),

@@ -38,6 +38,14 @@ describe("the modules for cells", () => {
     expect(outputs).toEqual([{ kind: "value", text: "[]" }]);
   });
 
+  it.each([
+    ["shareExploration", "lightcone/checkers"],
+    ["judging", "lightcone/checkers/judge"],
+    ["verbs", "lightcone/checkers/judge"],
+  ])("do not offer %s, which only the library needs", (name, module) => {
+    expect(run(`import { ${name} } from "${module}"; ${name}`, 1).error?.kind).toBe("name");
+  });
+
   it("do not include entry points that are only for other packages", () => {
     const { error } = run('import { Digest } from "lightcone/simulation/parts"; Digest', 1);
     expect(error?.message).toBe('There is no module "lightcone/simulation/parts" for cells.');

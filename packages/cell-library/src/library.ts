@@ -44,7 +44,7 @@ export const libraryOf = (loaded: Loaded) => ({
     ...Object.fromEntries(
       names
         .filter((name) => name in loaded)
-        .map((name) => [name, { ...loaded[name], ...bindToMeter(name, loaded[name]!, meter, divide) }]),
+        .map((name) => [name, bindToMeter(name, loaded[name]!, meter, divide)]),
     ),
     ...(opponent in loaded && { [opponent]: sceneJudge(loaded[opponent]!, meter) }),
   }),

@@ -2,10 +2,8 @@ import { historyOf } from "@lightcone/checkers";
 import { examine } from "@lightcone/checkers/examine";
 import { checkTransactions } from "@lightcone/checkers/transactions";
 import {
-  addRun,
   defineProtocol,
   effects,
-  emptySummary,
   executionOf,
   readExecution,
   simulate,
@@ -13,6 +11,7 @@ import {
   synchronous,
   systemModel,
 } from "@lightcone/simulation";
+import { addRun, emptySummary } from "@lightcone/simulation/parts";
 import { describe, expect, it } from "vitest";
 import { present } from "./present.ts";
 

@@ -4,12 +4,17 @@ import {
   executionOf,
   type HistoryEvent,
   type Meter,
-  packExecution,
   Run,
   type Summary,
   summaryToJson,
 } from "@lightcone/simulation";
-import { failurePictureOf, groupDigits, shownRunOf, withHeartbeat } from "@lightcone/simulation/parts";
+import {
+  failurePictureOf,
+  groupDigits,
+  packExecution,
+  shownRunOf,
+  withHeartbeat,
+} from "@lightcone/simulation/parts";
 import { comparedRuns, originIn } from "./find-run.ts";
 import { isChart, presentChart } from "./present-chart.ts";
 import { presentDrill } from "./present-drill.ts";

@@ -1,17 +1,8 @@
 /** Connects the prints and the exceptions of a cell with the events of its runs. */
 import { readSite } from "@lightcone/base";
+import { merge, type Meter, Mistake, Run, runOf, simulate, type Summary, sweep } from "@lightcone/simulation";
 import {
   emptySummary,
-  merge,
-  type Meter,
-  Mistake,
-  Run,
-  runOf,
-  simulate,
-  type Summary,
-  sweep,
-} from "@lightcone/simulation";
-import {
   isRecord,
   printsOf,
   reportPrint,

@@ -24,7 +24,6 @@ const published = [
   "protocols/claims",
   "matrix",
   "diagrams",
-  "authoring",
   "node",
 ];
 
@@ -34,7 +33,6 @@ const published = [
  */
 const ownSources = {
   ".": "packages/cli/src/root.ts",
-  authoring: "packages/cli/src/authoring.ts",
   node: "packages/cli/src/node/index.ts",
 };
 
@@ -86,6 +84,7 @@ export const builtNameOf = (name) => (name === "." ? "index" : name);
  */
 export const inside = {
   lightcone: "packages/cli/src/lightcone.ts",
+  main: "packages/cli/src/main.ts", // tests call the command without a process
   recorder: "packages/cli/src/dev/recorder.ts",
   thread: "packages/authoring/src/execute/thread.ts",
   "stage-thread": "packages/authoring/src/labs/stage-thread.ts",

@@ -7,7 +7,8 @@ import { helpFor } from "./help.ts";
 import { levelNames as namedLevels, workloadNames as namedWorkloads } from "./histories/workload-options.ts";
 import manifest from "../package.json" with { type: "json" };
 import { courseIn } from "../test/built.ts";
-import { checkLesson, createTypeCheck } from "@lightcone/authoring/check";
+import { checkLesson } from "../test/lessons.ts";
+import { createTypeCheck } from "@lightcone/authoring/check";
 import { formatProblem } from "@lightcone/authoring/course";
 
 const fixtures = join(import.meta.dirname, "../../authoring/test/fixtures");

@@ -1,4 +1,5 @@
-import { type Execution, type ExecutionEvent, linksOf, type Value } from "@lightcone/simulation";
+import type { Execution, ExecutionEvent, Value } from "@lightcone/simulation";
+import { linksOf } from "@lightcone/simulation/parts";
 import { isSame } from "./same.ts";
 
 /** How long two executions look the same to one node. */

@@ -1,4 +1,5 @@
-import { type Execution, linksOf } from "@lightcone/simulation";
+import type { Execution } from "@lightcone/simulation";
+import { linksOf } from "@lightcone/simulation/parts";
 import { timetableOf } from "./space-time/timetable.ts";
 
 /** The light cone of an event: the events that can have influenced it and those that it can influence. */

@@ -1,11 +1,5 @@
-import {
-  defineProtocol,
-  executionOf,
-  packExecution,
-  simulate,
-  synchronous,
-  systemModel,
-} from "@lightcone/simulation";
+import { defineProtocol, executionOf, simulate, synchronous, systemModel } from "@lightcone/simulation";
+import { packExecution } from "@lightcone/simulation/parts";
 import { expect, test } from "vitest";
 import { shownData } from "./shown-data.ts";
 

@@ -11,22 +11,15 @@ export { type Finding } from "./consistency/finding.ts";
 export { historyOf, type Interval } from "./history/intervals.ts";
 export { type Operation, operationsOf } from "./history/operation.ts";
 export { readHistory } from "./history/read-history.ts";
-export {
-  type HistoryFormat,
-  type Reading,
-  type ReadingNote,
-  type ReadOption,
-  type ReadOptions,
-} from "./history/reading.ts";
-export { type Limit, type LimitHit } from "./linearizability/allowance.ts";
+export type { Reading, ReadOptions } from "./history/reading.ts";
+export type { Limit } from "./linearizability/allowance.ts";
 export { checkLinearizability } from "./linearizability/check-linearizability.ts";
 export { type Placement } from "./linearizability/search.ts";
 export { type Evidence, type Verdict } from "./linearizability/verdict.ts";
-export { type ModelName, modelNames, modelOf, models } from "./specifications/models.ts";
 export { counter } from "./specifications/counter.ts";
 export { keyValue } from "./specifications/key-value.ts";
 export { fencedLock, mutex } from "./specifications/locks.ts";
-export { multiRegister, multiRegisterAsFound } from "./specifications/multi-register.ts";
+export { multiRegister } from "./specifications/multi-register.ts";
 export { casRegister, register } from "./specifications/register.ts";
 export { log, queue, stack } from "./specifications/sequences.ts";
 export { set } from "./specifications/set.ts";

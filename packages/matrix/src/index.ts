@@ -1,7 +1,6 @@
 /** The matrix shows which agreement protocols survive which models. */
 export type { Attack } from "./attacks.ts";
-export type { Effort, Entry, Finding } from "./entry.ts";
-export { entryAt, type Place, places } from "./matrix.ts";
+export type { Entry, Finding } from "./entry.ts";
 export { type Asked, attackOn, entryOf, execution, matrix } from "./record.ts";
 export { type Failures, failures, type Setting, type Size, type Timing, timings } from "./settings.ts";
 export { boundOf } from "./table-one.ts";

@@ -1,4 +1,4 @@
-import type { ShownExploration, ShownHistory, ShownSweep } from "@lightcone/diagrams";
+import type { ShownExploration, ShownHistory, ShownSweep } from "@lightcone/diagrams/parts";
 import { greeting } from "./greeting.ts";
 
 /** An exploration without a violation. */

@@ -14,8 +14,8 @@ import {
   type Turn,
 } from "@lightcone/diagrams/game";
 import { instantAt, messageType, momentAt } from "@lightcone/diagrams/scene";
-import { type Execution, linksOf } from "@lightcone/simulation";
-import type { StoredAction, StoredMove } from "@lightcone/simulation/parts";
+import type { Execution } from "@lightcone/simulation";
+import { linksOf, type StoredAction, type StoredMove } from "@lightcone/simulation/parts";
 import { pendingIn } from "./settle.ts";
 
 export type Strike = Omit<Turn, "until">;

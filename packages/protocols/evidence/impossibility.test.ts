@@ -9,13 +9,13 @@ import {
   clockShift,
   flp,
   hexagon,
-  linearizability,
   quorums,
   termination,
   tooFewRounds,
   twoGenerals,
   validity,
 } from "@lightcone/checkers/impossibility";
+import { linearizability } from "@lightcone/checkers/impossibility-parts";
 import { covered } from "@lightcone/config/covered";
 import { replay, type Run } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";

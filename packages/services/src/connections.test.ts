@@ -5,14 +5,13 @@ import {
   crash,
   duplicate,
   executionOf,
-  packExecution,
   pause,
   readExecution,
   restart,
   selfCheck,
   simulate,
 } from "@lightcone/simulation";
-import { timerDeedOf } from "@lightcone/simulation/parts";
+import { packExecution, timerDeedOf } from "@lightcone/simulation/parts";
 import { expect, test } from "vitest";
 import { lastState, model, runOf, servicesIn } from "../test/compiled.ts";
 

@@ -4,7 +4,6 @@
  */
 export {
   constant,
-  describeLatency,
   empirical,
   exponential,
   type Latency,
@@ -21,7 +20,7 @@ export {
   type OperationSource,
   type Workload,
 } from "./clients/workload.ts";
-export { noExceptions, type RunException } from "./engine/exception.ts";
+export type { RunException } from "./engine/exception.ts";
 export { type SimulateOptions } from "./engine/options.ts";
 export { type Violation } from "./engine/properties.ts";
 export { type Meter, simulate } from "./engine/simulate.ts";
@@ -36,8 +35,6 @@ export {
   drop,
   duplicate,
   type Fault,
-  type FaultKind,
-  type StruckFault,
   heal,
   isolate,
   lieAboutSync,
@@ -46,6 +43,7 @@ export {
   pause,
   restart,
   skew,
+  type StruckFault,
   type Target,
   type When,
 } from "./faults/fault.ts";
@@ -108,23 +106,13 @@ export {
 export { areDistinct, isMajority } from "./protocol/quorum.ts";
 export { type Signature } from "./protocol/signature.ts";
 export { type EndedBy, type Metrics, Run, type WorldView } from "./runs/run.ts";
-export {
-  areConcurrent,
-  causalFuture,
-  causalPast,
-  happensBefore,
-  lightCone,
-  type LightCone,
-} from "./trace/causality.ts";
+export { causalPast, happensBefore, lightCone, type LightCone } from "./trace/causality.ts";
 export type * from "./trace/execution.ts";
-export { type ExecutionLinks, linksOf } from "./trace/execution-links.ts";
 export { type ExecutionLimits, executionOf } from "./trace/execution-of.ts";
 export { type HistoryEvent } from "./trace/history.ts";
-export { packExecution, type PackedExecution } from "./trace/packed/packed-execution.ts";
 export { readExecution } from "./trace/read-execution.ts";
 export { storyOf } from "./trace/story.ts";
 export { type Sight } from "./trace/view.ts";
-export type { Appearance } from "./views/appearance.ts";
 export type { DrawnMessage, MainView, MessageTest, PictureOptions } from "./views/picture-options.ts";
 export type { Move } from "./views/moves.ts";
 export type { Goal, GoalFaults, PlayStep, SecondRound } from "./views/goal.ts";
@@ -142,7 +130,7 @@ export {
   type RoundMessage,
   type RoundState,
 } from "./protocol/rounds.ts";
-export { compare, identities, indistinguishable, type RunComparison } from "./runs/compare.ts";
+export { compare, indistinguishable, type RunComparison } from "./runs/compare.ts";
 export { runOf } from "./runs/exceptions.ts";
 export { type Edit, fork, input, type MessageName, swap } from "./runs/fork.ts";
 export { type Caption, guided } from "./runs/guided.ts";
@@ -155,18 +143,11 @@ export { fromJsonLines, toJsonLines } from "./exports/json-lines.ts";
 export { toShiViz } from "./exports/shi-viz.ts";
 export { adjacency, complete, grid, line, ring, type Topology, tree } from "./model/topology.ts";
 export { type Coverage } from "./sweep/coverage.ts";
-export { middleOfBin } from "./sweep/bins.ts";
-export {
-  type Distribution,
-  distributionOf,
-  mean,
-  quantile,
-  standardDeviation,
-} from "./sweep/distribution.ts";
-export { type Interval, meanInterval, quantileInterval, shareInterval } from "./sweep/intervals.ts";
-export { addRun, emptySummary, merge, type RunReport, type Summary, type Tally } from "./sweep/summary.ts";
+export { type Distribution, mean, quantile } from "./sweep/distribution.ts";
+export { type Interval, quantileInterval, shareInterval } from "./sweep/intervals.ts";
+export { merge, type Summary, type Tally } from "./sweep/summary.ts";
 export { summaryFromJson, summaryToJson } from "./sweep/summary-json.ts";
-export { reportOf, sweep, type SweepRange } from "./sweep/sweep.ts";
+export { sweep, type SweepRange } from "./sweep/sweep.ts";
 
 // Random draws for models that are computed without a run. They work like the kernel's own.
 export { sampler } from "./chance/latency.ts";

@@ -20,7 +20,7 @@ export {
   setExploredStep,
   withoutPrints,
 } from "./engine/printing.ts";
-export { culpritOf } from "./engine/exception.ts";
+export { culpritOf, noExceptions } from "./engine/exception.ts";
 export {
   describeException,
   isSameException,
@@ -119,3 +119,10 @@ export {
   undecidedIn,
 } from "./sweep/coverage-words.ts";
 export { sharedClasses } from "./runs/shared-classes.ts";
+export type { FaultKind } from "./faults/fault.ts";
+export { middleOfBin } from "./sweep/bins.ts";
+export { meanInterval } from "./sweep/intervals.ts";
+export { addRun, emptySummary, type RunReport } from "./sweep/summary.ts";
+export { linksOf } from "./trace/execution-links.ts";
+export { packExecution } from "./trace/packed/packed-execution.ts";
+export type { Appearance } from "./views/appearance.ts";

@@ -5,7 +5,7 @@ import { courseIn } from "../../test/course-in.ts";
 import { courseWith } from "../../test/course-with.ts";
 import { locate, read } from "../../test/manual/examples.ts";
 import { valueOf } from "../../test/releases/history.ts";
-import { loadCourse } from "../course/load.ts";
+import { openCourseAt } from "../course/load.ts";
 
 function exampleUnder(heading: string): object {
   const [, section = ""] = read("docs/managing-a-course.md").split(`# ${heading}\n`);
@@ -21,13 +21,14 @@ const folderOf = (course: object) =>
 const withPart = (heading: string) =>
   folderOf({ title: "T", description: "D.", parts: [exampleUnder(heading)] });
 
-const slugsIn = async (folder: string) => textsOf(valueOf(await loadCourse(folder))).map(({ slug }) => slug);
+const slugsIn = async (folder: string) =>
+  textsOf(valueOf(await openCourseAt(folder).course())).map(({ slug }) => slug);
 
 test("the example with `cap` gets only that lesson of ours", async () =>
   expect(await slugsIn(folderOf(exampleUnder("Use our lessons and labs")))).toEqual(["first-lesson", "cap"]));
 
 test("the first course has exactly our first four lessons, and passes its check without a remark", async () => {
-  const [ours] = valueOf(await loadCourse(locate("content"))).parts;
+  const [ours] = valueOf(await openCourseAt(locate("content")).course()).parts;
   const slugs = ours!.lessons.map(({ slug }) => slug);
   const folder = withPart("Our first course");
   expect(slugs).toHaveLength(4);

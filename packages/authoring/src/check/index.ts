@@ -9,6 +9,6 @@ export { mentionsServices } from "../modules/mentions-services.ts";
 export type { SiteModules } from "../modules/site-modules.ts";
 export { libraryHashOf } from "../publish/checksum.ts";
 export { recordingsForSite } from "../publish/site-recordings.ts";
-export { createTypeCheck, followTypes, provided, type TypeCheck } from "../types/type-check.ts";
-export { checkLesson, type Outcome, recordLesson, recordWithLibrary } from "./lesson.ts";
+export { createTypeCheck, followTypes, provided } from "../types/type-check.ts";
+export { recordWithLibrary } from "./lesson.ts";
 export type { CheckContext } from "../cells/context.ts";

@@ -49,17 +49,6 @@ type FailedRun = Extract<LessonRun, { ok: false }>;
 
 const courseOf = ({ course, root }: CheckContext) => course ?? openCourseAt(root);
 
-/** Checks the text, the cells, the games and the exercises of a lesson, and compares their results with the recorded ones. */
-export async function checkLesson(context: CheckContext, entry: CourseLesson): Promise<Outcome> {
-  const course = courseOf(context);
-  const shared = readingProblems(await course.course(), await course.references());
-  const { problems: own, passed, endings } = await reviewLesson({ ...context, course }, entry);
-  const problems = [...shared, ...own];
-  return passed && !problems.some(isError)
-    ? { ...passed, warnings: problems, ...(endings && { endings }) }
-    : { ok: false, problems, ...(endings && { endings }) };
-}
-
 export type Review = {
   readonly problems: readonly Problem[];
   /** Present if the whole lesson could be read, and all its code has worked. */

@@ -1,4 +1,4 @@
-import { draw, type Execution, layOut, readExecution, statePicture } from "@lightcone/diagrams";
+import { draw, type Execution, layOut, readExecution, statePicture } from "@lightcone/diagrams/parts";
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 

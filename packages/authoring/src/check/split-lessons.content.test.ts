@@ -7,7 +7,7 @@ import { loadWhole } from "@lightcone/lessons/load";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { built } from "../../test/built.ts";
 import { releasedLessons, valueOf } from "../../test/releases/history.ts";
-import { loadCourse, openCourseAt } from "../course/load.ts";
+import { openCourseAt } from "../course/load.ts";
 import { contentOf } from "../exam/content.ts";
 
 const from = (slug: string, more = {}) => ({ from: "lightcone", slug, ...more });
@@ -23,7 +23,7 @@ function courseWith(lessons: object[], more = {}): string {
   return folder;
 }
 
-const tableOf = async (folder: string) => valueOf(await loadCourse(folder));
+const tableOf = async (folder: string) => valueOf(await openCourseAt(folder).course());
 const slugsIn = async (folder: string) => textsOf(await tableOf(folder)).map(({ slug }) => slug);
 
 async function lightcone(cwd: string, line: string) {

@@ -3,7 +3,7 @@ import { existsSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { drillSource, openDrillCourse } from "../../test/drill-course.ts";
-import { loadLesson } from "../course/load.ts";
+import { loadLesson } from "../../test/load-lesson.ts";
 
 const { folder, read, write, lightcone } = openDrillCourse();
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,17 +1,19 @@
 /** The pictures of drills as HTML that needs no scripts. */
 import { escapeHtml } from "@lightcone/base";
 import {
-  figureTable,
   readChart,
-  readExecution,
-  readShownHistory,
-  readShownTransactions,
-  renderSvg,
   standaloneChartSvg,
   standaloneHistorySvg,
   standaloneSvg,
   standaloneTransactionsSvg,
 } from "@lightcone/diagrams";
+import {
+  figureTable,
+  readExecution,
+  readShownHistory,
+  readShownTransactions,
+  renderSvg,
+} from "@lightcone/diagrams/parts";
 import { isSketch, sketchSvg, type DrillPicture } from "@lightcone/diagrams/drill";
 
 const width = 640;

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { compileModule } from "../built/compile-module.ts";
-import { loadLesson } from "../course/load.ts";
+import { loadLesson } from "../../test/load-lesson.ts";
 import { formatProblem } from "../course/problem.ts";
 import { judgeExercises } from "./judge-exercises.ts";
 import { findMissingNames } from "./missing-names.ts";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { transformSync } from "esbuild";
 import { expect, onTestFinished, test } from "vitest";
 import { compileModule } from "../built/compile-module.ts";
-import { loadLesson } from "../course/load.ts";
+import { loadLesson } from "../../test/load-lesson.ts";
 import { idOf } from "./accepted-mutants.ts";
 import { mutantsOf } from "./mutate.ts";
 import { formatMutants, judgeMutants } from "./surviving-mutants.ts";

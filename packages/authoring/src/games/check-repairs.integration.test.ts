@@ -1,6 +1,7 @@
 import { afterAll, expect, test } from "vitest";
 import { courseWith } from "../../test/course-with.ts";
-import { checkLesson, recordLesson } from "../check/lesson.ts";
+import { recordLesson } from "../check/lesson.ts";
+import { checkLesson } from "../../test/check-lesson.ts";
 import { formatProblem } from "../course/problem.ts";
 import type { Runner } from "../execute/execute.ts";
 

@@ -1,6 +1,6 @@
 import { posix } from "node:path";
 import type { Translation } from "@lightcone/base";
-import { renderHtml } from "@lightcone/diagrams";
+import { renderHtml } from "@lightcone/diagrams/parts";
 import { findingsStyleSheet, findingsView, standaloneChecksPage } from "@lightcone/diagrams/reports";
 import { workedStyleSheet, type WorkedAnswers } from "./drills/worked-answers.ts";
 import { asReport, hiddenLines, type Part, plain, publicParts } from "./feedback.ts";

@@ -1,4 +1,5 @@
-import { type Entry, entryAt, type Place } from "@lightcone/matrix";
+import type { Entry } from "@lightcone/matrix";
+import { entryAt, type Place } from "@lightcone/matrix/compute";
 
 /** The number of random attacks, and the most states to explore. */
 const effort = { seeds: 60, states: 50_000 };

@@ -1,4 +1,5 @@
-import { failures, matrix, type Entry, places, type Table, tableOf, tableOne } from "@lightcone/matrix";
+import { type Entry, failures, matrix, type Table, tableOf, tableOne } from "@lightcone/matrix";
+import { places } from "@lightcone/matrix/compute";
 import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";

@@ -21,15 +21,12 @@ import * as draft from "@lightcone/simulation/draft";
 import { transform } from "esbuild";
 import { expect, vi } from "vitest";
 // eslint-disable-next-line lightcone/boundaries -- the guides use the public entry point, which a higher layer assembles
-import * as authoring from "../../../cli/src/authoring.ts";
-// eslint-disable-next-line lightcone/boundaries -- as above
 import * as root from "../../../cli/src/root.ts";
 import type { Example } from "./examples.ts";
 
 /** The modules that examples can import. */
 const modules: Readonly<Record<string, object>> = {
   lightcone: root,
-  "lightcone/authoring": authoring,
   "lightcone/checkers": checkers,
   "lightcone/checkers/drill": drill,
   "lightcone/checkers/examine": examine,

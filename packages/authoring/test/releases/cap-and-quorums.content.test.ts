@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { loadLesson } from "../../src/course/load.ts";
+import { loadLesson } from "../load-lesson.ts";
 import { course } from "../../src/course/folders.ts";
 import { valueOf } from "./history.ts";
 import { openRunner } from "./saved-edits.ts";

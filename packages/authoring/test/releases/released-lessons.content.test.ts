@@ -11,7 +11,8 @@ import {
 import { cutCellsOf, replacedCellsOf } from "@lightcone/lessons/successors";
 import { parseCell } from "@lightcone/notebook";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { loadLesson, openCourseAt } from "../../src/course/load.ts";
+import { openCourseAt } from "../../src/course/load.ts";
+import { loadLesson } from "../load-lesson.ts";
 import { course as folder } from "../../src/course/folders.ts";
 import { releasedLessons, valueOf } from "./history.ts";
 import sample from "./introduction-adc264d5.json" with { type: "json" };

@@ -1,6 +1,6 @@
 /** The events of async services that a story needs, and those that it skips. */
-import { type Execution, linksOf } from "@lightcone/simulation";
-import { isRecord, resumedAtIn } from "@lightcone/simulation/parts";
+import type { Execution } from "@lightcone/simulation";
+import { isRecord, linksOf, resumedAtIn } from "@lightcone/simulation/parts";
 import { type Change, changesOf } from "./changes.ts";
 
 export const isAtService = ({ events, states }: Execution, event: number): boolean =>

@@ -21,10 +21,6 @@ const most = 8;
  * request, the operation that contradicts it, and both arrivals of a repeated request that can explain it. That operation is a
  * guess, unless the `verdict` on the run's history names it. If an async service answers a read, they show where it got the value.
  * Handlers are opaque, so the selection is a heuristic, and other events may matter too.
- *
- * @example
- * const _options = { nodes: 2, model: systemModel({ timing: asynchronous() }), until: { timeMs: 300 } };
- * causesOf(executionOf(simulate(ping(), _options))).map(({ text }) => text);
  */
 export function causesOf(
   execution: Execution,

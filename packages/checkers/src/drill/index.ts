@@ -1,6 +1,6 @@
 /** Drills: questions that are made from a seed, and that readers answer without code. */
 export type { DrillCase } from "./case.ts";
-export type { DrillAnswer, DrillVariant, DrillVerdict, Layout, Shape, Sketch, Spot } from "./data.ts";
+export type { DrillAnswer, DrillVariant, DrillVerdict, Shape, Sketch, Spot } from "./data.ts";
 export { defineDrill, type Drill } from "./define-drill.ts";
 export { type Explanation, type Field, field } from "./fields.ts";
 export { listed } from "./listed.ts";

@@ -7,4 +7,26 @@
  * {:process 0, :type :ok, :f :read, :value 0}`;
  * wordsOf(examine(recorded, { file: "history.edn" })).verdict;
  */
-export * from "@lightcone/histories/examine";
+export {
+  type CheckedReport,
+  type Choice,
+  type DataType,
+  type Entry,
+  examine,
+  type ExamineHooks,
+  type ExamineOptions,
+  type ExamineProgress,
+  type KeyResults,
+  type Report,
+  type ReportOutcome,
+  reportText,
+  type ReportWords,
+  type Source,
+  type StoppedReport,
+  type UnclearReport,
+  type UnreadableReport,
+  wordsOf,
+  type WorkloadCheck,
+  type WorkloadName,
+  type WorkloadResults,
+} from "@lightcone/histories/examine";

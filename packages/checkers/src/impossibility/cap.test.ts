@@ -3,7 +3,8 @@ import { checkLinearizability, register as aRegister } from "@lightcone/historie
 import { replay } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
 import { clever, register } from "./fixtures/registers.ts";
-import { availability, cap, linearizability } from "./index.ts";
+import { availability, cap } from "./index.ts";
+import { linearizability } from "./cap.ts";
 
 describe("I5 CAP", () => {
   it.each(Object.entries(clever))("refutes: %s", (name, [nodes, rules, breaks]) => {

@@ -2,7 +2,8 @@ import { covered, deep } from "@lightcone/config/covered";
 import { executionOf, replay } from "@lightcone/simulation";
 import { describe, expect, it } from "vitest";
 import { averaging, clever, dropping } from "./fixtures/clocks.ts";
-import { clockShift, synchrony } from "./index.ts";
+import { clockShift } from "./index.ts";
+import { synchrony } from "./clock-shift.ts";
 
 describe("I6 shifted clocks", () => {
   it.each(Object.entries(clever))("refutes: %s", (_, attempt) => {

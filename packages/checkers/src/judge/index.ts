@@ -5,17 +5,14 @@ export {
   fails,
   judge,
   type JudgeOptions,
-  judging,
   overFaults,
   overInputs,
   overSeeds,
   privateSeed,
   serviceChecks,
   testService,
-  type Verbs,
-  verbs,
 } from "./judge.ts";
-export { type Failure, type FailureDetails, type Outcome, type Passed } from "./finding.ts";
+export type { Failure, FailureDetails, Outcome } from "./finding.ts";
 export { type FaultCase, type FaultRange } from "./generated/over-faults.ts";
 export { type InputCase } from "./generated/over-inputs.ts";
 export { type Picker } from "./generated/picker.ts";
@@ -33,3 +30,6 @@ export {
 export { type StallDetails, stalled } from "./scenarios/stalled.ts";
 export { serviceModel } from "./scenarios/trial.ts";
 export { type FailingSeeds, type SeedChoice, type SeedMemory, type SeedProgress } from "./seed-choice.ts";
+
+/** @internal The library of cells connects the tests to its meter with these. */
+export { judging, verbs } from "./judge.ts";

@@ -2,7 +2,6 @@ import {
   merge,
   type Meter,
   Mistake,
-  noExceptions,
   type Protocol,
   type Run,
   simulate as simulateOne,
@@ -14,11 +13,12 @@ import {
   checkedOptions,
   describeException,
   isSameException,
+  noExceptions,
+  type Origin,
   requireNumber,
   requireRanges,
   type Tagged,
   whole,
-  type Origin,
   withOrigin,
 } from "@lightcone/simulation/parts";
 import { toldByException } from "./account.ts";

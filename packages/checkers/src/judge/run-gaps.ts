@@ -1,5 +1,5 @@
 /** The reasons why runs without a violation do not amount to a pass. */
-import { noExceptions, type Run, type Summary } from "@lightcone/simulation";
+import type { Run, Summary } from "@lightcone/simulation";
 import {
   coverageOf,
   describeCutOff,
@@ -7,6 +7,7 @@ import {
   gapsIn,
   gapsOfSweep,
   isCutOff,
+  noExceptions,
 } from "@lightcone/simulation/parts";
 
 const noProperty =

@@ -21,4 +21,16 @@
  * ]);
  * checkTransactions(skewed);
  */
-export * from "@lightcone/histories/transactions";
+export {
+  type AnomalyClass,
+  type AnomalyKind,
+  anomalyKinds,
+  checkTransactions,
+  type IsolationLevel,
+  type LevelFinding,
+  type TransactionAnomaly,
+  type TransactionOptions,
+  type TransactionVerdict,
+  verdictSummary,
+  verdictText,
+} from "@lightcone/histories/transactions";

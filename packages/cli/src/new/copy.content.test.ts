@@ -2,9 +2,9 @@
 import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { loadLesson } from "@lightcone/authoring/load";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { built } from "../../test/built.ts";
+import { loadLesson } from "../../test/lessons.ts";
 
 const table = `{
   "title": "Ours", "description": "A test.",

@@ -1,7 +1,7 @@
 import { availableParallelism } from "node:os";
-import { emptySummary, merge, summaryFromJson, type Summary } from "@lightcone/simulation";
+import { merge, type Summary, summaryFromJson } from "@lightcone/simulation";
+import { checkedOptions, emptySummary, requireNumber } from "@lightcone/simulation/parts";
 import { startPool } from "@lightcone/authoring/threads";
-import { checkedOptions, requireNumber } from "@lightcone/simulation/parts";
 import { moduleForThreads } from "./module-for-threads.ts";
 
 /** A sweep that a module exports as a function from a range of seeds to a summary. */

@@ -1,6 +1,7 @@
 /** Adds up parts, and finds out whether they are exactly one sweep. */
 import { plural } from "@lightcone/base";
-import { emptySummary, merge, type Summary } from "@lightcone/simulation";
+import { merge, type Summary } from "@lightcone/simulation";
+import { emptySummary } from "@lightcone/simulation/parts";
 import { checksumOf, type Identity, type PartFile } from "./part-file.ts";
 import { describeSeeds } from "./seeds.ts";
 

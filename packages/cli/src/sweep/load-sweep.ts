@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { basename, resolve } from "node:path";
-import { emptySummary, merge, summaryFromJson, summaryToJson, type Summary } from "@lightcone/simulation";
+import { merge, type Summary, summaryFromJson, summaryToJson } from "@lightcone/simulation";
+import { emptySummary } from "@lightcone/simulation/parts";
 import type { SweepCommand } from "../commands/sweep.ts";
 import { describeError } from "../user-modules.ts";
 import { bundleSweep } from "./bundle-sweep.ts";

@@ -1,6 +1,7 @@
 /** The file with the summary of one part of a sweep. */
 import { createHash } from "node:crypto";
-import { emptySummary, merge, summaryFromJson, summaryToJson, type Summary } from "@lightcone/simulation";
+import { merge, type Summary, summaryFromJson, summaryToJson } from "@lightcone/simulation";
+import { emptySummary } from "@lightcone/simulation/parts";
 import { z } from "zod";
 import type { Part } from "./seeds.ts";
 import { mostParts } from "../commands/sweep.ts";

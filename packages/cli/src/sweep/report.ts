@@ -1,5 +1,12 @@
-import { mean, noExceptions, quantile, type Summary, summaryToJson, type Tally } from "@lightcone/simulation";
-import { describeCoverage, factGapsIn, gapsIn, gapsOfSweep, undecidedIn } from "@lightcone/simulation/parts";
+import { mean, quantile, type Summary, summaryToJson, type Tally } from "@lightcone/simulation";
+import {
+  describeCoverage,
+  factGapsIn,
+  gapsIn,
+  gapsOfSweep,
+  noExceptions,
+  undecidedIn,
+} from "@lightcone/simulation/parts";
 import { writeAtomically } from "./output.ts";
 import type { Identity } from "./part-file.ts";
 import { describeSeeds } from "./seeds.ts";

@@ -1,10 +1,5 @@
-import {
-  chartStyleSheet,
-  historyStyleSheet,
-  reportStyleSheet,
-  standaloneSvg,
-  styleSheet,
-} from "@lightcone/diagrams";
+import { standaloneSvg } from "@lightcone/diagrams";
+import { chartStyleSheet, historyStyleSheet, reportStyleSheet, styleSheet } from "@lightcone/diagrams/parts";
 import { sceneStyleSheet } from "@lightcone/diagrams/scene";
 import { readdir, readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";

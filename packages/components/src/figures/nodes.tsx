@@ -1,4 +1,4 @@
-import type { Markup } from "@lightcone/diagrams";
+import type { Markup } from "@lightcone/diagrams/parts";
 import { createElement, type ReactNode } from "react";
 import { withFormulas } from "../ui/page/formulas.tsx";
 

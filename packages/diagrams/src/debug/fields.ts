@@ -1,6 +1,6 @@
 /** Finds the events that change one field of a node's state. */
-import { type Execution, linksOf, type Value } from "@lightcone/simulation";
-import { valueAt } from "@lightcone/simulation/parts";
+import type { Execution, Value } from "@lightcone/simulation";
+import { linksOf, valueAt } from "@lightcone/simulation/parts";
 import { isSame } from "../same.ts";
 import { fieldName, isList } from "../words/inspect.ts";
 

@@ -1,6 +1,7 @@
 /** Finds the requests of clients in an execution, and the events that serve them. */
 import { once } from "@lightcone/base";
-import { type Execution, linksOf, type Value } from "@lightcone/simulation";
+import type { Execution, Value } from "@lightcone/simulation";
+import { linksOf } from "@lightcone/simulation/parts";
 import { inspect, isRecord } from "../words/inspect.ts";
 import { brief } from "../words/visible.ts";
 

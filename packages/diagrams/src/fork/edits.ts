@@ -7,11 +7,11 @@ import {
   type Execution,
   type Fault,
   isolate,
-  linksOf,
   pause,
   restart,
   type Value,
 } from "@lightcone/simulation";
+import { linksOf } from "@lightcone/simulation/parts";
 import { duration } from "../words/duration.ts";
 import { inspect } from "../words/inspect.ts";
 import { messageAt, nodeName } from "../words/message.ts";

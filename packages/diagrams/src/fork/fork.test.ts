@@ -12,7 +12,7 @@ import {
 } from "@lightcone/simulation";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { spaceTime } from "../space-time/space-time.ts";
+import { spaceTime } from "../../test/space-time.ts";
 import { renderSvg } from "../svg/render-svg.ts";
 import { svg } from "../svg/svg.ts";
 import { delayOf, disturbableAt, type ForkEdit, onMessage, onNode } from "./edits.ts";

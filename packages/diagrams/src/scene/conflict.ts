@@ -1,5 +1,6 @@
 /** Finds the nodes whose views show that something is wrong. */
-import { linksOf, type StateView, type ViewPart, type ViewText } from "@lightcone/simulation";
+import type { StateView, ViewPart, ViewText } from "@lightcone/simulation";
+import { linksOf } from "@lightcone/simulation/parts";
 import { latestBy } from "../space-time/moment.ts";
 import { isGauge, isWrong } from "../state/gauges.ts";
 import { roleLabelOf } from "../state/role-label.ts";

@@ -2,8 +2,8 @@
 import { groupBy } from "@lightcone/base";
 import { causesOf } from "@lightcone/checkers/causes";
 import type { Verdict } from "@lightcone/histories";
-import { type Execution, linksOf } from "@lightcone/simulation";
-import { isIdleTimer } from "@lightcone/simulation/parts";
+import type { Execution } from "@lightcone/simulation";
+import { isIdleTimer, linksOf } from "@lightcone/simulation/parts";
 import { nodesInConflict } from "./conflict.ts";
 import { type Focus, stagedFor, type Staging } from "./staging.ts";
 import { throwingEvent } from "./story/ending.ts";

@@ -1,6 +1,7 @@
 /** A scene on paper, where nothing moves: a space-time diagram of each run, with the numbers of the captions. */
 import { languageMarkOf } from "@lightcone/base";
-import { type Execution, linksOf } from "@lightcone/simulation";
+import type { Execution } from "@lightcone/simulation";
+import { linksOf } from "@lightcone/simulation/parts";
 import { html, type Markup } from "../markup/markup.ts";
 import type { Drawing } from "../space-time/drawing.ts";
 import { OVERHANG, place } from "../space-time/frame.ts";

@@ -1,5 +1,6 @@
 /** Decides which servers a scene draws, and which of them are faint. */
-import { type Execution, linksOf } from "@lightcone/simulation";
+import type { Execution } from "@lightcone/simulation";
+import { linksOf } from "@lightcone/simulation/parts";
 import { viewAt } from "../state/view-at.ts";
 import type { Staging } from "./staging.ts";
 

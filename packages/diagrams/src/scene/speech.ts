@@ -1,6 +1,7 @@
 /** What clients have asked and what they were told. */
 import { inOneLanguage, once } from "@lightcone/base";
-import { type Execution, linksOf, type Value } from "@lightcone/simulation";
+import type { Execution, Value } from "@lightcone/simulation";
+import { linksOf } from "@lightcone/simulation/parts";
 import { isList, isRecord } from "../words/inspect.ts";
 import { nodeName } from "../words/message.ts";
 import { labelOf, operationWords, resultWords } from "./part-words.ts";

@@ -1,6 +1,7 @@
 /** What stays the same throughout a scene: who takes part, the main view, and the fields that are drawn. */
 import { groupBy, once } from "@lightcone/base";
-import { type Execution, linksOf, type MainView, type StateView, type ViewPart } from "@lightcone/simulation";
+import type { Execution, MainView, StateView, ViewPart } from "@lightcone/simulation";
+import { linksOf } from "@lightcone/simulation/parts";
 import { type Layout, layOut } from "../space-time/layout.ts";
 import { kindOf, type PartKind } from "../state/figures.ts";
 import { isClock } from "../state/gauges.ts";

@@ -1,4 +1,5 @@
-import { type Distribution, middleOfBin } from "@lightcone/simulation";
+import type { Distribution } from "@lightcone/simulation";
+import { middleOfBin } from "@lightcone/simulation/parts";
 
 /** The number of samples between two values, and their share of all samples. */
 export type Bar = {

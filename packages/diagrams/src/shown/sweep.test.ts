@@ -1,5 +1,5 @@
-import { addRun, emptySummary, type RunReport, type Summary, summaryToJson } from "@lightcone/simulation";
-import { emptyCoverage } from "@lightcone/simulation/parts";
+import { type Summary, summaryToJson } from "@lightcone/simulation";
+import { addRun, emptyCoverage, emptySummary, type RunReport } from "@lightcone/simulation/parts";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { readSweep, statisticName, summaryOf, sweepReport } from "./sweep.ts";

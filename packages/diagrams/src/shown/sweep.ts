@@ -2,7 +2,6 @@ import { counted, isNumber, isText, listOf, orAbsent, record } from "@lightcone/
 import {
   type Distribution,
   mean,
-  meanInterval,
   merge,
   quantile,
   quantileInterval,
@@ -11,7 +10,7 @@ import {
   summaryFromJson,
   type Tally,
 } from "@lightcone/simulation";
-import { describeCoverage, gapsOfSweep } from "@lightcone/simulation/parts";
+import { describeCoverage, gapsOfSweep, meanInterval } from "@lightcone/simulation/parts";
 import { brief } from "../words/visible.ts";
 import { type Bar, barsOf } from "./bars.ts";
 import { grouped, percent } from "./numbers.ts";

@@ -1,4 +1,5 @@
-import { type Execution, linksOf } from "@lightcone/simulation";
+import type { Execution } from "@lightcone/simulation";
+import { linksOf } from "@lightcone/simulation/parts";
 import { nodeName } from "../words/message.ts";
 import type { Orientation, Point } from "./drawing.ts";
 import { endOf, isCut } from "./end-of-run.ts";

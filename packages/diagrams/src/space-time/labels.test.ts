@@ -5,7 +5,7 @@ import { crowded, election, everyFate } from "../../test/examples.ts";
 import type { Drawing, Label, Orientation } from "./drawing.ts";
 import { moved } from "./path.ts";
 import { box, overlap } from "./shapes.ts";
-import { spaceTime } from "./space-time.ts";
+import { spaceTime } from "../../test/space-time.ts";
 import { textWidth } from "./type-size.ts";
 
 /** The outline of a label's text, computed only from the drawing. */

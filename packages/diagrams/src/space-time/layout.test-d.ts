@@ -1,5 +1,5 @@
 /** Programs make layouts without `t`, and call the `t` of a layout that they got from us. */
-import { draw, type layOut, roleLabelOf } from "../index.ts";
+import { draw, type layOut, roleLabelOf } from "../parts.ts";
 import { layoutWording } from "./layout.ts";
 
 declare const layout: ReturnType<typeof layOut>;

@@ -1,4 +1,4 @@
-import { linksOf } from "@lightcone/simulation";
+import { linksOf } from "@lightcone/simulation/parts";
 import type { Point } from "./drawing.ts";
 import { place } from "./frame.ts";
 import type { Layout } from "./layout.ts";

@@ -1,6 +1,7 @@
 /** Roles and terms as ribbons along the lines of the nodes. */
 import { once } from "@lightcone/base";
-import { type Execution, linksOf } from "@lightcone/simulation";
+import type { Execution } from "@lightcone/simulation";
+import { linksOf } from "@lightcone/simulation/parts";
 import type { RoleLabel } from "../state/role-label.ts";
 import { roleLabelAt } from "../state/view-at.ts";
 import type { RoleMark, Stretch } from "./drawing.ts";

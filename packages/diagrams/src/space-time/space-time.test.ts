@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { executions } from "../../test/arbitrary.ts";
 import { crowded, election, everyFate, heartbeats } from "../../test/examples.ts";
 import type { Drawing, Orientation, Point } from "./drawing.ts";
-import { spaceTime } from "./space-time.ts";
+import { spaceTime } from "../../test/space-time.ts";
 
 const orientations = fc.constantFrom<Orientation>("horizontal", "vertical");
 const widths = fc.integer({ min: 320, max: 1_000 });

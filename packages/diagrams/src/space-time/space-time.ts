@@ -1,5 +1,6 @@
 import { plainCount } from "@lightcone/base";
-import { type Execution, linksOf } from "@lightcone/simulation";
+import type { Execution } from "@lightcone/simulation";
+import { linksOf } from "@lightcone/simulation/parts";
 import { duration } from "../words/duration.ts";
 import { brief } from "../words/visible.ts";
 import { arrowsOf } from "./arrows.ts";
@@ -10,21 +11,13 @@ import type { Drawing, Stretch } from "./drawing.ts";
 import { endOf } from "./end-of-run.ts";
 import { labelsIn } from "./labels.ts";
 import { lanesOf } from "./lanes.ts";
-import { type Layout, layOut, type LayoutOptions } from "./layout.ts";
+import type { Layout } from "./layout.ts";
 import { messagePathsOf } from "./message-paths.ts";
 import { rolesOf } from "./roles.ts";
 import { eventMarks } from "./spots.ts";
 import { stabilizationOf } from "./stabilization.ts";
 import { timersOf } from "./timers.ts";
 import { type Marks, marksIn, wholeOf } from "./window.ts";
-
-/**
- * The space-time diagram of an execution. Processes are lines, and messages are arrows whose slope is their delay. The
- * same execution and options always give the same drawing. The work is linear in the size of the drawing.
- */
-export function spaceTime(execution: Execution, options: LayoutOptions): Drawing {
-  return draw(layOut(execution, options));
-}
 
 export type DrawOptions = {
   /** The visible part along time (pixels). Default: all. */

@@ -1,4 +1,5 @@
-import { type Execution, linksOf } from "@lightcone/simulation";
+import type { Execution } from "@lightcone/simulation";
+import { linksOf } from "@lightcone/simulation/parts";
 import { sentence } from "../words/sentence.ts";
 import type { EventMark } from "./drawing.ts";
 import { type Frame, place, tenth } from "./frame.ts";

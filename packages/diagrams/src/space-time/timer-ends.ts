@@ -1,4 +1,5 @@
-import { type Execution, type ExecutionTimer, linksOf } from "@lightcone/simulation";
+import type { Execution, ExecutionTimer } from "@lightcone/simulation";
+import { linksOf } from "@lightcone/simulation/parts";
 import type { TimerOutcome } from "./drawing.ts";
 import { endOf } from "./end-of-run.ts";
 

@@ -1,5 +1,6 @@
 import { once } from "@lightcone/base";
-import { type Execution, linksOf } from "@lightcone/simulation";
+import type { Execution } from "@lightcone/simulation";
+import { linksOf } from "@lightcone/simulation/parts";
 import { inOrder, type Intervals, intervals, numbers } from "./intervals.ts";
 import { type TimerEnd, timerEnds } from "./timer-ends.ts";
 

@@ -1,4 +1,5 @@
-import { type Execution, linksOf, type Value } from "@lightcone/simulation";
+import type { Execution, Value } from "@lightcone/simulation";
+import { linksOf } from "@lightcone/simulation/parts";
 import { html, type Markup } from "../markup/markup.ts";
 import { endOf, isCut } from "../space-time/end-of-run.ts";
 import type { Layout } from "../space-time/layout.ts";

@@ -6,7 +6,6 @@ import {
   type Execution,
   executionOf,
   fromJsonLines,
-  packExecution,
   readExecution,
   simulate,
   type StateView,
@@ -14,11 +13,12 @@ import {
   systemModel,
   toJsonLines,
 } from "@lightcone/simulation";
+import { packExecution } from "@lightcone/simulation/parts";
 import fc from "fast-check";
 import { describe, expect, it, vi } from "vitest";
 import { renderHtml } from "../markup/render-html.ts";
 import { layOut } from "../space-time/layout.ts";
-import { spaceTime } from "../space-time/space-time.ts";
+import { spaceTime } from "../../test/space-time.ts";
 import { figureTable, shownFigure } from "./shown-figure.ts";
 import { statePicture } from "./state-picture.ts";
 import { placeTree } from "./tree-layout.ts";

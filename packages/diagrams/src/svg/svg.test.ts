@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { executions, executionsAndEvents } from "../../test/arbitrary.ts";
 import { election, everyFate, heartbeats, partitioned } from "../../test/examples.ts";
-import { spaceTime } from "../space-time/space-time.ts";
+import { spaceTime } from "../../test/space-time.ts";
 import { sentence } from "../words/sentence.ts";
 import type { SvgElement } from "./element.ts";
 import { sketchSvg, svg } from "./svg.ts";

@@ -1,4 +1,5 @@
-import { type Execution, linksOf } from "@lightcone/simulation";
+import type { Execution } from "@lightcone/simulation";
+import { linksOf } from "@lightcone/simulation/parts";
 import { envelopeSentence } from "./envelope.ts";
 import { fieldName, inspect, isRecord } from "./inspect.ts";
 import { messageType } from "./message.ts";

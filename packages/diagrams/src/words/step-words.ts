@@ -1,5 +1,6 @@
 import { listed } from "@lightcone/base";
-import { type Execution, type ExecutionEvent, type Fate, linksOf } from "@lightcone/simulation";
+import type { Execution, ExecutionEvent, Fate } from "@lightcone/simulation";
+import { linksOf } from "@lightcone/simulation/parts";
 import { duration } from "./duration.ts";
 import { messageAt, nodeName } from "./message.ts";
 import { brief } from "./visible.ts";

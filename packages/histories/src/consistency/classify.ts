@@ -33,7 +33,7 @@ export type Classification = { readonly model: ConsistencyModel; readonly findin
 
 /** The options of `classify`. */
 export type ClassifyOptions = {
-  /** The object that the operations are on. Default: the first object in `models` that has all of them. */
+  /** The object that the operations are on. Default: the first ready-made specification that has all of them. */
   readonly specification?: AnySpecification;
   /** Limits for the two searches, for linearizability and for sequential consistency. */
   readonly limit?: Limit;

@@ -29,7 +29,7 @@ export type Specification<State, Operation> = {
     result: Value | undefined,
   ): Outcome<State> | readonly Outcome<State>[] | null;
 
-  /** An operation in a few characters. Default: `describeCall`. */
+  /** An operation in a few characters. Default: a call with its result, such as `read() → 1`. */
   describe?(operation: Operation, result: Value | undefined): string;
 
   /**

@@ -29,8 +29,8 @@ import { totalsWorkloadOf } from "./workload.ts";
  * For a whole set, one committed read is enough to decide all six levels. Operations with different `key` fields belong
  * to independent banks or sets.
  *
- * Throws a `Mistake` if the events are not such a history, or exceed `transactionLimits`. The check reports its work to
- * the host's `meter`.
+ * Throws a `Mistake` if the events are not such a history, or exceed a limit such as 2,000,000 transactions. The check
+ * reports its work to the host's `meter`.
  *
  * @example
  * const _increment = (client: string, value: number, from: number) => ({

@@ -1,9 +1,4 @@
-/**
- * The six isolation levels, weakest first. Repeatable read and snapshot isolation are not comparable in general.
- *
- * @example
- * isolationLevels.map(levelName);
- */
+/** The six isolation levels, weakest first. Repeatable read and snapshot isolation are not comparable in general. */
 export const isolationLevels = [
   "read-uncommitted",
   "read-committed",
@@ -16,12 +11,7 @@ export const isolationLevels = [
 /** An isolation level as Adya defines it. Databases use some of these names for other levels. */
 export type IsolationLevel = (typeof isolationLevels)[number];
 
-/**
- * The name of a level in a sentence.
- *
- * @example
- * levelName("snapshot-isolation");
- */
+/** The name of a level in a sentence. */
 export const levelName = (level: IsolationLevel | StrongLevel): string => level.replaceAll("-", " ");
 
 /** A level and all later ones of `isolationLevels`. */

@@ -4,12 +4,7 @@ import { type IsolationLevel, isolationLevels, levelName } from "./levels.ts";
 import { historyShows, shown } from "./phrases.ts";
 import type { LevelFinding, Transaction, TransactionAnomaly, TransactionVerdict } from "./verdict.ts";
 
-/**
- * The levels with a given finding, weakest first.
- *
- * @example
- * levelsThat("holds", checkTransactions([]));
- */
+/** The levels with a given finding, weakest first. */
 export const levelsThat = (kind: LevelFinding["kind"], verdict: TransactionVerdict): IsolationLevel[] =>
   isolationLevels.filter((level) => verdict.levels[level].kind === kind);
 

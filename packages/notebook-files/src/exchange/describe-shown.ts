@@ -1,5 +1,12 @@
 /** The pictures of the page as Markdown and SVG. */
 import {
+  readChart,
+  standaloneChartSvg,
+  standaloneHistorySvg,
+  standaloneSvg,
+  sweepReport,
+} from "@lightcone/diagrams";
+import {
   chartSentence,
   chartTable,
   describeCall,
@@ -10,19 +17,14 @@ import {
   historyTable,
   layOut,
   loopSentence,
-  readChart,
   readExecution,
   readExploration,
   readShownHistory,
   readSweep,
-  standaloneChartSvg,
-  standaloneHistorySvg,
-  standaloneSvg,
-  sweepReport,
   table,
   tellExploration,
   tellSteps,
-} from "@lightcone/diagrams";
+} from "@lightcone/diagrams/parts";
 import { isSketch } from "@lightcone/diagrams/drill";
 import { readShownReport, reportGist, wordsOf } from "@lightcone/diagrams/reports";
 import type { Shown } from "@lightcone/runtime";

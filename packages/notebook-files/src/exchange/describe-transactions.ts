@@ -1,11 +1,11 @@
 /** Verdicts on transactions as Markdown and SVG. */
+import { standaloneTransactionsSvg } from "@lightcone/diagrams";
 import {
   anomalyPicture,
   levelRows,
   readShownTransactions,
-  standaloneTransactionsSvg,
   transactionsSummary,
-} from "@lightcone/diagrams";
+} from "@lightcone/diagrams/parts";
 import { escaped, tableOf } from "./markdown-syntax.ts";
 import type { Description } from "./describe-shown.ts";
 

@@ -22,7 +22,6 @@ const handlers = { name: "idle", init: () => [0], onMessage: {}, onTimer: {} };
 const service = { specification: register, seeds: 1 };
 const clients = { clients: 1, operations: 1, mix: [{ operation: 1 }] };
 const exported = { module: "./absent.ts", name: "pings" };
-const place = { protocol: "FloodSet", timing: "synchronous", failures: "crash", nodes: 2, faulty: 1 };
 
 /** Each `call` gets the function and the options, and uses the result as far as a mistake needs to show. */
 const first = (make, options) => make(options);
@@ -210,7 +209,6 @@ const table = {
     ["checkTransactions", after([]), {}, { total: 1, allowsNegativeBalances: true, limit: {} }],
   ],
   "checkers/impossibility": [
-    ["asConsensus", after(attempt, [0, 1]), {}, { withinMs: 1, excused: [] }],
     ["cap", after(protocol), {}, { nodes: 2, withinMs: 1, specification: register }],
     ["clockShift", after({ protocol, correctionMs: yes }), {}, { nodes: 2, claimMs: 1 }],
     ["flp", after(attempt), {}, { nodes: 2, steps: 1, adversary: {} }],
@@ -243,10 +241,6 @@ const table = {
       { faults: [], invariants: {}, seeds: 1 },
     ],
     ["stalled", after(run, "A waits."), { node: "A" }, { sinceMs: 1 }],
-  ],
-  matrix: [
-    ["entryAt", (make, options) => make(options, { seeds: 1, states: 1 }), place],
-    ["entryAt", after(place), { seeds: 1, states: 1 }],
   ],
   node: [
     ["loadService", after(exported.module), {}, { export: "app", env: {}, quiet: true }],

@@ -9,7 +9,7 @@ import { afterAll, expect, test, vi } from "vitest";
 import { root } from "../places.mjs";
 
 const entries = entryPoints()
-  .filter(({ name }) => ![".", "authoring", "protocols/claims"].includes(name))
+  .filter(({ name }) => ![".", "protocols/claims"].includes(name))
   .map(({ name, source }) => ({ name, file: join(root, source) }));
 const modules = Object.fromEntries(
   await Promise.all(entries.map(async ({ name, file }) => [name, await import(file)])),
@@ -20,7 +20,7 @@ const words = (text: string) => text.trim().split(/\s+/);
 /** Values of these types are results, states and messages, or come from a function that has checked them. */
 const dataTypes = words(`
   Run Execution Meter Stream Summary Distribution RunReport HistoryEvent Verdict TransactionVerdict TransactionAnomaly
-  Report CheckedReport ExamineProgress WorkloadResults MutantsReport Judgment Float64Array Uint8Array
+  Report CheckedReport ExamineProgress WorkloadResults MutantsReport Judgment Float64Array Uint8Array Chart Sweep SweepMeasure
   Protocol AnyProtocol SystemModel Timing Failures Clocks Storage Topology Latency LatencyOf Workload Fault Edit
   Context NodeView State Message Operation Entry Transaction MessageName Checks Verbs SeedMemory Handlers Point Hidden
   Chain Tag Placed Cell Store Suspicions Certificate Breaker QuorumSystem Log Place Configuration Replica Bank History Legs
@@ -31,7 +31,7 @@ const dataTypes = words(`
 /** A function's name stands for all its arguments, "f.2" for the second one, and "f.2.x" for its field x. */
 const exceptions = [
   // They read some fields of a larger value, such as a state.
-  "shareInterval splitBrain asConsensus difficultyAfter decision isEarlier boundOf remember nodesOf properties fails.2.checked transactions.1.mix",
+  "shareInterval difficultyAfter decision isEarlier boundOf remember nodesOf properties fails.2.checked transactions.1.mix",
   // Handlers and models call them in every step, with options that their protocol has checked.
   "advance begin playPhase refilled mistakesOfNfdS afterCycle toPropose backoffChoices backoffMs earn nobodyFails",
   // They take schedules, which are usually generated.
@@ -69,7 +69,6 @@ const samples = {
   "testService.2": { specification: register },
   "fanOutQuantileMs.4": 0.5,
   "runSchedule.1": "T1: begin\nT1: commit",
-  "entryAt.1": { protocol: "FloodSet", timing: "synchronous", failures: "crash", nodes: 2, faulty: 1 },
 };
 
 /** These functions show a mistake only in their result, or when it is used. */
@@ -160,8 +159,6 @@ function listCalls(name, symbol, call) {
 function listCallsOfExport(entry, symbol) {
   const value = modules[entry][symbol.name];
   if (value === undefined) return [];
-  // The other functions of `diagrams` are the page's, and no guide shows them.
-  if (entry === "diagrams" && !symbol.name.match(/^standalone(History)?Svg$/)) return [];
   if (symbol.name !== "field") return listCalls(symbol.name, symbol, value);
   return readType(symbol)
     .getProperties()

@@ -4,13 +4,13 @@ import {
   defineProtocol,
   executionOf,
   fromJsonLines,
-  packExecution,
   readExecution,
   simulate,
   synchronous,
   systemModel,
   toJsonLines,
 } from "../index.ts";
+import { packExecution } from "../trace/packed/packed-execution.ts";
 
 const protocol = defineProtocol({
   name: "hasty",

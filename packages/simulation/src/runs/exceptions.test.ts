@@ -6,7 +6,6 @@ import {
   defineProtocol,
   effects,
   executionOf,
-  noExceptions,
   readExecution,
   replay,
   restart,
@@ -15,6 +14,7 @@ import {
   sweep,
   systemModel,
 } from "../index.ts";
+import { noExceptions } from "../engine/exception.ts";
 import { capturePrints, describePrints, isSameException, printsOf } from "../parts.ts";
 
 type Ball = { type: "Ball"; hops: number };

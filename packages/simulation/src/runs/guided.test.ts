@@ -6,7 +6,6 @@ import {
   executionOf,
   fromJsonLines,
   guided,
-  packExecution,
   readExecution,
   replay,
   simulate,
@@ -14,6 +13,7 @@ import {
   systemModel,
   toJsonLines,
 } from "../index.ts";
+import { packExecution } from "../trace/packed/packed-execution.ts";
 
 const { send } = effects<{ type: "Ball" }, never>();
 const rally = defineProtocol<number, { type: "Ball" }, never>({

@@ -13,7 +13,6 @@ import {
   duplicate,
   effects,
   fork,
-  identities,
   indistinguishable,
   input,
   links,
@@ -24,6 +23,7 @@ import {
   synchronous,
   systemModel,
 } from "../index.ts";
+import { identities } from "./compare.ts";
 
 type Rumor = { readonly type: "Rumor"; readonly hops: number };
 const { broadcast, send, reply, setTimer } = effects<Rumor, "tick">();

@@ -1,7 +1,8 @@
 import { covered, deep } from "@lightcone/config/covered";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { constant, executionOf, fork, identities, links, replay, type Run, systemModel } from "../index.ts";
+import { constant, executionOf, fork, links, replay, type Run, systemModel } from "../index.ts";
+import { identities } from "../runs/compare.ts";
 import { models, type RandomWorld, runOf, worlds } from "./fixtures/random-worlds.ts";
 
 const numRuns = deep(30, 800);

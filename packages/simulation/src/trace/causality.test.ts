@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { executions, small } from "../exports/fixtures/executions.ts";
 import { runOf, worlds } from "../spec/fixtures/random-worlds.ts";
-import { areConcurrent, causalFuture, causalPast, happensBefore, lightCone } from "./causality.ts";
+import { causalFuture, causalPast, happensBefore, lightCone } from "./causality.ts";
 import type { Execution } from "./execution.ts";
 import { executionOf } from "./execution-of.ts";
 
@@ -104,8 +104,7 @@ describe("happens-before", () => {
     inAllPairs((execution, a, b) => {
       if (execution.events[a]!.node !== execution.events[b]!.node) return;
       pairs++;
-      if (happensBefore(execution, a, b) !== a < b || areConcurrent(execution, a, b))
-        expect([a, b]).toEqual([]);
+      if (happensBefore(execution, a, b) !== a < b) expect([a, b]).toEqual([]);
     });
     expect(pairs).toBeGreaterThan(20 * numRuns);
   });
@@ -113,10 +112,11 @@ describe("happens-before", () => {
   it("H4 holds in neither direction exactly if two events are concurrent", () => {
     let concurrent = 0;
     inAllPairs((execution, a, b) => {
-      const is = areConcurrent(execution, a, b);
+      const { past, future } = lightCone(execution, a);
+      const isConcurrent = !past.has(b) && !future.has(b);
       const isOrdered = a === b || happensBefore(execution, a, b) || happensBefore(execution, b, a);
-      if (is === isOrdered || is !== areConcurrent(execution, b, a)) expect([a, b]).toEqual([]);
-      if (is) concurrent++;
+      if (isConcurrent === isOrdered) expect([a, b]).toEqual([]);
+      if (isConcurrent) concurrent++;
     });
     expect(concurrent).toBeGreaterThan(100 * numRuns);
   });
@@ -159,7 +159,10 @@ describe("the light cone of an event", () => {
     expect(sorted(causalPast(small, told))).toEqual([startA, startB, request, asked, again, told]);
     expect(sorted(causalFuture(small, startB))).toEqual([startB, told, synced, 7]);
     expect(happensBefore(small, request, crashed)).toBe(true);
-    expect(areConcurrent(small, told, crashed)).toBe(true);
+    expect([happensBefore(small, told, crashed), happensBefore(small, crashed, told)]).toEqual([
+      false,
+      false,
+    ]);
   });
 
   it("refuses an event that does not exist", () => {

@@ -45,13 +45,6 @@ export function happensBefore(execution: Execution, a: number, b: number): boole
   ).has(a);
 }
 
-/**
- * Whether two different events are concurrent: neither happens before the other, so neither can have influenced the
- * other.
- */
-export const areConcurrent = (execution: Execution, a: number, b: number): boolean =>
-  a !== b && !happensBefore(execution, a, b) && !happensBefore(execution, b, a);
-
 /** The previous event of the node, and the event that sent the message. */
 function directCauses(execution: Execution, event: number): readonly (number | null | undefined)[] {
   const { envelope } = execution.events[event] ?? {};

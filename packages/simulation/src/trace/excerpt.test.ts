@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import * as sim from "../index.ts";
+import { packExecution } from "./packed/packed-execution.ts";
 import { failurePictureOf } from "./picture-of.ts";
 
 const { broadcast, setTimer } = sim.effects();
@@ -54,7 +55,7 @@ test("every excerpt has the events of the whole run, and survives packing", () =
   for (let from = 1; from < 400; from += 7) {
     const excerpt = sim.executionOf(run, { from, size: 300 });
     expect(excerpt.skipped + excerpt.carried).toBe(from);
-    expect(sim.readExecution(sim.packExecution(excerpt))).toEqual(excerpt);
+    expect(sim.readExecution(packExecution(excerpt))).toEqual(excerpt);
     for (let event = excerpt.carried; event < excerpt.events.length; event++)
       expect(told(excerpt, event)).toEqual(told(whole, event + excerpt.skipped));
   }

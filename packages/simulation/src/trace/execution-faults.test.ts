@@ -9,11 +9,11 @@ import {
   duplicate,
   effects,
   executionOf,
+  type Fault,
   fromJsonLines,
   heal,
   isolate,
   links,
-  packExecution,
   partition,
   pause,
   readExecution,
@@ -21,8 +21,8 @@ import {
   simulate,
   systemModel,
   toJsonLines,
-  type Fault,
 } from "../index.ts";
+import { packExecution } from "./packed/packed-execution.ts";
 
 type Ping = { readonly type: "Ping" };
 const { send, setTimer } = effects<Ping, "again">();

@@ -2,8 +2,6 @@
 import { expect, test } from "vitest";
 import {
   defineProtocol,
-  distributionOf,
-  meanInterval,
   Mistake,
   quantile,
   quantileInterval,
@@ -13,6 +11,8 @@ import {
   synchronous,
   systemModel,
 } from "../index.ts";
+import { distributionOf } from "../sweep/distribution.ts";
+import { meanInterval } from "../sweep/intervals.ts";
 
 const samples = distributionOf([1, 2, 3], "latency");
 const idle = defineProtocol({ name: "idle", init: () => [0], onMessage: {}, onTimer: {} });

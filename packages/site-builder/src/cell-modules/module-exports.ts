@@ -1,6 +1,7 @@
 /** Lists the exports of entry points with TypeScript, so that the editor can suggest names whose sources it has not loaded. */
 import type { Program, TypeChecker, Symbol as TsSymbol } from "typescript";
 import { ts } from "./compiler.ts";
+import { stripInternalExports } from "./internal-exports.ts";
 import { provided, providedFile } from "./provided.ts";
 import { locateModule } from "./workspace-names.ts";
 
@@ -29,7 +30,7 @@ export function programOf(
   };
   const texts = { [providedFile]: provided, ...cells };
   const host = ts.createCompilerHost(options);
-  host.readFile = (file) => texts[file] ?? ts.sys.readFile(file);
+  host.readFile = (file) => texts[file] ?? readSource(file);
   const parse = host.getSourceFile;
   host.getSourceFile = (file, ...rest) => earlier?.getSourceFile(file) ?? parse(file, ...rest);
   return ts.createProgram(
@@ -37,6 +38,11 @@ export function programOf(
     options,
     host,
   );
+}
+
+function readSource(file: string): string | undefined {
+  const source = ts.sys.readFile(file);
+  return source && stripInternalExports(source);
 }
 
 export const originalOf = (checker: TypeChecker, symbol: TsSymbol) =>

@@ -7,6 +7,7 @@ import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { dirname, join, posix, relative, resolve, sep } from "node:path";
 import { ts } from "./compiler.ts";
+import { stripInternalExports } from "./internal-exports.ts";
 import { locateModule } from "./workspace-names.ts";
 
 /** Third-party packages that appear in no exported type, so the editor does not need them. */
@@ -68,7 +69,7 @@ function located(entryPoint: string) {
 async function addSource(file: string, files: Record<string, string>, needs: Set<string>) {
   const { path } = await pathOnDisk(file);
   if (path in files) return;
-  const source = renameSpecifiers(await readFile(file, "utf8"));
+  const source = renameSpecifiers(stripInternalExports(await readFile(file, "utf8")));
   files[path] = source;
   for (const { fileName: specifier } of ts.preProcessFile(source).importedFiles) {
     if (specifier.startsWith(".")) {

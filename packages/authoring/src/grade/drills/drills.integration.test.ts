@@ -6,7 +6,7 @@ import { assignedSeed } from "@lightcone/notebook/exercises";
 import { BlobReader, TextWriter, ZipReader } from "@zip.js/zip.js/lib/zip-core-native.js";
 import { afterAll, beforeEach, expect, onTestFinished, test } from "vitest";
 import { drillSource, openDrillCourse } from "../../../test/drill-course.ts";
-import { loadLesson } from "../../course/load.ts";
+import { loadLesson } from "../../../test/load-lesson.ts";
 
 const { folder, read, write, lightcone } = openDrillCourse();
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,6 +1,7 @@
 import { reportPrint } from "@lightcone/simulation/parts";
 import { expect, test } from "vitest";
-import { fails, judge, judging, type Outcome, overInputs, type Picker, verbs } from "../index.ts";
+import { fails, judge, type Outcome, overInputs, type Picker } from "../index.ts";
+import { judging, verbs } from "../judge.ts";
 
 const findingOf = (check: () => Outcome) => judge({ check }).findings[0]!;
 

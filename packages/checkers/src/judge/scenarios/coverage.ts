@@ -1,10 +1,11 @@
 import { plainCount } from "@lightcone/base";
-import type { FaultKind, HarshKind, HistoryEvent, Run } from "@lightcone/simulation";
+import type { HarshKind, HistoryEvent, Run } from "@lightcone/simulation";
 import {
   type AnyProtocol,
   coverageOf,
   emptyCoverage,
   factGapsIn,
+  type FaultKind,
   gapsIn,
   kindOfOperation,
   mergeCoverage,

@@ -12,7 +12,8 @@ import {
 import { originOf } from "@lightcone/simulation/parts";
 import { describe, expect, it } from "vitest";
 import { tally } from "../fixtures/tally.ts";
-import { judge, judging, judgmentText, serviceChecks, testService, verbs } from "../index.ts";
+import { judge, judgmentText, serviceChecks, testService } from "../index.ts";
+import { judging, verbs } from "../judge.ts";
 
 const { reply, refuse, setTimer } = effects();
 const usual = { specification: counter, seeds: 10 };

@@ -7,5 +7,5 @@ export type Anomaly = {
   readonly clients: readonly string[];
 };
 
-/** The known patterns of failure that `anomaliesIn` finds. */
+/** The known patterns of failure that `shrink` recognizes. */
 export type AnomalyName = "split brain" | "dirty read" | "lost update" | "stale read" | "non-monotonic read";

@@ -1,5 +1,5 @@
-import { type Execution, linksOf } from "@lightcone/simulation";
-import { resumedAtIn } from "@lightcone/simulation/parts";
+import type { Execution } from "@lightcone/simulation";
+import { linksOf, resumedAtIn } from "@lightcone/simulation/parts";
 
 /** Whether an event is a service's `AbortSignal.timeout` without a visible effect. It also fires if its call has long ended. */
 export function isIdleTimeout(execution: Execution, event: number): boolean {

@@ -1,6 +1,6 @@
 import { operationWords } from "@lightcone/histories";
-import { type Execution, type ExecutionEvent, linksOf, type Value } from "@lightcone/simulation";
-import { isRecord, resumedAtIn } from "@lightcone/simulation/parts";
+import type { Execution, ExecutionEvent, Value } from "@lightcone/simulation";
+import { isRecord, linksOf, resumedAtIn } from "@lightcone/simulation/parts";
 import { isIdleTimeout } from "./idle-timeout.ts";
 import type { Line } from "./line.ts";
 import { changedFields, fields, firingWords, messageWords, ms, proxyWords } from "./words.ts";

@@ -1,11 +1,5 @@
-import {
-  type Always,
-  causalPast,
-  type Execution,
-  linksOf,
-  type NodeId,
-  type Run,
-} from "@lightcone/simulation";
+import { type Always, causalPast, type Execution, type NodeId, type Run } from "@lightcone/simulation";
+import { linksOf } from "@lightcone/simulation/parts";
 import { minimize } from "../minimize.ts";
 
 /** The nodes whose states violate the property, and the events that may have led to it. */

@@ -1,4 +1,5 @@
-import { axisTitle, type Chart, chartRows, drawChart, standaloneChartSvg } from "@lightcone/diagrams";
+import { type Chart, standaloneChartSvg } from "@lightcone/diagrams";
+import { axisTitle, chartRows, drawChart } from "@lightcone/diagrams/parts";
 import { PagedTable } from "../paged-table.tsx";
 import type { Parts } from "./parts.ts";
 import { Plot } from "./plot.tsx";

@@ -1,11 +1,11 @@
 import { counted } from "@lightcone/base";
 import {
   loopSentence,
-  tellExploration,
-  tellSteps,
   type ShownCounterexample,
   type ShownExploration,
-} from "@lightcone/diagrams";
+  tellExploration,
+  tellSteps,
+} from "@lightcone/diagrams/parts";
 import { canSimulate, simulationRequest } from "../debug/simulate-counterexample.tsx";
 import { OpenButton, OpenedRun } from "./open-run.tsx";
 import type { Parts } from "./parts.ts";

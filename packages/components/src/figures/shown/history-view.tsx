@@ -1,12 +1,12 @@
+import { standaloneHistorySvg } from "@lightcone/diagrams";
 import {
   describeCall,
   historyDiagram,
   historySvg,
   historyTable,
   type OperationBar,
-  standaloneHistorySvg,
   type ShownHistory,
-} from "@lightcone/diagrams";
+} from "@lightcone/diagrams/parts";
 import { fittedHistory, historyFinding } from "@lightcone/diagrams/figures";
 import { type MouseEvent, type ReactNode, useMemo } from "react";
 import type { RunRequest } from "../debug/requested-run.tsx";

@@ -1,4 +1,5 @@
-import type { Chart, ChartDrawing } from "@lightcone/diagrams";
+import type { Chart } from "@lightcone/diagrams";
+import type { ChartDrawing } from "@lightcone/diagrams/parts";
 import { lineNames } from "@lightcone/diagrams/figures";
 import { nodeOf } from "../nodes.tsx";
 

@@ -1,4 +1,5 @@
-import { type ShownTransactions, standaloneTransactionsSvg } from "@lightcone/diagrams";
+import { standaloneTransactionsSvg } from "@lightcone/diagrams";
+import type { ShownTransactions } from "@lightcone/diagrams/parts";
 import { type MarkupFigure, transactionsFigure } from "@lightcone/diagrams/figures";
 import { nodeOf } from "../nodes.tsx";
 import type { Parts } from "./parts.ts";

@@ -1,17 +1,14 @@
+import { standaloneHistogramSvg, type Sweep, type SweepMeasure, sweepReport } from "@lightcone/diagrams";
 import {
   drawHistogram,
   grouped,
   percent,
-  standaloneHistogramSvg,
+  type Published,
   statisticName,
   summaryToJson,
-  sweepReport,
-  type Published,
-  type Sweep,
   type SweepFigure,
-  type SweepMeasure,
   type SweepShare,
-} from "@lightcone/diagrams";
+} from "@lightcone/diagrams/parts";
 import { OpenButton, OpenedRun, useOpening } from "./open-run.tsx";
 import type { Parts } from "./parts.ts";
 import { Plot } from "./plot.tsx";

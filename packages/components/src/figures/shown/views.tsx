@@ -1,14 +1,14 @@
 /** All views except executions. Loaded when the reader first uses the page or a run shows something. */
 import { cellMessages } from "@lightcone/base";
+import { readChart } from "@lightcone/diagrams";
 import {
-  readChart,
   readExploration,
   readShownHistory,
   readShownTransactions,
   readSweep,
   shownFigure,
   summaryOf,
-} from "@lightcone/diagrams";
+} from "@lightcone/diagrams/parts";
 import { reportFigure } from "@lightcone/diagrams/figures";
 import { readShownReport } from "@lightcone/diagrams/reports";
 import { useMemo } from "react";

@@ -1,6 +1,6 @@
 /** The feedback of `grade` shows a wrong answer as the lesson does. */
 import { library } from "@lightcone/cell-library";
-import { renderHtml } from "@lightcone/diagrams";
+import { renderHtml } from "@lightcone/diagrams/parts";
 import { readFinding } from "@lightcone/diagrams/findings";
 import { findingsView } from "@lightcone/diagrams/reports";
 import { translationFor } from "@lightcone/lessons/catalog";

@@ -1,6 +1,6 @@
 /** A play: everything that a reader or the opponent has done with one picture, as plain data. Only `reduce.ts` changes it. */
 import type { Translation } from "@lightcone/base";
-import type { ShownHistory } from "@lightcone/diagrams";
+import type { ShownHistory } from "@lightcone/diagrams/parts";
 import type {
   EventAddress,
   Fork,

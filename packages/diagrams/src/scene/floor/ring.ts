@@ -1,5 +1,6 @@
 /** The nodes on their ring, with its keys, and the messages that led to the present as arrows across it. */
-import { linksOf, type RingView, type StateView } from "@lightcone/simulation";
+import type { RingView, StateView } from "@lightcone/simulation";
+import { linksOf } from "@lightcone/simulation/parts";
 import { cos, sin } from "@lightcone/simulation/arithmetic";
 import type { Point } from "../../space-time/drawing.ts";
 import { kindOf } from "../../state/figures.ts";

@@ -1,5 +1,6 @@
 /** The layout of a scene's space-time view: the run in the clients' words, without machinery, fitted into the frame. */
-import { type Execution, linksOf } from "@lightcone/simulation";
+import type { Execution } from "@lightcone/simulation";
+import { linksOf } from "@lightcone/simulation/parts";
 import { type Frame, frameFor, OVERHANG } from "../../space-time/frame.ts";
 import { type Layout, layOut } from "../../space-time/layout.ts";
 import { position, zoomed } from "../../space-time/scale.ts";

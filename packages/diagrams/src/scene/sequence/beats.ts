@@ -1,6 +1,7 @@
 /** Everything in a run that a sequence diagram could show, in the order of time. */
 import { groupBy, once } from "@lightcone/base";
-import { type ExecutionCut, linksOf, type StateView } from "@lightcone/simulation";
+import type { ExecutionCut, StateView } from "@lightcone/simulation";
+import { linksOf } from "@lightcone/simulation/parts";
 import { spanOf } from "../../cluster/clock.ts";
 import { viewAt } from "../../state/view-at.ts";
 import { isField, type Staging } from "../staging.ts";

@@ -1,5 +1,5 @@
 /** Decides which part of a sequence diagram gets the cross of a failure. */
-import { linksOf } from "@lightcone/simulation";
+import { linksOf } from "@lightcone/simulation/parts";
 import { nodesInConflict } from "../conflict.ts";
 import type { Staging } from "../staging.ts";
 import type { Beat } from "./beats.ts";

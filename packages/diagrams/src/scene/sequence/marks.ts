@@ -1,7 +1,7 @@
 /** The events that a sequence diagram names with a word on an actor's line. */
 import { groupBy, once } from "@lightcone/base";
-import { type Execution, linksOf } from "@lightcone/simulation";
-import { httpText, isIdleTimer, resumedAtIn } from "@lightcone/simulation/parts";
+import type { Execution } from "@lightcone/simulation";
+import { httpText, isIdleTimer, linksOf, resumedAtIn } from "@lightcone/simulation/parts";
 import { endOfPause } from "../../cluster/condition.ts";
 import { roughDuration } from "../../words/duration.ts";
 import { timerName } from "../../words/step-words.ts";

@@ -1,7 +1,7 @@
 /** The last step of a run that the reader has changed. Its sentences come from the run's final state. */
 import { groupBy, inOneLanguage, isolated } from "@lightcone/base";
-import { type Execution, noExceptions } from "@lightcone/simulation";
-import { guestPatienceMs, type StoredGoal } from "@lightcone/simulation/parts";
+import type { Execution } from "@lightcone/simulation";
+import { guestPatienceMs, noExceptions, type StoredGoal } from "@lightcone/simulation/parts";
 import { instantAfter, instantAt, spanOf } from "../../cluster/clock.ts";
 import { countdownsAt } from "../../cluster/countdowns.ts";
 import { latestBy } from "../../space-time/moment.ts";

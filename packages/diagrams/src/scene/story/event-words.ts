@@ -1,7 +1,7 @@
 /** Generated captions. One sentence can be about several nodes. */
 import { byzantineTimer, inOneLanguage } from "@lightcone/base";
-import { linksOf, type StateView, type ViewPart } from "@lightcone/simulation";
-import { timerDeedOf } from "@lightcone/simulation/parts";
+import type { StateView, ViewPart } from "@lightcone/simulation";
+import { linksOf, timerDeedOf } from "@lightcone/simulation/parts";
 import type { Naming } from "../../game/notation.ts";
 import { isGauge } from "../../state/gauges.ts";
 import { markWords } from "../../state/intervals.ts";

@@ -1,6 +1,6 @@
 /** The kinds of steps that a story is made of. */
 import { groupBy } from "@lightcone/base";
-import { type Appearance, linksOf } from "@lightcone/simulation";
+import { type Appearance, linksOf } from "@lightcone/simulation/parts";
 import { type Instant, instantAfter, instantAt } from "../../cluster/clock.ts";
 import { viewAt } from "../../state/view-at.ts";
 import { duration } from "../../words/duration.ts";

@@ -1,6 +1,7 @@
 /** The steps of a scene: the moments at which it stops, each with a caption. */
 import { inOneLanguage } from "@lightcone/base";
-import { type Execution, noExceptions } from "@lightcone/simulation";
+import type { Execution } from "@lightcone/simulation";
+import { noExceptions } from "@lightcone/simulation/parts";
 import { type Instant, instantAt, spanOf } from "../../cluster/clock.ts";
 import { nodeName } from "../../words/message.ts";
 import { captionWords } from "../../words/phrases.ts";
