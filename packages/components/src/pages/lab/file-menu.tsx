@@ -1,13 +1,15 @@
 import { labMessages, workMessages } from "@lightcone/base";
 import { decodeUnicode } from "@lightcone/lessons/encodings";
 import { answerInFile, labAnswer, mostAnswerBytes } from "@lightcone/notebook/exercises";
-import { useRef, useState, type ChangeEvent, type ReactNode } from "react";
+import { useRef, useState, type ChangeEvent, type ComponentProps, type ReactNode } from "react";
 import { Note } from "../../ui/page/note.tsx";
 import { Menu } from "../../ui/menu.tsx";
 import { useCourseCode } from "../../ui/page/context.ts";
 import { exportWork } from "../../lesson/saved-work/export-work.ts";
 import { offerFile } from "../../ui/offer-file.ts";
-import { ImportForm } from "../../lesson/saved-work/import-form.tsx";
+import type { ImportForm } from "../../lesson/saved-work/import-form.tsx";
+import { NotLoaded } from "../../ui/not-loaded.tsx";
+import { isLoaded, useLoaded } from "../../ui/use-loaded.ts";
 import { HandIn } from "./hand-in.tsx";
 import { answerIn, type LabData } from "../../session/lab/lab.ts";
 import { useMessages } from "../../ui/page/language.tsx";
@@ -47,7 +49,7 @@ export function FileMenu({ lab, isChecking }: { readonly lab: LabData; readonly 
   }
   const importWork = (file: File) =>
     setPanel(
-      <ImportForm key={`${file.name} ${file.lastModified}`} {...savedWork} file={file} onClose={close} />,
+      <LazyImportForm key={`${file.name} ${file.lastModified}`} {...savedWork} file={file} onClose={close} />,
     );
 
   const name = `${lab.name}.ts`;
@@ -76,6 +78,13 @@ export function FileMenu({ lab, isChecking }: { readonly lab: LabData; readonly 
       <div className="lc-lab-panel">{panel}</div>
     </div>
   );
+}
+
+/** Few readers import work, so the page loads the form only once they have chosen a file. */
+function LazyImportForm(props: ComponentProps<typeof ImportForm>) {
+  const form = useLoaded(true, () => import("../../lesson/saved-work/import-form.tsx"));
+  if (form === "failed") return <NotLoaded />;
+  return isLoaded(form) ? <form.ImportForm {...props} /> : null;
 }
 
 function withFile({ currentTarget }: ChangeEvent<HTMLInputElement>, take: (file: File) => unknown) {
