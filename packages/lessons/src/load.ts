@@ -9,7 +9,7 @@ import { followMovedExercises } from "./assignments/moved-exercises.ts";
 import { citedKeysIn, withCitedWorks } from "./references/cited-works.ts";
 import type { Bundle } from "./components/bundle.ts";
 import { courseProblems, nameProblems } from "./course/course-problems.ts";
-import { salvageCourse } from "./course/course.ts";
+import { emptyCourse, readCourse } from "./course/course.ts";
 import { languageOf, textsOf, type CourseLesson } from "./model/contents.ts";
 import { openFolder, type CourseFolder } from "./files/course-folder.ts";
 import { readText, readTexts } from "./files/course-texts.ts";
@@ -45,7 +45,6 @@ import { readTheme } from "./theme/read-theme.ts";
 import { withChanges } from "./diagnostics/positions.ts";
 import { type OwnTranslations, translationFor } from "./translations/catalog.ts";
 import { readTranslations } from "./translations/read-translations.ts";
-import { unknownCourse } from "./model/gaps.ts";
 import type { CourseReader, WholeCourse } from "./course/reader.ts";
 
 export { assetOf, type Asset } from "./files/assets.ts";
@@ -69,7 +68,6 @@ export type { PartPicture } from "./theme/part-pictures.ts";
 export { passiveSvg } from "./files/passive-svg.ts";
 export { gap, passagesOf, type Passage } from "./text/passages.ts";
 export { type Loaded, readablePart, readingProblems } from "./diagnostics/problem.ts";
-export { isGuessed, isStandIn } from "./model/gaps.ts";
 export type { CourseReader, WholeCourse } from "./course/reader.ts";
 export type { References } from "./references/references.ts";
 export { readRecording, recordingsFolder, recordingVersion } from "./course/recordings.ts";
@@ -109,7 +107,7 @@ export function openCourse(
   );
 }
 
-const courseIn = onceForEachText(salvageCourse);
+const courseIn = onceForEachText(readCourse);
 
 /** `complete` adds to the table of contents what only the built-in course knows. */
 function openReader(
@@ -124,25 +122,27 @@ function openReader(
   const bundles = new Map<string, Bundle>();
   let ownTranslations: OwnTranslations = {}; // read with the table
 
-  async function loadWritten(): Promise<Salvageable<Course>> {
+  async function loadWritten(): Promise<Loaded<Course>> {
     const json = await readText(folder, "course.json");
     if (!json.ok) return json;
     if (json.value === null)
       return refused(table, "there is no such file", "Write it: it is the table of contents.");
-    return courseIn(json.value, table);
+    const reading = courseIn(json.value, table);
+    return reading.ok ? { ok: true, value: reading.course } : reading;
   }
 
   async function loadTable(): Promise<Salvageable<Course>> {
     const written = await loadWritten();
-    const completed = await complete(readablePart(written) ?? unknownCourse);
-    const course = readablePart(completed) ?? unknownCourse;
+    const completed = written.ok ? await complete(written.value) : written;
+    if (!completed.ok) return completed;
+    const course = completed.value;
     const own = await readTranslations(folder, course);
     const { messages, warnings } = own.ok ? own.value : { messages: {}, warnings: [] };
     ownTranslations = messages;
     const value = await followMovedExercises(course, folder);
     const translation = translationFor(value.language, ownTranslations);
     const added = { ...(translation && { translation }), ...(warnings.length > 0 && { warnings }) };
-    return withProblems(withChanges(value, added), readingProblems(written, completed, own));
+    return withProblems(withChanges(value, added), readingProblems(own));
   }
 
   async function loadLesson(entry: CourseLesson): Promise<Salvageable<LessonIR>> {
@@ -207,7 +207,7 @@ function openReader(
   }
 
   const readTable = once(loadTable);
-  const contents = once(async () => readablePart(await readTable()) ?? unknownCourse);
+  const contents = once(async () => readablePart(await readTable()) ?? emptyCourse);
   const references = once(() => readReferences(folder));
   const drafts = once(async () => readDrafts(folder, await contents()));
   const linker = once(async () => openLinker(folder, await contents(), await drafts()));

@@ -118,9 +118,8 @@ const messagesOf = (slips: readonly Slip[]) => slips.map(([, , , message]) => ex
 
 const deadline: Slip = ["course.json", "2027-01-15", "15.01.2027 23:59", /^course.json.*deadline/];
 
-test("ten different slips get one message each, in one run, and again from the cache", async () => {
+test("nine different slips get one message each, in one run, and again from the cache", async () => {
   const slips: Slip[] = [
-    deadline,
     ["translations.json", '"check"', '"right": "{chek}", "check"', /^translations.json.*chek/],
     ["glossary.json", "nodes.", "nodes", /^glossary.json.*quorum.definition/],
     ["modules/ring.ts", "= 5", "= (5", /^modules\/ring.ts/],
@@ -140,8 +139,7 @@ test("ten different slips get one message each, in one run, and again from the c
 
 test("code that cannot be parsed hides no other file, and a game is played beside it", async () => {
   const slips: Slip[] = [
-    ["course.json", '"T",', '"T"', /a comma is missing/],
-    ["course.json", '"lessons"', '"lesons"', /unknown key/],
+    ["glossary.json", '"quorum",', '"quorum"', /expected a comma/],
     ["sizes/lesson.mdx", "const limit", "cosnt limit", /^sizes\/lesson.mdx/],
     ["sizes/exercises/half/solution.ts", "const", "export const", /solution.ts.*no exports/],
     ["sizes/exercises/half/start.ts", "const", "export const", /start.ts.*no exports/],
@@ -158,7 +156,7 @@ test("code that cannot be parsed hides no other file, and a game is played besid
   expect(messages).toHaveLength(slips.length);
 });
 
-test("missing recordings are one line, and no other command uses a half-read course", async () => {
+test("missing recordings are one line, and no command uses a course.json with a mistake", async () => {
   const { run, write, recordings } = open(withSlips([deadline]));
   for (const args of [["record"], ["exam"], ["grade", "."], ["check", "--lesson", "unknown"]]) {
     const { status, printed } = await run(...args);
@@ -182,25 +180,30 @@ test("missing recordings are one line, and no other command uses a half-read cou
 });
 
 test.each([
-  ["a wrong path", "a/lesson.mdx", "gone/lesson.mdx"],
-  ["a path that is not text", '"a/lesson.mdx"', "5"],
-  ["a slug with a capital", '"slug": "a"', '"slug": "A"'],
-  ["a missing slug", '"slug": "a",', ""],
-  ["a repeated slug", '"slug": "a"', '"slug": "b"'],
-  ["a part without a summary", '"summary": "S",', ""],
-  ["a wrong language", '"de"', '"deutsch!"'],
-  ["a key that resembles none", '"assignments"', '"homework"'],
-  ["a value that breaks two rules", '"One",', '"One", "deadline": "2027-01-15 2359",'],
-  ["an assignment without an id", '"id": "one",', ""],
-  ["wrong points", "10", '"ten"'],
-  ["single quotes", '"T"', "'T'"],
-  ["a backslash", "a/lesson", "a\\lesson"],
-  ["a repeated key", '"title": "T",', '"title": "T", "title": "U",'],
-  ["a comment", '"T",', '"T", // short'],
-  ["an unknown lesson of Lightcone", '"lessons": [', '"lessons": [{ "from": "lightcone", "slug": "rafft" },'],
-  ["an unknown lab of Lightcone", '"T",', '"T", "labs": [{ "from": "lightcone", "slug": "rafft" }],'],
-  ["a missing lab", '"T",', '"T", "labs": ["labs/gone"],'],
-])("%s in course.json gives one message, and hides no mistake in a lesson", async (_, before, after) => {
+  ["a wrong path", "a/lesson.mdx", "gone/lesson.mdx", true],
+  ["a missing lab", '"T",', '"T", "labs": ["labs/gone"],', true],
+  ["a path that is not text", '"a/lesson.mdx"', "5", false],
+  ["a slug with a capital", '"slug": "a"', '"slug": "A"', false],
+  ["a missing slug", '"slug": "a",', "", false],
+  ["a repeated slug", '"slug": "a"', '"slug": "b"', false],
+  ["a part without a summary", '"summary": "S",', "", false],
+  ["a wrong language", '"de"', '"deutsch!"', false],
+  ["a key that resembles none", '"assignments"', '"homework"', false],
+  ["a value that breaks two rules", '"One",', '"One", "deadline": "2027-01-15 2359",', false],
+  ["an assignment without an id", '"id": "one",', "", false],
+  ["wrong points", "10", '"ten"', false],
+  ["single quotes", '"T"', "'T'", false],
+  ["a backslash", "a/lesson", "a\\lesson", false],
+  ["a repeated key", '"title": "T",', '"title": "T", "title": "U",', false],
+  ["a comment", '"T",', '"T", // short', false],
+  [
+    "an unknown lesson of Lightcone",
+    '"lessons": [',
+    '"lessons": [{ "from": "lightcone", "slug": "rafft" },',
+    false,
+  ],
+  ["an unknown lab of Lightcone", '"T",', '"T", "labs": [{ "from": "lightcone", "slug": "rafft" }],', false],
+])("%s in course.json gives one message", async (_, before, after, readsLessons) => {
   const written = table(["b", "a"], {
     language: "de",
     assignments: [{ id: "one", title: "One", exercises: { "b/half": 10 } }],
@@ -219,11 +222,11 @@ test.each([
     "b/exercises/half/solution.ts": sound["sizes/exercises/half/solution.ts"]!,
     "b/exercises/half/test.ts": sound["sizes/exercises/half/test.ts"]!,
   });
-  const { status, printed, messages } = await run("check");
-  expect(printed).not.toContain("unnamed");
+  const { status, messages } = await run("check");
   expect(status).toBe(1);
-  expect(messages).toHaveLength(2);
-  expect(messages).toContainEqual(expect.stringContaining("this Term has no id"));
+  const inLesson = messages.filter((message) => message.includes("this Term has no id"));
+  expect(inLesson).toHaveLength(readsLessons ? 1 : 0);
+  expect(messages).toHaveLength(inLesson.length + 1);
 });
 
 test("a lesson whose terms cannot be looked up does not pass", async () => {

@@ -1,7 +1,6 @@
-import { existsSync } from "node:fs";
 import { counted, groupBy } from "@lightcone/base";
 import { type CourseLesson, textsOf } from "@lightcone/lessons";
-import { isGuessed, isStandIn, readablePart, readingProblems } from "@lightcone/lessons/load";
+import { readablePart, readingProblems } from "@lightcone/lessons/load";
 import type { CommandContext, LessonCommand } from "../command/arguments.ts";
 import { hasClaims } from "../course/course-files.ts";
 import type { OpenContext } from "../cells/context.ts";
@@ -17,7 +16,7 @@ import type { RunSummary } from "./summary.ts";
 import { problemsBetween } from "../references/problems-between.ts";
 import { createTypeCheck } from "../types/type-check.ts";
 
-/** Checks or records lessons and claims. After a mistake in a file that all lessons share, only `check` goes on. */
+/** Checks or records lessons and claims. A mistake in `course.json` stops both. After one in another shared file, only `check` goes on. */
 export async function checkOrRecord(
   { name, slugs, only, models, again, quick, mutants, endings }: LessonCommand,
   { course: folder, cwd, print, stallSeconds, locate, cache: stored }: CommandContext,
@@ -38,7 +37,7 @@ export async function checkOrRecord(
     only === "claims" ? [] : textsOf(course).filter(({ slug }) => isWhole || slugs.includes(slug));
   const known = textsOf(course).map(({ slug }) => slug);
   const unknown = slugs.find((slug) => !known.includes(slug));
-  if (unknown !== undefined && table.ok) {
+  if (unknown !== undefined) {
     print(`The course has no lesson "${unknown}". Its lessons are ${known.join(", ")}.\n`);
     return { status: isHalfRead ? 1 : 2, unrecorded: [] };
   }
@@ -67,14 +66,11 @@ export async function checkOrRecord(
   };
   const drafts = isWhole && only !== "claims" ? await reader.drafts() : [];
   for (const draft of drafts) print(`- ${draft}  is a draft. To ${name} it, add --lesson ${draft}\n`);
-  const isMisread = ({ path }: CourseLesson) =>
-    isGuessed(course) && !existsSync(reader.pathOf(reader.nameOf(path)));
-  const ready = lessons.filter((lesson) => !drafts.includes(lesson.slug) && !isMisread(lesson));
+  const ready = lessons.filter((lesson) => !drafts.includes(lesson.slug));
   for await (const [lesson, review] of runLessons(ready, context, isCheck)) {
     const { problems, passed } = review;
-    const subject = isStandIn(course, lesson.slug) ? reader.nameOf(lesson.path) : lesson.slug;
     report.verdict(
-      subject,
+      lesson.slug,
       problems,
       passed && !isHalfRead ? describeRun(lesson, passed) : { isPartial: true },
     );

@@ -199,7 +199,7 @@ describe("check", () => {
       '  +     { "kind": "console", "level": "log", "text": "3" }',
       "  Find out why. If the new output is right, record it: `npx --no lightcone record --lesson broken-recordings`.",
       "",
-      "content/lessons/broken-recordings/recorded/merged.json:3:1  this is not JSON: Git could not merge two versions of these lines",
+      "content/lessons/broken-recordings/recorded/merged.json:3:1  this is not JSON: unexpected word or character",
       "  Record it again: `npx --no lightcone record --lesson broken-recordings`.",
       "",
       "content/lessons/broken-recordings/recorded/removed.json:1:1  this is the output of a cell `removed`, which the lesson does not have",
@@ -224,10 +224,6 @@ describe("check", () => {
         "",
         "content/course.json:7:80  unknown key `parts[0].lessons[0].file`",
         "  Did you mean `path`? Possible names are slug, path, formerSlugs, from, without and language.",
-        "✗ only  1 problem",
-        "",
-        'content/course.json:7:80  there is no file "lesson.mdx" in the folder of course.json',
-        "  Correct the path, or write the lesson.",
       ],
     });
   });

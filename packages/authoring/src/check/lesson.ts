@@ -1,5 +1,5 @@
 import { isError, isIncluded, type CourseLesson, type LessonIR } from "@lightcone/lessons";
-import { isStandIn, readablePart, readingProblems } from "@lightcone/lessons/load";
+import { readablePart, readingProblems } from "@lightcone/lessons/load";
 import type { CellResult } from "@lightcone/runtime";
 import { isOwnCourse } from "../course/own-course.ts";
 import { isCheckedByRelease } from "../course/course-files.ts";
@@ -74,8 +74,7 @@ export async function reviewLesson(context: OpenContext, entry: CourseLesson): P
   const { results } = run;
   // The rules and the recordings are about the whole lesson, so they would miss its unreadable parts.
   const inRules = loaded.ok ? lessonProblems(lesson, run.ok ? results : null, references, course) : [];
-  const isRecordable = loaded.ok && !isStandIn(course, entry.slug);
-  const drift = isRecordable ? await compareRecordings(context, lesson, run) : { problems: [], notes: [] };
+  const drift = loaded.ok ? await compareRecordings(context, lesson, run) : { problems: [], notes: [] };
   const games = await checkGames(context, lesson, results);
   const repairs = playableRepairs(context, lesson, run);
   const found = [
@@ -93,7 +92,7 @@ export async function reviewLesson(context: OpenContext, entry: CourseLesson): P
     const isFaulty = problems.some((one) => one.scene === scene.exercise.scene && !one.isUnrecorded);
     if (run.ok && !isFaulty) problems.push(...(await longDelayWarnings(scene)));
   }
-  const isWhole = isRecordable && run.ok && repairs.length === (lesson.repairs ?? []).length;
+  const isWhole = loaded.ok && run.ok && repairs.length === (lesson.repairs ?? []).length;
   // Other courses must still pass after an upgrade, which outdates all their checksums.
   if (isWhole && isOwnCourse(reader) && !lesson.isGuide && !problems.some(isError))
     problems.push(...(await checksumProblems(reader, lesson)));

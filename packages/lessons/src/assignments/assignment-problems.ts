@@ -5,7 +5,6 @@ import type { Lab } from "../labs/types.ts";
 import { didYouMean, likelyName } from "../diagnostics/nearest.ts";
 import { positionOf } from "../diagnostics/positions.ts";
 import { ownerOf } from "./tasks.ts";
-import { isIntact, isStandIn, knowsAllLessons } from "../model/gaps.ts";
 
 /** Unknown and repeated names in assignments. `lessons` and `labs` may lack unreadable ones, whose parts are then not checked. */
 export const assignmentProblems = (
@@ -53,9 +52,7 @@ function findingsOf(
   labs: readonly Lab[],
   file: string,
 ): Finding[] {
-  const subject = isStandIn(course, assignment.id)
-    ? "this assignment"
-    : `the assignment \`${assignment.id}\``;
+  const subject = `the assignment \`${assignment.id}\``;
   const finding = (path: readonly string[], message: string, hint: string): Finding => ({
     problem: { file, ...positionOf(assignment, ...path), message: `${subject} ${message}`, hint },
   });
@@ -85,10 +82,7 @@ function findingsOf(
       hint: "Write the slug of a lesson, a slash, and the `id` of its drill.",
     },
   ] as const;
-  const listed = kinds.filter(({ key }) =>
-    key === "labs" ? isIntact(course, "labs") : knowsAllLessons(course),
-  );
-  const unknown = listed.flatMap(({ key, known, unread, what, hint }) =>
+  const unknown = kinds.flatMap(({ key, known, unread, what, hint }) =>
     Object.keys(assignment[key] ?? {})
       .filter((name) => !known.includes(name) && !unread.includes(ownerOf(name)))
       .map((name) => ({

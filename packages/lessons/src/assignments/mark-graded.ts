@@ -12,7 +12,6 @@ import {
 } from "../diagnostics/problem.ts";
 import { misspellingsOf } from "./assignment-problems.ts";
 import { ownerOf } from "./tasks.ts";
-import { isIntact, knowsAllLessons } from "../model/gaps.ts";
 
 const secretNames = ({ assignments = [] }: Course, key: "exercises" | "labs") =>
   assignments.flatMap((assignment) => (assignment.showSolutions ? [] : Object.keys(assignment[key])));
@@ -33,11 +32,9 @@ export function markGradedExercises(
   const exercises = written.map((each) =>
     isGradedIn(course, slug, each.id) ? { ...each, isGraded: true } : each,
   );
-  const isKnown =
-    knowsAllLessons(course) && isIntact(course, "assignments.exercises", "assignments.showSolutions");
-  const problems = isKnown
-    ? gradedProblems(file, cells, exercises, (id) => misspellingsOf(id, lesson, course, courseFile))
-    : [];
+  const problems = gradedProblems(file, cells, exercises, (id) =>
+    misspellingsOf(id, lesson, course, courseFile),
+  );
   const marked = exercises.every((each) => written.includes(each))
     ? lesson
     : withChanges(lesson, { exercises });

@@ -281,12 +281,9 @@ describe("CSL JSON", () => {
     ]);
   });
 
-  test("names every wrong comma", async () => {
+  test("names the first wrong comma", async () => {
     const files = { "bibliography.csl.json": '[\n{ "id": "a", },\n{ "id": "b", }\n]' };
-    expect((await cite(files, "a")).problems).toEqual([
-      expect.stringContaining("json:2 this is not JSON"),
-      expect.stringContaining("json:3 this is not JSON"),
-    ]);
+    expect((await cite(files, "a")).problems).toEqual([expect.stringContaining("json:2 this is not JSON")]);
   });
 });
 

@@ -2,7 +2,7 @@
 import { isRecord } from "@lightcone/base";
 import { parseTree } from "jsonc-parser";
 import { z } from "zod";
-import { mendJson } from "../diagnostics/json.ts";
+import { syntaxProblem } from "../diagnostics/json.ts";
 import { asWarning, type Loaded } from "../diagnostics/problem.ts";
 import type { LessonProblem, Position } from "../model/ir.ts";
 import type { Entry, EntryReading, ExportedFile, Name } from "./publication.ts";
@@ -72,8 +72,8 @@ const item = z.object({
 });
 
 export function readCsl(json: string, file: string): Loaded<ExportedFile> {
-  const { problems } = mendJson(json, file);
-  if (problems.length > 0) return { ok: false, problems };
+  const problem = syntaxProblem(json, file);
+  if (problem !== null) return { ok: false, problems: [problem] };
   const items: unknown = JSON.parse(json);
   if (!Array.isArray(items)) {
     const words = {

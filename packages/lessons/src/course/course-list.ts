@@ -1,12 +1,11 @@
 /** Reads `courses.json`, which joins several courses into one site. */
 import { z } from "zod";
 import { openFolder, type CourseFolder } from "../files/course-folder.ts";
-import { salvageCourse } from "./course.ts";
-import { unknownCourse } from "../model/gaps.ts";
+import { emptyCourse, readCourse } from "./course.ts";
 import { decodeText } from "../files/decode-text.ts";
 import type { Course, LessonProblem } from "../model/ir.ts";
 import { readJson, schemaAddress } from "../diagnostics/json.ts";
-import { type Loaded, readablePart, withProblems } from "../diagnostics/problem.ts";
+import { type Loaded, withProblems } from "../diagnostics/problem.ts";
 
 export type CourseList = {
   readonly title: string;
@@ -62,18 +61,18 @@ export async function loadCourseList(path: string, shownAs?: string): Promise<Lo
       });
     else {
       const contents = await textOf(folder, table);
-      const read = contents.ok ? salvageCourse(contents.value, folder.nameOf(table)) : contents;
+      const read = contents.ok ? readCourse(contents.value, folder.nameOf(table)) : contents;
       if (read.ok) {
-        const listed = { name, course: read.value };
+        const listed = { name, course: read.course };
         const clash = clashOf(
           listed,
-          courses.filter(({ course }) => course.gaps === undefined),
+          courses.filter(({ course }) => course !== emptyCourse),
         );
         if (clash !== null) report(clash);
         courses.push(listed);
       } else {
         problems.push(...read.problems);
-        courses.push({ name, course: readablePart<Course>(read) ?? unknownCourse });
+        courses.push({ name, course: emptyCourse });
       }
     }
   }

@@ -9,7 +9,6 @@ import { needProblems, pathProblems } from "./order.ts";
 import { positionOf } from "../diagnostics/positions.ts";
 import type { References } from "../references/references.ts";
 import { defaultPlanProblems, homeProblems, syllabusProblems, textbookProblems } from "./teaching.ts";
-import { isIntact, knowsAllLessons } from "../model/gaps.ts";
 
 const lessonSlugs = ({ parts }: Course) => parts.flatMap(({ lessons }) => lessons.map(({ slug }) => slug));
 const ids = (entries: readonly { readonly id: string }[]) => entries.map(({ id }) => id);
@@ -18,7 +17,6 @@ const ids = (entries: readonly { readonly id: string }[]) => entries.map(({ id }
 export function nameProblems(lesson: LessonIR, course: Course, references: References): LessonProblem[] {
   const { definitions, claims, unread = [] } = references;
   const mentions = lesson.mentions.filter(({ element }) => !unread.includes(element));
-  const hasAllSlugs = knowsAllLessons(course);
   const slugs = lessonSlugs(course);
   return [
     ...unknownMentions(
@@ -29,8 +27,8 @@ export function nameProblems(lesson: LessonIR, course: Course, references: Refer
       const broken = element === "Cite" ? brokenWork(references, id) : null;
       return broken === null ? [] : { file: lesson.file, ...position, ...broken };
     }),
-    ...(hasAllSlugs && slugs.includes(lesson.slug) ? needProblems([lesson], slugs) : []),
-    ...(!hasAllSlugs || lesson.format === "markdown" ? [] : linkProblems([lesson], slugs)), // those of a note are among its warnings
+    ...(slugs.includes(lesson.slug) ? needProblems([lesson], slugs) : []),
+    ...(lesson.format === "markdown" ? [] : linkProblems([lesson], slugs)), // those of a note are among its warnings
   ];
 }
 
@@ -59,7 +57,6 @@ export function courseProblems(
     return [{ file: nameOf(file), ...place, message, hint }];
   };
   const table = nameOf("course.json");
-  const knows = (...settings: readonly string[]) => knowsAllLessons(course) && isIntact(course, ...settings);
   return [
     ...(course.warnings ?? []),
     ...collectionWarnings(references, course, texts),
@@ -69,13 +66,13 @@ export function courseProblems(
       texts,
       texts.filter(({ reuse }) => reuse !== "included"),
     ),
-    ...(knows("paths.title", "paths.lessons") ? pathProblems(course, lessons, table) : []),
-    ...(knows("paths.title", "syllabus") ? defaultPlanProblems(course, table) : []),
+    ...pathProblems(course, lessons, table),
+    ...defaultPlanProblems(course, table),
     ...endingProblems(course, table),
     ...openingProblems(texts.find(({ slug }) => slug === course.opening?.slug)),
-    ...(knows("home") ? homeProblems(course, table) : []),
-    ...(knows("syllabus.weeks.lessons", "assignments.id") ? syllabusProblems(course, texts, table) : []),
-    ...(knows("textbooks") ? textbookProblems(course, table) : []),
+    ...homeProblems(course, table),
+    ...syllabusProblems(course, texts, table),
+    ...textbookProblems(course, table),
     ...(course.syllabus?.weeks ?? []).flatMap((week) =>
       week.paper === undefined
         ? []

@@ -42,9 +42,7 @@ describe("the table of contents", () => {
 
   test("that is not JSON", () => {
     expect(problemsOf('{\n  "title": "x",\n}')).toEqual([
-      expect.stringContaining("the key `description` is missing"),
-      expect.stringContaining("the key `parts` is missing"),
-      "course.json:2:15 this is not JSON: there is a comma after the last value — Remove it.",
+      expect.stringContaining("course.json:3:1 this is not JSON: expected a key in double quotes — Check"),
     ]);
   });
 

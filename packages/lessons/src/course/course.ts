@@ -6,10 +6,8 @@ import { isIncluded } from "../model/reuse.ts";
 import type { Course, LessonProblem, Position } from "../model/ir.ts";
 import { readJson, schemaAddress } from "../diagnostics/json.ts";
 import { kebabCase } from "../syntax/names.ts";
-import { remember, withChanges } from "../diagnostics/positions.ts";
-import { inFileOrder, type Salvageable } from "../diagnostics/problem.ts";
-import { salvageJson } from "../diagnostics/salvage.ts";
-import { isGuessed, unknownCourse } from "../model/gaps.ts";
+import { remember } from "../diagnostics/positions.ts";
+import { inFileOrder } from "../diagnostics/problem.ts";
 import type { CourseLesson } from "../model/contents.ts";
 
 const text = (hint: string) => z.string({ error: hint }).min(1, { error: hint });
@@ -230,38 +228,15 @@ export type CourseReading =
 
 /** Reads the table of contents from the text of `course.json`. Slugs and paths must be unique. */
 export function readCourse(json: string, file: string): CourseReading {
-  const read = salvageCourse(json, file);
-  return read.ok ? { ok: true, course: read.value } : { ok: false, problems: read.problems };
-}
-
-/** The same, with the readable parts of a file that has mistakes. */
-export function salvageCourse(json: string, file: string): Salvageable<Course> {
   const reading = readJson(json, courseSchema, { file, name: "the course" });
-  const inFile = reading.ok ? [] : reading.problems;
-  const content = reading.ok ? { ...reading, gaps: [] } : salvageJson(json, courseSchema);
-  if (content === null) return { ok: false, problems: inFileOrder(inFile), partial: unknownCourse };
-  const { course, problems, repeated } = buildCourse(content, file);
-  if (inFile.length + problems.length === 0) return { ok: true, value: course };
-  const partial = withoutLessons(withChanges(course, { gaps: content.gaps }), repeated);
-  return {
-    ok: false,
-    problems: inFileOrder(isGuessed(partial) ? inFile : [...inFile, ...problems]),
-    partial,
-  };
+  if (!reading.ok) return { ok: false, problems: inFileOrder(reading.problems) };
+  const { course, problems } = buildCourse(reading, file);
+  return problems.length === 0 ? { ok: true, course } : { ok: false, problems: inFileOrder(problems) };
 }
 
-/** The rest of a course in which these entries are wrong. */
-export function withoutLessons(course: Course, entries: readonly CourseLesson[]): Course {
-  if (entries.length === 0) return course;
-  const stays = (entry: CourseLesson) => !entries.includes(entry);
-  return withChanges(course, {
-    opening: course.opening && stays(course.opening) ? course.opening : null,
-    parts: course.parts.map((part) => ({ ...part, lessons: part.lessons.filter(stays) })),
-    gaps: [...(course.gaps ?? []), ["parts", "lessons"]],
-  });
-}
+/** It takes the place of a course whose table of contents has mistakes. */
+export const emptyCourse: Course = { title: "", description: "", opening: null, parts: [], paths: [] };
 
-/** `repeated` are the entries with the slug or the path of an earlier one. */
 function buildCourse(
   reading: { readonly value: z.output<typeof courseSchema>; locate(path: readonly PropertyKey[]): Position },
   file: string,
@@ -276,7 +251,6 @@ function buildCourse(
   remember(course, reading.locate);
   const seen = new Map<string, number>();
   const problems: LessonProblem[] = [];
-  const repeated: CourseLesson[] = [];
   const note = (lesson: CourseLesson, place: readonly (string | number)[]) => {
     const { slug, path, formerSlugs = [] } = lesson;
     remember(lesson, (inside) => reading.locate([...place, ...inside]));
@@ -295,7 +269,6 @@ function buildCourse(
         const message = `the ${key} ${JSON.stringify(name)} is already used on line ${first}`;
         const hint = `Change or remove one of them: each lesson needs its own ${key}.`;
         problems.push({ file, ...at, message, hint });
-        repeated.push(lesson);
       }
     }
   };
@@ -324,5 +297,5 @@ function buildCourse(
   course.textbooks?.forEach((each, t) =>
     remember(each, (inside) => reading.locate(["textbooks", t, ...inside])),
   );
-  return { course, problems, repeated };
+  return { course, problems };
 }

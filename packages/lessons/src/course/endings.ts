@@ -2,7 +2,6 @@
 import { didYouMean } from "../diagnostics/nearest.ts";
 import { positionOf } from "../diagnostics/positions.ts";
 import { labNames } from "../labs/names.ts";
-import { isIntact, knowsAllLessons } from "../model/gaps.ts";
 import type { Course, LessonProblem } from "../model/ir.ts";
 
 type Part = Course["parts"][number];
@@ -16,7 +15,6 @@ const hints: Readonly<Record<Target, string>> = {
 
 /** Endings that lead to unknown lessons, labs or paths. */
 export function endingProblems(course: Course, file: string): LessonProblem[] {
-  if (!isIntact(course, "parts.ending")) return [];
   const unknown = (target: Target, known: readonly string[]) =>
     course.parts.flatMap(({ title, ending }) =>
       (ending?.next ?? []).flatMap((way) => {
@@ -28,11 +26,7 @@ export function endingProblems(course: Course, file: string): LessonProblem[] {
     );
   const slugs = course.parts.flatMap(({ lessons }) => lessons.map(({ slug }) => slug));
   const titles = course.paths.map(({ title }) => title);
-  return [
-    ...(knowsAllLessons(course) ? unknown("lesson", slugs) : []),
-    ...(isIntact(course, "labs") ? unknown("lab", labNames(course)) : []),
-    ...(isIntact(course, "paths.title") ? unknown("path", titles) : []),
-  ];
+  return [...unknown("lesson", slugs), ...unknown("lab", labNames(course)), ...unknown("path", titles)];
 }
 
 /** The part without the ways to these lessons, labs and paths, which the site leaves out. */

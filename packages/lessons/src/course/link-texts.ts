@@ -17,7 +17,6 @@ import { anchorsOf } from "../model/successors.ts";
 import { dead, resolveAddress, type Resolution, type AddressContext } from "./resolve-address.ts";
 import { targetKey, type PublishedFile, type Target, type WrittenAddress } from "../model/addresses.ts";
 import { readAddresses } from "../files/written-addresses.ts";
-import { isIntact, knowsAllLessons } from "../model/gaps.ts";
 
 type Linker = {
   lesson(lesson: LessonIR): Promise<Salvageable<LessonIR>>;
@@ -37,8 +36,6 @@ export function openLinker(folder: CourseFolder, course: Course, drafts: readonl
     pages.set(posix.normalize(path).normalize(), slug === course.opening?.slug ? "/" : `/lessons/${slug}/`);
   for (const path of course.labs ?? []) pages.set(posix.join(path, "lab.md"), `/labs/${labName(path)}/`);
 
-  const knowsAllPages = knowsAllLessons(course) && isIntact(course, "labs", "assignments.id");
-
   async function link(
     addresses: readonly WrittenAddress[],
     place: Pick<AddressContext, "page" | "home">,
@@ -55,7 +52,6 @@ export function openLinker(folder: CourseFolder, course: Course, drafts: readonl
       const report = (words: Resolution["mistake"], isWarning = !isStrict) =>
         words &&
         problems.push({ file, ...position, ...words, ...(isWarning && { severity: "warning" as const }) });
-      if (address.kind === "link" && !knowsAllPages) continue;
       let found = await resolveAddress(address, around);
       const to = found.published ? null : lessonLinkOf(found.url ?? "", position);
       const absent = found.published ? null : absentPage(found.url ?? "", course, drafts);

@@ -1,15 +1,34 @@
 import { groupBy } from "@lightcone/base";
-import { isMap, isScalar, isSeq, LineCounter, parseDocument, type Document, type Node } from "yaml";
+import {
+  isMap,
+  isScalar,
+  isSeq,
+  LineCounter,
+  parseDocument,
+  visit,
+  type Document,
+  type ErrorCode,
+  type Node,
+} from "yaml";
 import * as z from "zod";
 import type { LessonProblem, Position } from "../model/ir.ts";
 import { misspelled, suggest } from "./nearest.ts";
 
 type Path = readonly PropertyKey[];
 
-/** A value that was read, with the position of each part in the file; or its problems. */
+/** A value that was read, with the position of each part in the file; or its problems, with the `content` that the schema refused. */
 export type Reading<T> =
   | { readonly ok: true; readonly value: T; locate(path: Path): Position }
-  | { readonly ok: false; readonly problems: readonly LessonProblem[] };
+  | { readonly ok: false; readonly problems: readonly LessonProblem[]; readonly content?: unknown };
+
+/** The parser's own messages for these errors name its tokens and functions, such as `block-seq-ind`. */
+const errorWords: Partial<Record<ErrorCode, string>> = {
+  UNEXPECTED_TOKEN: "Unexpected word or character",
+  MULTIPLE_DOCS: "A second document begins here",
+};
+
+const syntaxHint =
+  "Write `key: value` or `- item` on each line, and indent with spaces. Put text with `:` or other special characters in double quotes.";
 
 /**
  * Reads YAML, which includes JSON, and checks it against a schema. The error messages of the schema say what to write, and
@@ -23,19 +42,26 @@ export function readDocument<T>(
   const { document, at, locate } = openDocument(text, line);
   const repeated = document.errors.filter(({ code }) => code === "DUPLICATE_KEY");
   const [broken] = document.errors.filter(({ code }) => code !== "DUPLICATE_KEY");
-  if (broken !== undefined) {
-    // The parser finds more errors after the first one, but most of them follow from it.
-    const message = `this cannot be read: ${broken.message}`;
-    const hint =
-      "Write each key at the beginning of a line, and text with special characters in double quotes.";
-    return { ok: false, problems: [{ file, ...at(broken.pos[0]), message, hint }] };
-  }
+  const refuse = (offset: number, reason: string): Reading<T> => ({
+    ok: false,
+    problems: [{ file, ...at(offset), message: `this is not YAML: ${reason}`, hint: syntaxHint }],
+  });
+  // The parser finds more errors after the first one, but most of them follow from it.
+  if (broken !== undefined) return refuse(broken.pos[0], errorWords[broken.code] ?? broken.message);
   if (repeated.length > 0) {
     const words = { message: "this key occurs twice", hint: "Remove one of the two." };
     return { ok: false, problems: repeated.map(({ pos }) => ({ file, ...at(pos[0]), ...words })) };
   }
 
-  const parsed = schema.safeParse(document.toJS());
+  let content: unknown;
+  try {
+    content = document.toJS();
+  } catch (error) {
+    // The parser throws if an alias refers to a missing value, as `*bold*` does, or to very many.
+    if (!(error instanceof ReferenceError)) throw error;
+    return refuse(offsetOfFirstAlias(document), error.message);
+  }
+  const parsed = schema.safeParse(content);
   if (parsed.success) return { ok: true, value: parsed.data, locate };
   const complaints = parsed.error.issues.flatMap((issue) => describe(issue, document, schema, name));
   const byParent = groupBy(complaints, ({ path }) => parentName(path));
@@ -46,7 +72,18 @@ export function readDocument<T>(
       ({ path, isMissing }) => isMissing !== true || !isMisspelled(path, byParent.get(parentName(path))!),
     )
     .map(({ path, message, hint }) => ({ file, ...locate(path), message, hint }));
-  return { ok: false, problems };
+  return { ok: false, problems, content };
+}
+
+function offsetOfFirstAlias(document: Document): number {
+  let offset = 0;
+  visit(document, {
+    Alias(_, { range }) {
+      offset = range![0];
+      return visit.BREAK;
+    },
+  });
+  return offset;
 }
 
 /** @internal The syntax tree of a text that begins on this line of its file, with the positions of its offsets and keys. */
@@ -122,6 +159,8 @@ function describe(
 function quotesFor(expected: string, found: unknown): string | null {
   if (expected === "string" && /^(?:number|boolean)$/.test(typeof found))
     return `Write it in double quotes: \`"${found}"\`.`;
+  if (expected === "string" && isMap(found) && !found.flow)
+    return "Write text with a colon in double quotes.";
   const isNumber =
     /^(?:number|int)$/.test(expected) && typeof found === "string" && /^-?\d+(?:\.\d+)?$/.test(found);
   return isNumber ? `Write it without quotes: \`${found}\`.` : null;
@@ -152,8 +191,8 @@ function nameOf(path: Path): string {
     .replace(/^\./, "");
 }
 
-/** @internal The keys that a schema allows in the object at a path. */
-export function keysAt(schema: z.ZodType, path: Path): string[] {
+/** The keys that a schema allows in the object at a path. */
+function keysAt(schema: z.ZodType, path: Path): string[] {
   let here: unknown = schema instanceof z.ZodPipe && schema.out instanceof z.ZodRecord ? schema.out : schema;
   for (const step of path) {
     if (here instanceof z.ZodObject) here = here.shape[String(step)];

@@ -1,7 +1,7 @@
+import { parse, type ParseError, printParseErrorCode } from "jsonc-parser";
 import { z } from "zod";
 import { readDocument, type Reading } from "./document.ts";
 import type { LessonProblem } from "../model/ir.ts";
-import { type JsonMistake, jsonMistake } from "./json-mistake.ts";
 
 /** The key `$schema` of a file that authors write. Only their editors read it. */
 export const schemaAddress = z
@@ -19,12 +19,8 @@ export function readJson<T>(
   schema: z.ZodType<T>,
   { file, name }: { file: string; name: string },
 ): Reading<T> {
-  const { text, problems } = mendJson(json, file);
-  if (text === null) return { ok: false, problems };
-  if (problems.length > 0) {
-    const rest = readJson(text, schema, { file, name });
-    return { ok: false, problems: rest.ok ? problems : [...problems, ...rest.problems] };
-  }
+  const problem = syntaxProblem(json, file);
+  if (problem !== null) return { ok: false, problems: [problem] };
   let slow: Reading<T> | undefined;
   const readSlowly = () => (slow ??= readDocument(json, schema, { file, line: 1, name }));
   const value: unknown = JSON.parse(json);
@@ -44,42 +40,50 @@ export function readJson<T>(
 const isWhole = (value: unknown, json: string) =>
   json.replace(/("(?:[^"\\]|\\.)*")|\s+/g, "$1") === JSON.stringify(value);
 
-/** The syntax error in a text that should be JSON; null if there is none. */
+const syntaxHint =
+  "Check the commas, double quotes and brackets here and just before. JSON allows no comma after the last value.";
+
+/** The first syntax error in a text that should be JSON; null if there is none. */
 export function syntaxProblem(json: string, file: string): LessonProblem | null {
-  const mistake = firstMistake(json);
-  return mistake && placeMistake(mistake, json, file);
-}
-
-/** Each correction parses the text again. */
-const maxCorrections = 100;
-
-/**
- * Corrects commas and removes comments. If that does not make it JSON, `text` is null and only the first mistake is reported,
- * because the others may follow from it.
- */
-export function mendJson(json: string, file: string): { text: string | null; problems: LessonProblem[] } {
-  const problems: LessonProblem[] = [];
-  let text: string | undefined = json;
-  while (text !== undefined && problems.length <= maxCorrections) {
-    const mistake = firstMistake(text);
-    if (mistake === null) return { text, problems };
-    problems.push(placeMistake(mistake, text, file));
-    text = mistake.mended;
-  }
-  return { text: null, problems: problems.slice(0, 1) };
-}
-
-function firstMistake(json: string): JsonMistake | null {
   try {
     JSON.parse(json);
     return null;
   } catch (error) {
-    return jsonMistake(json) ?? { offset: 0, message: (error as Error).message, hint: "" };
+    const first = findFirstError(json);
+    const reason = first ? errorWords[printParseErrorCode(first.error)] : (error as Error).message;
+    const before = json.slice(0, first?.offset ?? 0).split("\n");
+    const at = { line: before.length, column: before.at(-1)!.length + 1 };
+    return { file, ...at, message: `this is not JSON: ${reason}`, hint: syntaxHint };
   }
 }
 
-function placeMistake({ offset, message, hint }: JsonMistake, json: string, file: string): LessonProblem {
-  const before = json.slice(0, offset).split("\n");
-  const at = { line: before.length, column: before.at(-1)!.length + 1 };
-  return { file, ...at, message: `this is not JSON: ${message}`, hint };
+/** The errors of `JSON.parse` often have no position, and their words differ between engines. */
+function findFirstError(json: string): ParseError | undefined {
+  const errors: ParseError[] = [];
+  try {
+    parse(json, errors, { disallowComments: true });
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error; // thousands of open brackets overflow the stack
+  }
+  return errors[0];
 }
+
+const errorWords: Readonly<Record<ReturnType<typeof printParseErrorCode>, string>> = {
+  InvalidSymbol: "unexpected word or character",
+  InvalidNumberFormat: "invalid number",
+  PropertyNameExpected: "expected a key in double quotes",
+  ValueExpected: "expected a value",
+  ColonExpected: "expected a colon",
+  CommaExpected: "expected a comma",
+  CloseBraceExpected: "expected `}`",
+  CloseBracketExpected: "expected `]`",
+  EndOfFileExpected: "expected the end of the file",
+  InvalidCommentToken: "comments are not allowed",
+  UnexpectedEndOfComment: "comments are not allowed",
+  UnexpectedEndOfString: "this text has no closing quote on its line",
+  UnexpectedEndOfNumber: "incomplete number",
+  InvalidUnicode: "this text has `\\u` without four hexadecimal digits",
+  InvalidEscapeCharacter: "this text has a backslash that is not doubled",
+  InvalidCharacter: "this text has a tab or another control character",
+  "<unknown ParseErrorCode>": "syntax error",
+};

@@ -97,7 +97,7 @@ describe("front matter", () => {
 
   test("is not YAML", () => {
     expect(problemsOf(["---", "title: Time: what it is", "summary: B", "objectives: [x]", "---"])).toEqual([
-      'lesson.mdx:2:12 text with a colon and a space needs quotes — Write `title: "Time: what it is"`.',
+      expect.stringMatching(/^lesson.mdx:2:8 this is not YAML: Nested mappings .* in double quotes\.$/),
     ]);
   });
 

@@ -1,13 +1,11 @@
-import { withoutLessons } from "../course/course.ts";
 import { findLesson, findSuccessors, textsOf, type CourseLesson } from "../model/contents.ts";
 import type { Course, LessonProblem, Position } from "../model/ir.ts";
 import { labName, labNames } from "../labs/names.ts";
 import { suggest } from "../diagnostics/nearest.ts";
 import { positionOf, withChanges } from "../diagnostics/positions.ts";
-import { type Salvageable, withProblems } from "../diagnostics/problem.ts";
+import type { Loaded } from "../diagnostics/problem.ts";
 import { builtInFolder, isIncluded, prefix } from "../model/reuse.ts";
 import { originalsOf, withSplitLessons, withSplitWeeks } from "./split-lessons.ts";
-import { knowsAllLessons } from "../model/gaps.ts";
 
 /** The lessons and labs that a course takes from the built-in one. */
 export type Selection = {
@@ -21,7 +19,7 @@ export type Selection = {
 };
 
 /** Finds the originals of a course's entries. A lesson that a later release renames keeps its slug in this course. */
-export function select(written: Course, builtIn: Course, file: string): Salvageable<Selection> {
+export function select(written: Course, builtIn: Course, file: string): Loaded<Selection> {
   const course = withSplitLessons(written, builtIn);
   const problems: LessonProblem[] = [];
   const unknown = (noun: string, slug: string, known: readonly string[], at: Position) =>
@@ -33,17 +31,12 @@ export function select(written: Course, builtIn: Course, file: string): Salvagea
     });
   const lessons = new Map<string, string | null>(textsOf(builtIn).map(({ slug }) => [slug, null]));
 
-  const unknownEntries: CourseLesson[] = [];
-
   function resolve(entry: CourseLesson): CourseLesson {
     if (entry.from === undefined) return entry;
     const isCopy = !isIncluded(entry.path);
     const [original, ...splitOff] = originalsOf(entry, builtIn);
     if (original === undefined) {
-      if (isCopy) return entry;
-      unknownEntries.push(entry);
-      if (knowsAllLessons(written))
-        unknown("lesson", entry.slug, [...lessons.keys()], positionOf(entry, "slug"));
+      if (!isCopy) unknown("lesson", entry.slug, [...lessons.keys()], positionOf(entry, "slug"));
       return entry;
     }
     const parts = splitOff.map(({ slug }) => slug);
@@ -84,14 +77,8 @@ export function select(written: Course, builtIn: Course, file: string): Salvagea
       unknown("lesson", slug, [...lessons.keys()], positionOf(course, "assumes", i));
     for (const successor of successors) assumed.add(successor.slug);
   }
-  const known = withSplitWeeks(withoutUnknownLabs(withoutLessons(resolved, unknownEntries), labs));
-  return withProblems({ course: known, lessons, labs, assumed }, problems);
-}
-
-function withoutUnknownLabs(course: Course, offered: Selection["labs"]): Course {
-  const labs = course.labs?.filter((path) => !isIncluded(path) || offered.has(labName(path)));
-  if (labs === undefined || labs.length === course.labs?.length) return course;
-  return withChanges(course, { labs, gaps: [...(course.gaps ?? []), ["labs"]] });
+  if (problems.length > 0) return { ok: false, problems };
+  return { ok: true, value: { course: withSplitWeeks(resolved), lessons, labs, assumed } };
 }
 
 export const positionOfLab = (course: Course, path: string): Position =>

@@ -17,8 +17,6 @@ import { builtInFolder, isIncluded, reuseOf } from "../model/reuse.ts";
 import { adaptMentions, mergeReferences, type BothReferences } from "./merge-references.ts";
 import { reusedLab, reusedLesson } from "./prerequisites.ts";
 import { select, type Selection } from "./selection.ts";
-import { isIntact, knowsAllLessons } from "../model/gaps.ts";
-import { withChanges } from "../diagnostics/positions.ts";
 
 const reusedTexts = (course: Course) => textsOf(course).filter(({ from }) => from !== undefined);
 
@@ -50,8 +48,9 @@ export function withIncluded(
     const offered = await original.course();
     if (!offered.ok) return { ok: false, problems: offered.problems };
     const chosen = select(written, offered.value, table);
-    selected = readablePart(chosen)!;
-    return withProblems(selected.course, readingProblems(chosen));
+    if (!chosen.ok) return chosen;
+    selected = chosen.value;
+    return { ok: true, value: selected.course };
   }
 
   async function selection(): Promise<Selection | null> {
@@ -90,10 +89,7 @@ export function withIncluded(
       const [lesson, chosen] = await Promise.all([reader.lesson(entry), selection()]);
       const text = readablePart(lesson);
       if (text === undefined || chosen === null || entry.from === undefined) return lesson;
-      const reused = reusedLesson(text, entry, chosen, table);
-      const knowsNeeds = knowsAllLessons(chosen.course) && isIntact(chosen.course, "assumes");
-      const value = knowsNeeds ? reused : withChanges(reused, { warnings: text.warnings ?? [] });
-      return withProblems(value, readingProblems(lesson));
+      return withProblems(reusedLesson(text, entry, chosen, table), readingProblems(lesson));
     },
     async lab(path) {
       const [lab, chosen] = await Promise.all([reader.lab(path), selection()]);

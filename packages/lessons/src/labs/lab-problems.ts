@@ -5,7 +5,6 @@ import { didYouMean } from "../diagnostics/nearest.ts";
 import { positionOf } from "../diagnostics/positions.ts";
 import { labNames } from "./names.ts";
 import type { Lab } from "./types.ts";
-import { isIntact, knowsAllLessons } from "../model/gaps.ts";
 
 /** Labs that name or link to unknown lessons, and paths and weeks that name unknown labs. `labs` may lack unreadable ones. */
 export function labProblems(
@@ -34,7 +33,7 @@ export function labProblems(
     ...labNames(course),
     ...labs.flatMap(({ name, stages }) => stages.map(({ id }) => `${name}/${id}`)),
   ];
-  const isComplete = isIntact(course, "labs") && labs.length === labNames(course).length;
+  const isComplete = labs.length === labNames(course).length;
   const listed = [...course.paths, ...(course.syllabus?.weeks ?? [])].flatMap((plan) =>
     (plan.labs ?? []).flatMap((name, place) => {
       if (names.includes(name) || !isComplete) return [];
@@ -43,6 +42,5 @@ export function labProblems(
       return [{ file, ...positionOf(plan, "labs", place), message, hint }];
     }),
   );
-  const unknownLessons = knowsAllLessons(course) ? [...needs, ...linkProblems(texts, slugs)] : [];
-  return [...unknownLessons, ...anchorProblems(course, lessons, texts), ...listed];
+  return [...needs, ...linkProblems(texts, slugs), ...anchorProblems(course, lessons, texts), ...listed];
 }

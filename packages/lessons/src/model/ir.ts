@@ -234,9 +234,6 @@ export type LessonProblem = {
   readonly scene?: string | undefined;
 };
 
-/** The keys that lead to each value that was removed or guessed, without the indexes of lists. No keys mean the whole file. */
-export type Gaps = readonly (readonly string[])[];
-
 /** An entry of the table of contents. */
 type CourseText = {
   /** The permanent name in the address. Saved work belongs to it. */
@@ -257,8 +254,6 @@ type CourseText = {
 
 /** The table of contents, `content/course.json`. */
 export type Course = CourseOptions & {
-  /** @internal Only the `partial` of a `course.json` with mistakes has them. */
-  readonly gaps?: Gaps;
   /** The messages in its language, with those of `translations.json`; missing for our own English. */
   readonly translation?: Translation | undefined;
   /** The warnings about `translations.json`. */

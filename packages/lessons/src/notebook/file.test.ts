@@ -206,7 +206,7 @@ test("files that are too large or have broken front matter get a problem", () =>
     "1:1 this notebook is too large: it has more than 300 blocks",
   ]);
   expect(problemsOf(readNotebook("---\ntitle: [*a]\n---\n", "a.mdx"))).toEqual([
-    "1:1 the front matter cannot be read",
+    expect.stringContaining("2:9 this is not YAML: Unresolved alias"),
   ]);
 });
 

@@ -60,11 +60,11 @@ describe("independent slips", () => {
   });
 
   test.each([
-    ["title: a: b\nsummary: c: d", ["2:9", "3:11"]],
-    ['title: "A $\\Diamond$"\nsumary: B', ["2:12", "3:1"]],
+    ["title: a #1\nsummary: c #2", ["2:10", "3:12"]],
+    ["title: A #1\nsumary: B", ["2:10", "3:1"]],
     ["title: A\n\n## A comment\nsumary: B", ["5:1"]],
-    ["title: A\ntitle: B\nsumary: C", ["3:1", "4:1"]],
-    ["title: A\nsummary: B\nobjectives: [*read*]", ["1:1"]],
+    ["title: A\ntitle: B\ntitle: C", ["3:1", "4:1"]],
+    ["title: A\nsummary: B\nobjectives: [*read*]", ["4:14"]],
   ])("keep their places in the front matter %j", (yaml, places) => {
     expect(read(`---\n${yaml}\n---\n`).messages.map((message) => message.split(" ")[0])).toEqual(places);
   });

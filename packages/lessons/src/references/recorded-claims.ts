@@ -1,5 +1,6 @@
 /** Reads `content/claims.json`, the recorded results of all claims. `lightcone record` writes it. */
 import { z } from "zod";
+import { syntaxProblem } from "../diagnostics/json.ts";
 import type { LessonProblem } from "../model/ir.ts";
 
 /** A claim with its results. All of its checks hold, or none if it states that it does not reproduce. */
@@ -61,14 +62,11 @@ export type ClaimsReading =
 
 /** Reads the claims from the text of their file. */
 export function readClaims(json: string, file: string): ClaimsReading {
-  try {
-    return { ok: true, claims: z.array(claim).parse(JSON.parse(json)) };
-  } catch (error) {
-    const reason = error instanceof z.ZodError ? z.prettifyError(error) : (error as Error).message;
-    const hint = "Record it again: `npx --no lightcone record --claims`.";
-    return {
-      ok: false,
-      problems: [{ file, line: 1, column: 1, message: `this cannot be read: ${reason}`, hint }],
-    };
-  }
+  const hint = "Record it again: `npx --no lightcone record --claims`.";
+  const problem = syntaxProblem(json, file);
+  if (problem !== null) return { ok: false, problems: [{ ...problem, hint }] };
+  const parsed = z.array(claim).safeParse(JSON.parse(json));
+  if (parsed.success) return { ok: true, claims: parsed.data };
+  const message = `this cannot be read: ${z.prettifyError(parsed.error)}`;
+  return { ok: false, problems: [{ file, line: 1, column: 1, message, hint }] };
 }

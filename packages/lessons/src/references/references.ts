@@ -6,7 +6,7 @@ import type { CourseFolder } from "../files/course-folder.ts";
 import { readText } from "../files/course-texts.ts";
 import { readGlossary, type Definition } from "./glossary.ts";
 import type { Reading } from "../diagnostics/document.ts";
-import { mendJson, readJson } from "../diagnostics/json.ts";
+import { readJson, syntaxProblem } from "../diagnostics/json.ts";
 import { remember } from "../diagnostics/positions.ts";
 import { readablePart, readingProblems, type Salvageable, withProblems } from "../diagnostics/problem.ts";
 import { onceForEachText } from "../files/read-once.ts";
@@ -86,7 +86,8 @@ export async function readReferences(folder: CourseFolder): Promise<Salvageable<
 
 /** The ids in a file with mistakes, each also in its correct form; null if they cannot be found. */
 function writtenIds(json: string | null | undefined): string[] | null {
-  const entries: unknown = JSON.parse(mendJson(json ?? "", "").text ?? "null");
+  if (!json || syntaxProblem(json, "") !== null) return null;
+  const entries: unknown = JSON.parse(json);
   return isRecord(entries) && !Array.isArray(entries)
     ? [...new Set(Object.keys(entries).flatMap((id) => [id, toKebabCase(id)]))]
     : null;

@@ -1,10 +1,8 @@
-import { parseDocument } from "yaml";
 import * as z from "zod";
 import { readDocument } from "../diagnostics/document.ts";
 import type { LessonProblem } from "../model/ir.ts";
-import { misspelled } from "../diagnostics/nearest.ts";
 import { soundFields } from "../diagnostics/sound-fields.ts";
-import { yamlMistakes } from "../diagnostics/yaml-mistakes.ts";
+import { findMisreadings } from "./misread-yaml.ts";
 
 const sentence = (hint: string) => z.string({ error: hint }).min(1, { error: hint });
 const objectives =
@@ -95,75 +93,29 @@ export function splitFrontMatter(text: string, file: string): Split {
   return { ...guess, frontMatter: null, problems: [problem, ...guess.problems] };
 }
 
+/** So much text is probably no front matter, and its problems would hide the real one. */
+const isLong = (lines: readonly string[]) => lines.length > 100 || lines.join("").length > 5_000;
+
 /** The YAML is in the lines from `first` to before `end`. */
 function splitAt(lines: readonly string[], first: number, end: number, file: string): Split {
   const body = lines.slice(end + 1).join("\n");
   const rest = lines.map((line, index) => (index > end ? line : "")).join("\n");
-  try {
-    return { ...readKeys(lines.slice(first, end), first, file), rest, body };
-  } catch (error) {
-    // The YAML parser throws if a value refers to a missing one, as in `[*a*]`, or to very many.
-    if (!(error instanceof ReferenceError)) throw error;
-    const words = {
-      message: "the front matter cannot be read",
-      hint: "Write each value as text in double quotes.",
-    };
-    return { frontMatter: null, problems: [{ file, line: 1, column: 1, ...words }], rest, body };
-  }
+  return { ...readKeys(lines.slice(first, end).join("\n"), file, first + 1), rest, body };
 }
 
-/** Reading key by key takes quadratic time, and the front matter of a notebook may come from a stranger. */
-const isLong = (lines: readonly string[]) => lines.length > 100 || lines.join("").length > 5_000;
-
-/** A key whose YAML is wrong is reported and left out, so that the schema still checks the others. */
-function readKeys(lines: readonly string[], linesBefore: number, file: string): Omit<Split, "rest" | "body"> {
-  const written = lines.join("\n");
-  const source = { file, line: linesBefore + 1, name: "the front matter" };
-  const wholeSchema = /^notebook:/m.test(written) ? notebookSchema : schema;
-  const problems: LessonProblem[] = yamlMistakes(written).map(({ line, ...words }) => ({
-    file,
-    line: line + linesBefore,
-    ...words,
-  }));
-  if (problems.length === 0) {
-    const reading = readDocument<FrontMatter>(written, wholeSchema, source);
-    if (reading.ok) return { frontMatter: reading.value, problems };
-    if (isLong(lines)) return { frontMatter: null, problems: reading.problems };
-  }
-  if ((isLong(lines) || /^<{7}/m.test(written)) && problems.length > 0)
-    return { frontMatter: null, problems };
-
-  const { sound, omitted } = omitBrokenEntries(written, source, problems);
-  if (omitted !== "" && !/^\w/m.test(sound)) return { frontMatter: null, problems };
-  const omittedKeys = omitted.match(/(?<=^[ \t]*)\w+/gm) ?? [];
-  const excused = misspelled(omittedKeys, ["title", "summary"]).map((key) => [key, z.unknown().optional()]);
-  const reading = readDocument(sound, wholeSchema.extend(Object.fromEntries(excused)), source);
-  if (!reading.ok) problems.push(...reading.problems);
+function readKeys(yaml: string, file: string, line: number): Omit<Split, "rest" | "body"> {
+  const wholeSchema = /^notebook:/m.test(yaml) ? notebookSchema : schema;
+  const reading = readDocument<FrontMatter>(yaml, wholeSchema, { file, line, name: "the front matter" });
+  const misreadings = findMisreadings(yaml, file, line);
+  if (reading.ok && misreadings.length === 0) return { frontMatter: reading.value, problems: [] };
+  // A misread value may also break the schema, which is the same mistake.
+  const misreadLines = new Set(misreadings.map((problem) => problem.line));
+  const others = reading.ok ? [] : reading.problems.filter((problem) => !misreadLines.has(problem.line));
   return {
     frontMatter: null,
-    problems,
-    soundKeys: soundFields(notebookSchema, Object(parseDocument(sound).toJS())),
+    problems: [...misreadings, ...others],
+    soundKeys: soundFields(notebookSchema, Object(reading.ok ? reading.value : reading.content)),
   };
-}
-
-/** `sound` has empty lines in place of the broken and repeated keys. Adds their problems, unless they already have one. */
-function omitBrokenEntries(
-  yaml: string,
-  source: Parameters<typeof readDocument>[2],
-  problems: LessonProblem[],
-) {
-  let sound = "";
-  let omitted = "";
-  for (const entry of yaml.split(/(?<=\n)(?=[\w-]+\s*[:=])/)) {
-    const first = source.line + sound.split("\n").length - 1;
-    const end = first + entry.replace(/\n$/, "").split("\n").length;
-    const isReported = problems.some(({ line }) => line >= first && line < end);
-    const reading = isReported ? null : readDocument(sound + entry, z.unknown(), source);
-    if (reading?.ok === false) problems.push(...reading.problems);
-    if (!reading?.ok) omitted += entry;
-    sound += reading?.ok ? entry : entry.replace(/./g, "");
-  }
-  return { sound, omitted };
 }
 
 const absent: Placed = { line: 1, column: 1, message: "the lesson has no front matter", hint: form };

@@ -1,7 +1,8 @@
-/** Reads the text of a file with messages, and finds all its mistakes. */
+/** Reads the text of a file with messages, and finds its first syntax error, or else all its mistakes. */
 import { counted, isRecord, listed, type Message } from "@lightcone/base";
 import { getNodeValue, type Node, parseTree } from "jsonc-parser";
 import { isLanguageTag } from "./language-tag.ts";
+import { syntaxProblem } from "../diagnostics/json.ts";
 import { didYouMean } from "../diagnostics/nearest.ts";
 import { asWarning, inFileOrder } from "../diagnostics/problem.ts";
 import type { LessonProblem, Position } from "../model/ir.ts";
@@ -14,7 +15,6 @@ import {
   pluralForms,
   splitKey,
 } from "./catalog.ts";
-import { skipBrokenLines } from "./skip-broken-lines.ts";
 
 /** A valid message of a file. Its key is a full one, such as "question.check". */
 export type Entry = {
@@ -41,11 +41,12 @@ export const formHint =
 
 const areaNames: readonly string[] = catalog.map(({ name }) => name);
 
-export function parseMessages(text: string, file: string): MessageFile {
-  const { json, problems } = skipBrokenLines(text, file);
+export function parseMessages(json: string, file: string): MessageFile {
   const tags = new Map<string, Position>();
   const entries: Entry[] = [];
-  if (json === null) return { tags, entries, problems, warnings: [] };
+  const problem = syntaxProblem(json, file);
+  if (problem !== null) return { tags, entries, problems: [problem], warnings: [] };
+  const problems: LessonProblem[] = [];
   const locate = createLocator(json);
   const report: Report = (offset, mistake) => void problems.push({ file, ...locate(offset), ...mistake });
 

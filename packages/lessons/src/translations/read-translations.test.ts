@@ -88,30 +88,32 @@ test("full keys and areas may be mixed, and notes are ignored", async () => {
   expect(warnings).toEqual([]);
 });
 
+test("a syntax error is the only problem of its file", async () => {
+  const { problems } = await read('{ "fr": {\n"drill.chek": "x"\n"drill.right": "" } }', "fr");
+  expect(problems).toMatchObject([{ line: 3, column: 1, message: "this is not JSON: expected a comma" }]);
+});
+
 test("one run reports all mistakes, each of them once", async () => {
   const json = `{ "fr": {
     "drill.check": "Vérifier",
-    "drill.right": "Oui"
-    "drill.practice": "Un "essai"",
+    "drill.right": "Oui",
+    "drill.practice": "Un essai",
     "drill.chek": "x",
     "drill.variant": "{numéro} {total}",
     "exam.points": { "un": "x", "other": "x" },
     "drill": { "check": "Contrôler" },
     "question.check": "",
-    "question.right": "Oui",
+    "question.right": "Oui"
   },
   "text.proof": "x", "text.lemma": "x",
   "it": {} }`;
   expect((await read(json, "fr")).problems.map(({ line, message }) => `${line} ${message}`)).toEqual([
-    "3 this is not JSON: a comma is missing",
-    expect.stringMatching(/^4 this is not JSON/),
     "5 Lightcone ignores 1 unknown key: `drill.chek` (line 5)",
     "6 `{numéro}` is not a placeholder of `drill.variant`",
     "6 `{total}` is not a placeholder of `drill.variant`",
     "7 `fr.exam.points` has the wrong form",
     "8 `drill.check` occurs twice",
     "9 `fr.question.check` cannot be empty",
-    "10 this is not JSON: there is a comma after the last value",
     "12 `text.proof` is outside a language",
     "13 neither the course nor a lesson has the language `it`",
   ]);

@@ -1,6 +1,5 @@
 /** Reads `translations.json`, with which a course replaces messages or adds a language. */
 import { readText } from "../files/course-texts.ts";
-import { knowsLanguages } from "../model/gaps.ts";
 import { asWarning, inFileOrder, type Loaded } from "../diagnostics/problem.ts";
 import type { Course, LessonProblem } from "../model/ir.ts";
 import { appliesTo, byArea, type OwnTranslations } from "./catalog.ts";
@@ -72,7 +71,6 @@ function translatedMessages({ tags, entries }: MessageFile): OwnTranslations {
 }
 
 function unusedLanguages({ tags }: MessageFile, course: Course, file: string): LessonProblem[] {
-  if (!knowsLanguages(course)) return [];
   const used = ["en", ...usedLanguages(course)];
   return [...tags]
     .filter(([tag]) => !used.some((language) => appliesTo(tag, language)))

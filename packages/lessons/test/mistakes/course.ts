@@ -1,5 +1,5 @@
 import { type Mistake, sound } from "./mistake.ts";
-import { head, inCourse, lesson, path } from "./texts.ts";
+import { head, inCourse, jsonHint, lesson, path } from "./texts.ts";
 
 export const course: readonly Mistake[] = [
   {
@@ -12,79 +12,73 @@ export const course: readonly Mistake[] = [
     name: "an empty table of contents",
     broken: { "course.json": "" },
     fixed: sound,
-    message: "course.json:1:1 this is not JSON: the file is empty — Write its content.",
+    message: `course.json:1:1 this is not JSON: expected a value — ${jsonHint}`,
   },
   {
     name: "a fence of Markdown around the table of contents",
     broken: { "course.json": "```json\n{}\n```\n" },
     fixed: sound,
-    message:
-      "course.json:1:1 this is not JSON: a fence of Markdown is around the file — Remove the first line and the last one.",
+    message: `course.json:1:1 this is not JSON: unexpected word or character — ${jsonHint}`,
   },
   {
     name: "spaces from a web page",
     broken: inCourse('  "title"', '\u00A0 "title"'),
     fixed: sound,
-    message:
-      "course.json:2:1 this is not JSON: the character U+00A0 only looks like a space — Write normal spaces between values.",
+    message: `course.json:2:1 this is not JSON: unexpected word or character — ${jsonHint}`,
   },
   {
     name: "a comma after the last lesson",
     broken: inCourse('raft/lesson.mdx" }', 'raft/lesson.mdx" },'),
     fixed: sound,
-    message: "course.json:12:62 this is not JSON: there is a comma after the last value — Remove it.",
+    message: `course.json:13:7 this is not JSON: expected a value — ${jsonHint}`,
   },
   {
     name: "a missing comma between lessons",
     broken: inCourse('clocks/lesson.mdx" },', 'clocks/lesson.mdx" }'),
     fixed: sound,
-    message: "course.json:11:66 this is not JSON: a comma is missing — Write a comma between two values.",
+    message: `course.json:12:9 this is not JSON: expected a comma — ${jsonHint}`,
   },
   {
     name: "a missing comma between keys",
     broken: inCourse('"A course",', '"A course"'),
     fixed: sound,
-    message: "course.json:2:22 this is not JSON: a comma is missing — Write a comma between two values.",
+    message: `course.json:3:3 this is not JSON: expected a comma — ${jsonHint}`,
   },
   {
     name: "a comment",
     broken: inCourse('      "lessons"', '      // first\n      "lessons"'),
     fixed: sound,
-    message: "course.json:10:7 this is not JSON: JSON has no comments — Remove the comment.",
+    message: `course.json:10:7 this is not JSON: comments are not allowed — ${jsonHint}`,
   },
   {
     name: "typographic quotes",
     broken: inCourse('"A course"', "“A course”"),
     fixed: sound,
-    message:
-      'course.json:2:12 this is not JSON: `“` is not a quote in JSON — Write text in straight double quotes: `"`.',
+    message: `course.json:2:12 this is not JSON: unexpected word or character — ${jsonHint}`,
   },
   {
     name: "a quote that is never closed",
     broken: inCourse('"A course"', '"A course'),
     fixed: sound,
-    message:
-      'course.json:2:12 this is not JSON: this text has no closing quote on its line — Write `"` at its end. JSON has no texts of several lines.',
+    message: `course.json:2:12 this is not JSON: this text has no closing quote on its line — ${jsonHint}`,
   },
   {
     name: "a bracket that is never closed",
     broken: inCourse("      ]\n", ""),
     fixed: sound,
-    message:
-      "course.json:13:5 this is not JSON: `}` closes the `[` of line 10 — Write `]`, or what is missing before it.",
+    message: `course.json:13:5 this is not JSON: expected a comma — ${jsonHint}`,
   },
   {
     name: "a bracket too many",
     broken: inCourse("  ]\n}\n", "  ]\n}\n}\n"),
     fixed: sound,
-    message:
-      "course.json:17:1 this is not JSON: there is text after the end — Remove it, or the bracket that closes too early.",
+    message: `course.json:17:1 this is not JSON: expected the end of the file — ${jsonHint}`,
   },
   {
     name: "a key without quotes",
     broken: inCourse('"title": "A course"', 'title: "A course"'),
     fixed: sound,
-    message: 'course.json:2:3 this is not JSON: the key `title` has no quotes — Write `"title"`.',
+    message: `course.json:2:3 this is not JSON: unexpected word or character — ${jsonHint}`,
   },
   {
     name: "a merge conflict",
@@ -93,8 +87,7 @@ export const course: readonly Mistake[] = [
       '<<<<<<< HEAD\n  "title": "A course",\n=======\n  "title": "Another",\n>>>>>>> other\n',
     ),
     fixed: sound,
-    message:
-      "course.json:2:1 this is not JSON: Git could not merge two versions of these lines — Keep one of them, and remove the lines with marks.",
+    message: `course.json:2:1 this is not JSON: unexpected word or character — ${jsonHint}`,
   },
   {
     name: "backslashes in a path",
@@ -107,8 +100,7 @@ export const course: readonly Mistake[] = [
     name: "one backslash in a path",
     broken: inCourse('"lessons/clocks/lesson.mdx"', '"lessons\\clocks\\lesson.mdx"'),
     fixed: sound,
-    message:
-      "course.json:11:45 this is not JSON: a backslash in JSON needs another one — Write `\\\\`, or `/` in a path.",
+    message: `course.json:11:37 this is not JSON: this text has a backslash that is not doubled — ${jsonHint}`,
   },
   {
     name: "a path from the root of the repository",

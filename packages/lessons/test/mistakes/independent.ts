@@ -18,11 +18,11 @@ const passage = (name: string, text: string, says: string): Passage => ({
 const options = "Which?\n\n- [x] a\n- [ ] b";
 
 const head = [
-  passage("a colon in the title", "title: Time«¦:» what it is", "needs quotes"),
+  passage("a number sign in the title", "title: Time «¦#»1", "as a comment"),
   passage("a misspelled key", "«summary¦sumary»: Why clocks lie.", "unknown key `sumary`"),
-  passage("tabs in a list", "objectives:\n«  ¦\t»- a\n«  ¦\t»- b\n«  ¦\t»- c", "a tab"),
+  passage("a colon in an objective", "objectives:\n  - a«¦:» b", "must be text"),
   passage("a word in place of true", "draft: «false¦nein»", "true or false"),
-  passage("a list without its end", "needs: [raft«]¦»", "never closed"),
+  passage("a list without brackets", "needs: «[raft]¦raft»", "must be a list"),
   passage("a dash after the front matter", "«---¦—»", "is not closed"),
 ];
 

@@ -1,5 +1,5 @@
 import type { Mistake } from "./mistake.ts";
-import { frontMatter, lessonWith, objectives, soundLesson, summary, title } from "./texts.ts";
+import { frontMatter, lessonWith, objectives, soundLesson, summary, title, yamlHint } from "./texts.ts";
 
 export const metadata: readonly Mistake[] = [
   {
@@ -122,104 +122,143 @@ export const metadata: readonly Mistake[] = [
     name: "a colon in the title",
     broken: frontMatter("title: Time: what it is", summary, objectives),
     fixed: frontMatter('title: "Time: what it is"', summary, objectives),
-    message: '2:12 text with a colon and a space needs quotes — Write `title: "Time: what it is"`.',
+    message: `2:8 this is not YAML: Nested mappings are not allowed in compact mappings — ${yamlHint}`,
   },
   {
     name: "a colon in an objective",
     broken: frontMatter(title, summary, "objectives:", "  - explain: why"),
     fixed: frontMatter(title, summary, "objectives:", '  - "explain: why"'),
-    message: '5:12 text with a colon and a space needs quotes — Write `- "explain: why"`.',
+    message:
+      "5:5 `objectives[0]` must be text, but it is keys with values — Write text with a colon in double quotes.",
   },
   {
     name: "a number sign in the title",
     broken: frontMatter("title: Clock #1", summary, objectives),
     fixed: frontMatter('title: "Clock #1"', summary, objectives),
-    message: '2:14 YAML reads the text after this `#` as a comment — Write `title: "Clock #1"`.',
+    message: "2:14 YAML reads the text after this `#` as a comment — Write the whole text in double quotes.",
+  },
+  {
+    name: "a number sign at the beginning of a long summary",
+    broken: frontMatter(title, "summary: #1 is the clock", "  that lies.", objectives),
+    fixed: frontMatter(title, 'summary: "#1 is the clock', '  that lies."', objectives),
+    message: "3:10 YAML reads the text after this `#` as a comment — Write the whole text in double quotes.",
+  },
+  {
+    name: "an ampersand at the beginning of the title",
+    broken: frontMatter("title: &mut and clocks", summary, objectives),
+    fixed: frontMatter('title: "&mut and clocks"', summary, objectives),
+    message: "2:8 YAML drops a first word that begins with `&` — Write the whole text in double quotes.",
+  },
+  {
+    name: "an exclamation mark at the beginning of an objective",
+    broken: frontMatter(title, summary, "objectives:", "  - !ready means wait"),
+    fixed: frontMatter(title, summary, "objectives:", '  - "!ready means wait" #1', "  - wait # a comment"),
+    message: "5:5 YAML drops a first word that begins with `!` — Write the whole text in double quotes.",
+  },
+  {
+    name: "an item that is indented too far",
+    broken: frontMatter(title, summary, "objectives:", "  - read a clock", "    - set a clock"),
+    fixed: frontMatter(title, summary, "objectives:", "  - read a clock", "    and set it"),
+    message:
+      "6:5 YAML joins this line to the text above it — Align it with the other keys or items. If it continues the text, write the whole text in double quotes.",
+  },
+  {
+    name: "an indented key without a space",
+    broken: frontMatter(title, summary, "  draft:false", objectives),
+    fixed: frontMatter(title, "summary: >", "  Clock #1", "  draft:false", objectives),
+    message:
+      "4:3 YAML joins this line to the text above it — Align it with the other keys or items. If it continues the text, write the whole text in double quotes.",
+  },
+  {
+    name: "three dots between keys",
+    broken: frontMatter(title, "...", summary, objectives),
+    fixed: soundLesson,
+    message: `4:1 this is not YAML: A second document begins here — ${yamlHint}`,
   },
   {
     name: "code at the beginning of the title",
     broken: frontMatter("title: `Date` lies", summary, objectives),
     fixed: frontMatter('title: "`Date` lies"', summary, objectives),
-    message: '2:8 text that begins with a backtick needs quotes — Write `title: "`Date` lies"`.',
+    message: `2:8 this is not YAML: Plain value cannot start with reserved character \` — ${yamlHint}`,
   },
   {
     name: "bold text at the beginning of the title",
     broken: frontMatter("title: **Clocks** lie", summary, objectives),
     fixed: frontMatter('title: "**Clocks** lie"', summary, objectives),
-    message: '2:8 text that begins with `*` needs quotes — Write `title: "**Clocks** lie"`.',
+    message: `2:19 this is not YAML: Unexpected word or character — ${yamlHint}`,
   },
   {
     name: "a bracket at the beginning of the title",
     broken: frontMatter("title: [1] Clocks", summary, objectives),
     fixed: frontMatter('title: "[1] Clocks"', summary, objectives),
-    message: '2:11 the value ends at the bracket before this place — Write `title: "[1] Clocks"`.',
+    message: `2:12 this is not YAML: Unexpected word or character — ${yamlHint}`,
   },
   {
     name: "text after a quoted word",
     broken: frontMatter('title: "Now" is late', summary, objectives),
     fixed: frontMatter('title: "\\"Now\\" is late"', summary, objectives),
-    message: '2:13 the value ends at the quote before this place — Write `title: "\\"Now\\" is late"`.',
+    message: `2:14 this is not YAML: Unexpected word or character — ${yamlHint}`,
   },
   {
     name: "an apostrophe in single quotes",
     broken: frontMatter("title: 'It's late'", summary, objectives),
     fixed: frontMatter('title: "It\'s late"', summary, objectives),
-    message: '2:12 the value ends at the quote before this place — Write `title: "It\'s late"`.',
+    message: `2:12 this is not YAML: Unexpected word or character — ${yamlHint}`,
   },
   {
     name: "a quote that is never closed",
     broken: frontMatter('title: "Clocks', summary, objectives),
     fixed: frontMatter('title: "Clocks"', summary, objectives),
-    message: '2:8 this `"` is never closed — Write `"` at the end of the value.',
+    message: `4:27 this is not YAML: Missing closing "quote — ${yamlHint}`,
   },
   {
     name: "a tab before an item",
     broken: frontMatter(title, summary, "objectives:", "\t- read a clock", "\t- set a clock"),
     fixed: frontMatter(title, summary, "objectives:", "  - read a clock", "  - set a clock"),
-    message: "5:1 YAML does not allow a tab before a key or an item — Indent the line with spaces.",
+    message: `5:1 this is not YAML: Tabs are not allowed as indentation — ${yamlHint}`,
   },
   {
     name: "no space after a colon",
     broken: frontMatter("title:Clocks", summary, objectives),
     fixed: soundLesson,
-    message: "2:6 there is no space after `title:` — Write `title: ...`.",
+    message: `2:1 this is not YAML: Implicit keys need to be on a single line — ${yamlHint}`,
   },
   {
     name: "an equals sign in place of a colon",
     broken: frontMatter("title = Clocks", summary, objectives),
     fixed: soundLesson,
-    message: "2:1 `title` is followed by `=` — Write `title: ...`.",
+    message: `2:1 this is not YAML: Implicit keys need to be on a single line — ${yamlHint}`,
   },
   {
     name: "a list on the line of its key",
     broken: frontMatter(title, summary, "objectives: - read a clock"),
     fixed: frontMatter(title, summary, "objectives:", "  - read a clock"),
-    message:
-      "4:13 the list of `objectives` begins on the line of its name — Write each item on a line of its own: `  - ...`.",
+    message: `4:13 this is not YAML: Unexpected word or character — ${yamlHint}`,
   },
   {
     name: "items without a space",
     broken: frontMatter(title, summary, "objectives:", "  -read a clock", "  -set a clock"),
     fixed: frontMatter(title, summary, "objectives:", "  - read a clock", "  - set a clock"),
-    message: "5:3 this is not an item of a list — Begin each item with `- `, a hyphen and a space.",
+    message:
+      "4:1 `objectives` must be a list, but it is text — Write `objectives:` and under it one line `  - ...` for each thing that the reader will be able to do.",
   },
   {
     name: "items with asterisks",
     broken: frontMatter(title, summary, "objectives:", "  * read a clock", "  * set a clock"),
     fixed: frontMatter(title, summary, "objectives:", "  - read a clock", "  - set a clock"),
-    message: "5:3 this is not an item of a list — Begin each item with `- `, a hyphen and a space.",
+    message: `5:3 this is not YAML: Alias cannot be an empty string — ${yamlHint}`,
   },
   {
     name: "items that are not below each other",
     broken: frontMatter(title, summary, "objectives:", "  - read a clock", " - set a clock"),
     fixed: frontMatter(title, summary, "objectives:", "  - read a clock", "  - set a clock"),
-    message: "6:2 this item is not below the one before it — Indent all items of a list equally.",
+    message: `6:1 this is not YAML: A block sequence may not be used as an implicit map key — ${yamlHint}`,
   },
   {
     name: "a list that is never closed",
     broken: frontMatter(title, summary, "objectives: [read a clock"),
     fixed: soundLesson,
-    message: "4:13 this `[` is never closed — Write `]` at the end of the value.",
+    message: `4:26 this is not YAML: Flow sequence in block collection must be sufficiently indented and end with a ] — ${yamlHint}`,
   },
   {
     name: "text in place of a list",
@@ -232,19 +271,19 @@ export const metadata: readonly Mistake[] = [
     name: "an indented key",
     broken: frontMatter(title, " summary: Why clocks lie.", objectives),
     fixed: soundLesson,
-    message: "3:1 this key is indented — Remove the spaces before it.",
+    message: `2:8 this is not YAML: Nested mappings are not allowed in compact mappings — ${yamlHint}`,
   },
   {
     name: "a long summary without indentation",
     broken: frontMatter(title, "summary: Why clocks lie", "and how much.", objectives),
     fixed: frontMatter(title, "summary: Why clocks lie", "  and how much.", objectives),
-    message: "4:1 this line has no key — If it continues the line before, indent it.",
+    message: `4:1 this is not YAML: Implicit keys need to be on a single line — ${yamlHint}`,
   },
   {
     name: "a comment with two slashes",
     broken: frontMatter("// the first lesson", title, summary, objectives),
     fixed: frontMatter("# the first lesson", title, summary, objectives),
-    message: "2:1 this is not a comment in YAML — Begin the line with `# `.",
+    message: `2:1 this is not YAML: Implicit keys need to be on a single line — ${yamlHint}`,
   },
   {
     name: "the same key twice",
@@ -264,8 +303,7 @@ export const metadata: readonly Mistake[] = [
       objectives,
     ),
     fixed: soundLesson,
-    message:
-      "3:1 Git could not merge two versions of these lines — Keep one of them, and remove the lines with marks.",
+    message: `3:1 this is not YAML: Implicit keys need to be on a single line — ${yamlHint}`,
   },
   {
     name: "a former anchor that leads nowhere",

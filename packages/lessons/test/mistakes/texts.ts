@@ -67,3 +67,9 @@ export const path = (lessons: string, minutes = "9"): Files =>
 /** A text in the encoding that Windows calls ANSI. */
 export const inWindows1252 = (text: string): Uint8Array =>
   Uint8Array.from(text, (letter) => letter.charCodeAt(0));
+
+/** The hints of all syntax errors. */
+export const jsonHint =
+  "Check the commas, double quotes and brackets here and just before. JSON allows no comma after the last value.";
+export const yamlHint =
+  "Write `key: value` or `- item` on each line, and indent with spaces. Put text with `:` or other special characters in double quotes.";

@@ -1,4 +1,5 @@
 import type { Mistake } from "./mistake.ts";
+import { jsonHint } from "./texts.ts";
 
 const withTheme = (value: unknown, files = {}) => ({
   "theme.json": JSON.stringify(value, null, 2),
@@ -18,7 +19,7 @@ export const theme: readonly Mistake[] = [
     name: "a theme that is not JSON",
     broken: { "theme.json": '{ "colors": {}, }' },
     fixed: red,
-    message: "theme.json:1:15 this is not JSON: there is a comma after the last value — Remove it.",
+    message: `theme.json:1:17 this is not JSON: expected a key in double quotes — ${jsonHint}`,
   },
   {
     name: "a theme in the folder of its files",
