@@ -1,7 +1,7 @@
 /** The rules by which a reader changes a scene: the possible moves, when they take effect, and the outcome. The page, the opponent and `check` share them. */
 export type { StoredGoal } from "@lightcone/simulation/parts";
 export { pressed, roleOf } from "./game/buttons.ts";
-export { handOf } from "./game/hand.ts";
+export { createFaultInjector } from "./game/fault-injector.ts";
 export { lateMs, type MessageFault, messageMoveName, type Thing } from "./game/menus.ts";
 export { messageMenu } from "./game/message-menu.ts";
 export { notate, notation } from "./game/notation.ts";

@@ -3,13 +3,13 @@ import { goalOf, outcomeOf } from "@lightcone/diagrams/game";
 import type { Meter, Run } from "@lightcone/simulation";
 import { type Attack, attack, USUAL_EFFORT } from "./attack.ts";
 import { attackChecks, isClearer } from "./attack-checks.ts";
-import { andLongDelays } from "./long-delays.ts";
+import { createGame, type Observer, waiveBudget } from "./game.ts";
+import { continueWithLongDelays } from "./long-delays.ts";
 import { attackWithOtherSeeds, hasDrawn, SEEDS_EFFORT, type SeedsResult } from "./other-seeds.ts";
 import { type AttackQuestion, isAttackQuestion } from "./question.ts";
 import { attackRepair } from "./round.ts";
-import { roundRulesOf, withRules } from "./round-rules.ts";
-import { follow } from "./script.ts";
-import { freeOfCharge, type Observer, tableFor } from "./table.ts";
+import { overrideRules, readRoundRules } from "./round-rules.ts";
+import { followScript } from "./script.ts";
 
 /** Null if the question is about no game among these runs. */
 export function answerAttack(
@@ -20,10 +20,12 @@ export function answerAttack(
   if (!isAttackQuestion(question)) return null;
   const shown = runs[question.run];
   if (shown === undefined) return null;
-  const run = withRules(shown, question.rules);
+  const run = overrideRules(shown, question.rules);
   const { checksDuty, triesOtherSeeds } = question;
-  if (triesOtherSeeds)
-    return attackWithOtherSeeds(run, { meter, checksDuty, effort: shareOf(SEEDS_EFFORT, run, question) });
+  if (triesOtherSeeds) {
+    const effort = divideEffort(SEEDS_EFFORT, run, question);
+    return attackWithOtherSeeds(run, { meter, checksDuty, effort });
+  }
   if (checksDuty && run.protocol.picture?.checks !== undefined) return attackOnChecks(run, meter);
   let isRandom = hasDrawn(run);
   const observer: Observer = {
@@ -33,29 +35,32 @@ export function answerAttack(
     },
   };
   const usual = attackWithOwnSeed(run, question, observer);
-  const attacked = usual && checksDuty ? andLongDelays(usual, run, { meter: observer }) : usual;
+  const attacked = usual && checksDuty ? continueWithLongDelays(usual, run, { meter: observer }) : usual;
   return attacked?.kind === "survived" && isRandom ? { ...attacked, hasDrawn: true } : attacked;
 }
 
 /** The page shows one play: the shortest, and among those the one that breaks the earliest check. */
 function attackOnChecks(run: Run, meter: Meter): Attack {
-  const { breaches, survival } = attackChecks(run, meter);
-  const found = breaches.filter((breach) => breach !== undefined);
+  const { counterexamples, survival } = attackChecks(run, meter);
+  const found = counterexamples.filter((counterexample) => counterexample !== undefined);
   if (found.length === 0) return survival;
-  return found.reduce((best, breach) => (isClearer(breach, best) ? breach : best));
+  return found.reduce((best, counterexample) => (isClearer(counterexample, best) ? counterexample : best));
 }
 
 function attackWithOwnSeed(run: Run, question: AttackQuestion, meter: Observer): Attack | null {
   const { checksDuty, prefersSolution } = question;
-  const rules = checksDuty ? roundRulesOf(run) : null;
+  const rules = checksDuty ? readRoundRules(run) : null;
   if (rules !== null) return attackRepair(run, rules, { meter });
-  const solved = prefersSolution ? authorsWin(run, meter) : null;
-  return solved ?? attack(run, { meter, checksDuty, effort: shareOf(USUAL_EFFORT, run, question) });
+  const solved = prefersSolution ? playSolution(run, meter) : null;
+  if (solved !== null) return solved;
+  const effort = divideEffort(USUAL_EFFORT, run, question);
+  return attack(run, { meter, checksDuty, effort });
 }
 
 /** If an exercise decides the round, a long search would only keep the reader from it. */
-function shareOf(effort: number, run: Run, { checksDuty, searches }: AttackQuestion): number {
-  return (checksDuty && leadsToExercise(run) ? effort / 10 : effort) / searches;
+function divideEffort(effort: number, run: Run, { checksDuty, searches }: AttackQuestion): number {
+  const total = checksDuty && leadsToExercise(run) ? effort / 10 : effort;
+  return total / searches;
 }
 
 function leadsToExercise({ protocol }: Run): boolean {
@@ -63,8 +68,8 @@ function leadsToExercise({ protocol }: Run): boolean {
   return typeof goal === "object" && goal.repair?.exercise !== undefined;
 }
 
-function authorsWin(run: Run, meter: Meter): Attack | null {
-  const table = tableFor(run, freeOfCharge(meter));
-  const { position, script } = follow(table, goalOf(table.start)?.solution ?? []);
+function playSolution(run: Run, meter: Meter): Attack | null {
+  const game = createGame(run, waiveBudget(meter));
+  const { position, script } = followScript(game, goalOf(game.start)?.solution ?? []);
   return outcomeOf(position) === "won" ? { kind: "won", turns: position.turns, script } : null;
 }

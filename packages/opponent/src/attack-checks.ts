@@ -2,18 +2,25 @@
 import { movesIn } from "@lightcone/diagrams/game";
 import type { Meter, Run } from "@lightcone/simulation";
 import { casesOf, listChecks } from "@lightcone/simulation/parts";
-import { afterPlays, type Breach, type Defeat, playsOfSearch, progressOf, type Survival } from "./attack.ts";
+import {
+  continueCount,
+  type Counterexample,
+  countSearchedPlays,
+  type LocatedCounterexample,
+  reportProgress,
+  type Survival,
+} from "./attack.ts";
+import type { Observer } from "./game.ts";
 import { attackWithLongDelays } from "./long-delays.ts";
 import { attackWithOtherSeeds, hasDrawn } from "./other-seeds.ts";
 import { Round } from "./round.ts";
-import { roundRulesOf } from "./round-rules.ts";
-import type { Observer } from "./table.ts";
+import { readRoundRules } from "./round-rules.ts";
 
 export type ChecksAttack = {
   /** The scene's own run, and then its cases. */
   readonly runs: readonly Run[];
   /** For each check, the clearest play that was found to break it. */
-  readonly breaches: readonly (Breach | undefined)[];
+  readonly counterexamples: readonly (LocatedCounterexample | undefined)[];
   /** The extent of the search against the other checks. */
   readonly survival: Survival;
 };
@@ -26,7 +33,7 @@ const EFFORT = {
   beginning: 12_000,
   coarse: 300_000,
   /** Once a check has failed, the verdict is known, and the other checks are worth only a short wait. */
-  afterBreach: 40_000,
+  afterCounterexample: 40_000,
   seeds: 40_000,
 };
 
@@ -46,16 +53,16 @@ export function attackChecks(scene: Run, meter: Meter): ChecksAttack {
     ...(impossibleMove && { impossibleMove }),
     ...(otherSeeds > 0 && { otherSeeds }),
   };
-  return { runs, breaches: search.breaches, survival };
+  return { runs, counterexamples: search.counterexamples, survival };
 }
 
 class Search {
-  readonly breaches: (Breach | undefined)[];
+  readonly counterexamples: (LocatedCounterexample | undefined)[];
   private readonly rounds: Round[] = [];
-  private spentAtBreach = Infinity;
+  private spentAtFirstCounterexample = Infinity;
   private readonly runs: readonly Run[];
   private readonly meter: Meter;
-  /** The places of the runs whose code has drawn a random number. */
+  /** The indexes of the runs whose code has drawn a random number. */
   private readonly randomRuns = new Set<number>();
 
   /** The plays with long delays or other seeds. */
@@ -64,11 +71,11 @@ class Search {
   constructor(runs: readonly Run[], meter: Meter) {
     this.runs = runs;
     this.meter = meter;
-    this.breaches = listChecks(runs[0]!.protocol.picture!.checks!).map(() => undefined);
+    this.counterexamples = listChecks(runs[0]!.protocol.picture!.checks!).map(() => undefined);
   }
 
   get isUnbroken(): boolean {
-    return !this.breaches.some(Boolean);
+    return !this.counterexamples.some(Boolean);
   }
 
   get plays(): number {
@@ -82,28 +89,28 @@ class Search {
   /** The extent of the search in each run that it has reached. */
   attackAll(): Survival[] {
     // Judging a run without a move is cheap and refutes most wrong answers, so it comes before all attacks.
-    for (const place of this.runs.keys())
-      if (!this.isOver) this.note(place, this.open(place, false).unprovoked());
-    const fine = this.rounds.map((round, place) => {
+    for (const index of this.runs.keys())
+      if (!this.isOver) this.note(index, this.open(index, false).judgeWithoutMoves());
+    const fine = this.rounds.map((round, index) => {
       const mayFinish = !this.isOver && round.estimate() <= EFFORT.fine;
-      return this.attack(place, round, mayFinish ? EFFORT.fine : EFFORT.beginning);
+      return this.attack(index, round, mayFinish ? EFFORT.fine : EFFORT.beginning);
     });
     const limit = this.spent + EFFORT.coarse;
-    return fine.map((survival, place) =>
+    return fine.map((survival, index) =>
       survival.isFinished || this.isOver
         ? survival
-        : this.attack(place, this.open(place, true), limit - this.spent),
+        : this.attack(index, this.open(index, true), limit - this.spent),
     );
   }
 
   /** These count only against the first check. */
   attackWithLongDelays(): void {
-    for (const [place, run] of this.runs.entries()) {
-      if (this.breaches[0] !== undefined) return;
-      const meter = afterPlays(this.observerOf(place), this.plays);
+    for (const [index, run] of this.runs.entries()) {
+      if (this.counterexamples[0] !== undefined) return;
+      const meter = continueCount(this.createObserver(index), this.plays);
       const result = attackWithLongDelays(run, { meter });
-      if (result?.kind === "survived") this.furtherPlays += playsOfSearch(result);
-      else this.note(place, result);
+      if (result?.kind === "survived") this.furtherPlays += countSearchedPlays(result);
+      else this.note(index, result);
     }
   }
 
@@ -111,11 +118,11 @@ class Search {
   attackWithOtherSeeds(): number {
     const counts: number[] = [];
     const effort = EFFORT.seeds / this.randomRuns.size;
-    for (const place of [...this.randomRuns].sort((a, b) => a - b)) {
-      const meter = afterPlays(this.meter, this.plays);
-      const result = attackWithOtherSeeds(this.runs[place]!, { meter, checksDuty: true, effort });
+    for (const index of [...this.randomRuns].sort((a, b) => a - b)) {
+      const meter = continueCount(this.meter, this.plays);
+      const result = attackWithOtherSeeds(this.runs[index]!, { meter, checksDuty: true, effort });
       if (result.kind !== "unrefuted") {
-        this.note(place, result);
+        this.note(index, result);
         return 0;
       }
       counts.push(result.seeds);
@@ -124,72 +131,78 @@ class Search {
     return counts.length === 0 ? 0 : Math.min(...counts);
   }
 
-  private open(place: number, isCoarse: boolean): Round {
-    const run = this.runs[place]!;
-    const observer = progressOf(this.observerOf(place), () => this.plays);
-    this.noteDraws(place, run);
-    const round = new Round(run, roundRulesOf(run)!, observer, isCoarse);
+  private open(index: number, isCoarse: boolean): Round {
+    const run = this.runs[index]!;
+    const observer = reportProgress(this.createObserver(index), () => this.plays);
+    this.noteDraws(index, run);
+    const round = new Round(run, readRoundRules(run)!, observer, isCoarse);
     this.rounds.push(round);
     return round;
   }
 
-  private observerOf(place: number): Observer {
+  private createObserver(index: number): Observer {
     return {
       spend: (...progress) => this.meter.spend(...progress),
-      onRun: (run) => this.noteDraws(place, run),
+      onRun: (run) => this.noteDraws(index, run),
     };
   }
 
-  private noteDraws(place: number, run: Run): void {
-    if (hasDrawn(run)) this.randomRuns.add(place);
+  private noteDraws(index: number, run: Run): void {
+    if (hasDrawn(run)) this.randomRuns.add(index);
   }
 
   private get isOver(): boolean {
-    return this.breaches.every(Boolean) || this.isOutOfPatience;
+    return this.counterexamples.every(Boolean) || this.isOutOfEffort;
   }
 
-  private get isOutOfPatience(): boolean {
-    return this.spent > this.spentAtBreach + EFFORT.afterBreach;
+  private get isOutOfEffort(): boolean {
+    return this.spent > this.spentAtFirstCounterexample + EFFORT.afterCounterexample;
   }
 
   /** The reader knows the scene's own run, so it is still attacked while a check has failed only in a case. */
-  private isOverFor(place: number): boolean {
-    if (place > 0) return this.isOver;
-    return this.breaches.every((breach) => breach && breach.case === undefined) || this.isOutOfPatience;
+  private isRunDone(index: number): boolean {
+    if (index > 0) return this.isOver;
+    return (
+      this.counterexamples.every((counterexample) => counterexample && counterexample.case === undefined) ||
+      this.isOutOfEffort
+    );
   }
 
-  private attack(place: number, round: Round, effort: number): Survival {
+  private attack(index: number, round: Round, effort: number): Survival {
     const limit = round.spent + effort;
-    const mustStop = () => this.isOverFor(place) || round.spent > limit;
-    if (round.hasTrials && mustStop()) return round.survival(false, effort);
-    for (const defeat of round.trials()) {
-      this.note(place, defeat);
-      if (mustStop()) return round.survival(false, effort);
+    const mustStop = () => this.isRunDone(index) || round.spent > limit;
+    if (round.hasTrials && mustStop()) return round.reportSurvival(false, effort);
+    for (const counterexample of round.runTrials()) {
+      this.note(index, counterexample);
+      if (mustStop()) return round.reportSurvival(false, effort);
     }
-    return round.survival(true, effort);
+    return round.reportSurvival(true, effort);
   }
 
-  private note(place: number, defeat: Breach | null): void {
-    if (defeat === null) return;
-    this.spentAtBreach = Math.min(this.spentAtBreach, this.spent);
-    const breach = { ...defeat, ...(place > 0 && { case: place - 1 }) };
-    for (const check of brokenBy(defeat, this.breaches.length)) {
-      const known = this.breaches[check];
-      if (known === undefined || isClearer(breach, known)) this.breaches[check] = breach;
+  private note(index: number, counterexample: LocatedCounterexample | null): void {
+    if (counterexample === null) return;
+    this.spentAtFirstCounterexample = Math.min(this.spentAtFirstCounterexample, this.spent);
+    const located = { ...counterexample, ...(index > 0 && { case: index - 1 }) };
+    for (const check of listBrokenChecks(counterexample, this.counterexamples.length)) {
+      const known = this.counterexamples[check];
+      if (known === undefined || isClearer(located, known)) this.counterexamples[check] = located;
     }
   }
 }
 
 /** In one run, fewer moves are easier to follow. The reader knows the scene's own run, and of two cases the shorter is easier. */
-export function isClearer(a: Breach, b: Breach): boolean {
+export function isClearer(a: LocatedCounterexample, b: LocatedCounterexample): boolean {
   if (a.case === b.case) return movesIn(a.turns).length < movesIn(b.turns).length;
   if (a.case === undefined || b.case === undefined) return a.case === undefined;
   return (a.events ?? Infinity) < (b.events ?? Infinity);
 }
 
 /** A goal's own `when` or `atEnd` counts against the first check, and a duty against the last. */
-function brokenBy({ kind, failedChecks = [], isOnlyHarm }: Defeat, count: number): readonly number[] {
-  if (isOnlyHarm) return [0];
+function listBrokenChecks(
+  { kind, failedChecks = [], countsOnlyFirstCheck }: Counterexample,
+  count: number,
+): readonly number[] {
+  if (countsOnlyFirstCheck) return [0];
   if (kind === "threw" || kind === "unjudged") return Array.from({ length: count }, (_, check) => check);
   if (failedChecks.length > 0) return failedChecks;
   return [kind === "won" ? 0 : count - 1];

@@ -9,15 +9,15 @@ import {
   type Turn,
 } from "@lightcone/diagrams/game";
 import type { Goal, Run } from "@lightcone/simulation";
-import { dutyOf, neglectOf } from "./duty.ts";
-import { costOf, playsOf, type Reach } from "./plays.ts";
-import { limitReachedBy, type RunLimit } from "./run-limits.ts";
-import { follow, type Play } from "./script.ts";
-import { stepsMovedBy } from "./script-moves.ts";
-import { type Observer, type Table, tableFor } from "./table.ts";
+import { checkDuty, getDuty } from "./duty.ts";
+import { createGame, type Game, type Observer } from "./game.ts";
+import { enumeratePlays, measurePlay, type MoveSet } from "./plays.ts";
+import { findReachedLimit, type RunLimit } from "./run-limits.ts";
+import { followScript, type Play } from "./script.ts";
+import { parseStepOffset } from "./script-moves.ts";
 
-/** How far a search has come with one reach. */
-export type Covered = {
+/** How far a search has come with one set of moves. */
+export type SearchExtent = {
   readonly plays: number;
   /** It has tried all plays with up to this many moves. */
   readonly moves: number;
@@ -29,7 +29,7 @@ type DecidingPlay = {
   /** The indexes of the scene's checks that fail after this play. */
   readonly failedChecks?: readonly number[];
   /** Whether the play counts against only the first check, even if the code throws. */
-  readonly isOnlyHarm?: boolean;
+  readonly countsOnlyFirstCheck?: boolean;
   /** The length of the run in which they fail. */
   readonly events?: number;
 };
@@ -48,7 +48,7 @@ export type Attack =
   | (DecidingPlay & { readonly kind: "idle"; readonly duty: string })
   | {
       readonly kind: "survived";
-      readonly tried: Readonly<Record<Reach, Covered>>;
+      readonly tried: Readonly<Record<MoveSet, SearchExtent>>;
       /** The most moves that it would have tried: the goal's limit, if it has one. */
       readonly moves: number;
       readonly isFinished: boolean;
@@ -67,10 +67,11 @@ export type Attack =
       readonly otherSeeds?: number;
     };
 
-export type Defeat = Exclude<Attack, { kind: "survived" }>;
+/** A play that wins the game, makes the code throw, gets no verdict, or leaves the duty undone. */
+export type Counterexample = Exclude<Attack, { kind: "survived" }>;
 
-/** A defeat, and where to find its run. */
-export type Breach = Defeat & {
+/** A counterexample, and where to find its run. */
+export type LocatedCounterexample = Counterexample & {
   /** The index of the run among the scene's cases, if the play is in one of them. */
   readonly case?: number;
   /** The option of `simulate` that the play needs, if the code survives with the scene's own seed. */
@@ -101,27 +102,27 @@ export function attack(
   { meter, effort = USUAL_EFFORT, checksDuty = true }: AttackOptions = {},
 ): Attack | null {
   let plays = 0;
-  const progress = progressOf(meter, () => plays);
-  const table = tableFor(run, progress);
-  const goal = goalOf(table.start);
+  const progress = reportProgress(meter, () => plays);
+  const game = createGame(run, progress);
+  const goal = goalOf(game.start);
   if (goal === undefined) return null;
-  const solved = follow(table, goal.solution ?? []);
+  const solved = followScript(game, goal.solution ?? []);
   let best: Play | null = endsGame(solved.position) ? solved : null;
   // Most plays are only judged, which needs no picture.
   const undrawn = run.drawn({ view: () => ({}), narrate: () => undefined, moves: {} });
-  const searched = { ...table, move: tableFor(undrawn, progress).move };
-  const moves = depthOf(goal);
+  const searched = { ...game, move: createGame(undrawn, progress).move };
+  const moves = getSearchDepth(goal);
   const tried = { buttons: { plays: 0, moves: 0 }, everything: { plays: 0, moves: 0 } };
-  for (const reach of ["buttons", "everything"] as const) {
-    const most = best === null ? moves : movesIn(best.position.turns).length - 1;
-    const share = best === null ? SHARES[reach] : SHARES.shorter;
-    const { found, ...covered } = search(searched, reach, most, effort * share, () => plays++);
-    tried[reach] = covered;
+  for (const moveSet of ["buttons", "everything"] as const) {
+    const maxMoves = best === null ? moves : movesIn(best.position.turns).length - 1;
+    const share = best === null ? SHARES[moveSet] : SHARES.shorter;
+    const { found, ...extent } = search(searched, moveSet, maxMoves, effort * share, () => plays++);
+    tried[moveSet] = extent;
     best = found ?? best;
   }
   if (best !== null) {
     const { turns, thrown, execution } = best.position;
-    const limit = limitReachedBy(execution);
+    const limit = findReachedLimit(execution);
     return {
       kind: outcomeOf(best.position) as Ending,
       turns,
@@ -130,36 +131,40 @@ export function attack(
       ...(limit && { limit }),
     };
   }
-  const neglect = checksDuty ? neglectOf(run, progress) : null;
-  if (neglect !== null) return { kind: "idle", ...neglect };
+  const dutyFailure = checksDuty ? checkDuty(run, progress) : null;
+  if (dutyFailure !== null) return { kind: "idle", ...dutyFailure };
   return {
     kind: "survived",
     tried,
     moves,
     isFinished: tried.everything.moves === moves,
     hasTriedSolution: solved.problem === null && solved.script.length > 0,
-    hasDuty: dutyOf(run) !== undefined,
-    horizonMs: horizonOf(table.start) / 1_000,
+    hasDuty: getDuty(run) !== undefined,
+    horizonMs: horizonOf(game.start) / 1_000,
   };
 }
 
 /** A search has its own limit, so it spends nothing, and only tells the host how far it has come. */
-export const progressOf = (meter: Observer | undefined, plays: () => number): Observer => ({
+export const reportProgress = (meter: Observer | undefined, plays: () => number): Observer => ({
   spend: () => meter?.spend(0, undefined, plays()),
   onRun: meter?.onRun,
 });
 
 /** Lets a search that is part of a larger one continue its count of plays. */
-export const afterPlays = (meter: Observer, earlier: number): Observer => ({
+export const continueCount = (meter: Observer, earlier: number): Observer => ({
   spend: (_events, _status, plays = 0) => meter.spend(0, undefined, earlier + plays),
   onRun: meter.onRun,
 });
 
-export const playsOfSearch = ({ tried }: Survival): number => tried.buttons.plays + tried.everything.plays;
+export const countSearchedPlays = ({ tried }: Survival): number =>
+  tried.buttons.plays + tried.everything.plays;
 
 /** The number of moves up to which a game is searched. */
-export function depthOf({ moves, solution = [] }: Pick<Goal<unknown>, "moves" | "solution"> = {}): number {
-  const solving = solution.filter((step) => typeof step === "string" && stepsMovedBy(step) === 0);
+export function getSearchDepth({
+  moves,
+  solution = [],
+}: Pick<Goal<unknown>, "moves" | "solution"> = {}): number {
+  const solving = solution.filter((step) => typeof step === "string" && parseStepOffset(step) === 0);
   return moves ?? Math.max(USUAL_MOVES, solving.length);
 }
 
@@ -168,24 +173,24 @@ type Ending = Exclude<Outcome, "open" | "out of moves">;
 const endsGame = (position: Position) => !["open", "out of moves"].includes(outcomeOf(position));
 
 function search(
-  table: Table,
-  reach: Reach,
-  most: number,
+  game: Game,
+  moveSet: MoveSet,
+  maxMoves: number,
   effort: number,
   onPlay: () => void,
-): Covered & { found?: Play } {
+): SearchExtent & { found?: Play } {
   let plays = 0;
   let moves = 0;
   let spent = 0;
-  for (const play of playsOf(table, reach, most)) {
+  for (const play of enumeratePlays(game, moveSet, maxMoves)) {
     onPlay();
     if ("position" in play) {
       plays++;
       moves = play.position.turns.length - 1;
       if (endsGame(play.position)) return { plays, moves, found: play };
     }
-    spent += costOf(play);
+    spent += measurePlay(play);
     if (spent > effort) return { plays, moves };
   }
-  return { plays, moves: most };
+  return { plays, moves: maxMoves };
 }

@@ -2,13 +2,13 @@
 import { goalOf, type Outcome, outcomeOf, type Position } from "@lightcone/diagrams/game";
 import { momentAt, momentWords, type Step } from "@lightcone/diagrams/scene";
 import type { Meter, Run } from "@lightcone/simulation";
-import { depthOf } from "./attack.ts";
-import { costOf, playsOf, type RefusedPlay } from "./plays.ts";
-import { follow, type Play } from "./script.ts";
-import { tableFor } from "./table.ts";
+import { getSearchDepth } from "./attack.ts";
+import { createGame } from "./game.ts";
+import { enumeratePlays, measurePlay, type RefusedPlay } from "./plays.ts";
+import { followScript, type Play } from "./script.ts";
 
 /** A caption, with its shortest play and the picture at that step in words. */
-export type Sighting = {
+export type CaptionExample = {
   readonly caption: string;
   readonly script: readonly string[];
   readonly state: string;
@@ -16,9 +16,9 @@ export type Sighting = {
 
 export type Survey = {
   /** One for each pair of a last caption and a final state. */
-  readonly endings: readonly (Sighting & { readonly outcome: Outcome })[];
+  readonly endings: readonly (CaptionExample & { readonly outcome: Outcome })[];
   /** One for each other caption that the author wrote. */
-  readonly captions: readonly Sighting[];
+  readonly captions: readonly CaptionExample[];
   /** One for each reason. */
   readonly refused: readonly RefusedPlay[];
   readonly plays: number;
@@ -27,17 +27,17 @@ export type Survey = {
 
 export type SurveyOptions = {
   readonly meter?: Meter | undefined;
-  /** The limit of the work for each reach, in events. */
+  /** The limit of the work for each set of moves, in events. */
   readonly effort?: number | undefined;
   readonly onPlay?: (play: Play) => void;
 };
 
 export const SURVEY_EFFORT = 30_000;
 
-export function survey(run: Run, { meter, effort = SURVEY_EFFORT, onPlay }: SurveyOptions = {}): Survey {
-  const table = tableFor(run, { spend: () => meter?.spend(0) });
+export function surveyGame(run: Run, { meter, effort = SURVEY_EFFORT, onPlay }: SurveyOptions = {}): Survey {
+  const game = createGame(run, { spend: () => meter?.spend(0) });
   const endings = new Map<string, Survey["endings"][number]>();
-  const captions = new Map<string, Sighting>();
+  const captions = new Map<string, CaptionExample>();
   const refused = new Map<string, RefusedPlay>();
   let plays = 0;
   const note = (play: Play) => {
@@ -47,29 +47,29 @@ export function survey(run: Run, { meter, effort = SURVEY_EFFORT, onPlay }: Surv
     const { steps } = position.story;
     const last = steps.at(-1)!;
     const ending = {
-      caption: captionAt(last),
-      state: stateAt(position, last),
+      caption: formatCaption(last),
+      state: describeState(position, last),
       outcome: outcomeOf(position),
     };
     const key = `${ending.caption} ${ending.state}`;
     if (position.turns.length < (endings.get(key)?.script.length ?? Infinity))
       endings.set(key, { ...ending, script: play.script });
     for (const step of steps.slice(0, -1).filter(({ isWritten }) => isWritten)) {
-      const caption = captionAt(step);
+      const caption = formatCaption(step);
       if (!captions.has(caption))
-        captions.set(caption, { caption, script: play.script, state: stateAt(position, step) });
+        captions.set(caption, { caption, script: play.script, state: describeState(position, step) });
     }
   };
-  note({ position: table.start, script: [] });
-  const solved = follow(table, goalOf(table.start)?.solution ?? []);
+  note({ position: game.start, script: [] });
+  const solved = followScript(game, goalOf(game.start)?.solution ?? []);
   if (solved.script.length > 0) note(solved);
   let isFinished = true;
-  for (const reach of ["buttons", "everything"] as const) {
+  for (const moveSet of ["buttons", "everything"] as const) {
     let spent = 0;
-    for (const play of playsOf(table, reach, depthOf(goalOf(table.start)))) {
+    for (const play of enumeratePlays(game, moveSet, getSearchDepth(goalOf(game.start)))) {
       if ("position" in play) note(play);
       else if (!refused.has(play.refusal)) refused.set(play.refusal, play);
-      spent += costOf(play);
+      spent += measurePlay(play);
       if (spent <= effort) continue;
       isFinished = false;
       break;
@@ -84,7 +84,7 @@ export function survey(run: Run, { meter, effort = SURVEY_EFFORT, onPlay }: Surv
   };
 }
 
-const captionAt = ({ words, stress }: Step) => `${words()} ${stress?.text ?? ""}`.trim();
+const formatCaption = ({ words, stress }: Step) => `${words()} ${stress?.text ?? ""}`.trim();
 
-const stateAt = ({ staging }: Position, step: Step) =>
+const describeState = ({ staging }: Position, step: Step) =>
   momentWords(staging, momentAt(staging, step, { since: null, subject: step.subject }));

@@ -2,25 +2,28 @@
 import { timerEnds } from "@lightcone/diagrams/scene";
 import type { Meter, Run } from "@lightcone/simulation";
 import { casesOf, isLive } from "@lightcone/simulation/parts";
-import { taskIn } from "./judge-scene.ts";
-import { PATIENCE } from "./round-plays.ts";
+import { createGame, waiveBudget } from "./game.ts";
+import { requireGradableScene } from "./judge-scene.ts";
+import { SETTLE_LIMITS } from "./round-plays.ts";
 import { settle } from "./settle.ts";
-import { freeOfCharge, tableFor } from "./table.ts";
 
 /** The names of the services that still have a timer when the opponent gives up waiting, in the scene or in a case with a goal. */
 export function answerEndlessTimers([shown]: readonly Run[], _question: unknown, meter: Meter): string[] {
-  const scene = taskIn(shown);
+  const scene = requireGradableScene(shown);
   const attacked = [scene, ...casesOf(scene)].filter(
     ({ protocol }) => isLive(protocol) && protocol.picture?.goal !== undefined,
   );
-  return [...new Set(attacked.flatMap((run) => restlessServices(run, meter)))];
+  return [...new Set(attacked.flatMap((run) => findServicesWithEndlessTimers(run, meter)))];
 }
 
-function restlessServices(run: Run, meter: Meter): string[] {
-  const table = tableFor(run, freeOfCharge(meter));
-  const { execution } = settle(table, table.start, PATIENCE.plain, { hasClocks: true, endsWhenSteady: true });
+function findServicesWithEndlessTimers(run: Run, meter: Meter): string[] {
+  const game = createGame(run, waiveBudget(meter));
+  const { execution } = settle(game, game.start, SETTLE_LIMITS.plain, {
+    hasClocks: true,
+    endsWhenQuiescent: true,
+  });
   // The opponent does not extend a run that is large already, so its timers cost nothing.
-  if (execution.endedAt === table.start.execution.endedAt) return [];
+  if (execution.endedAt === game.start.execution.endedAt) return [];
   const { timers, nodes, clients } = execution;
   const ends = timerEnds(execution);
   return timers

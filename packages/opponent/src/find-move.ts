@@ -16,7 +16,7 @@ import { parseMove, type TimedMove } from "./script-moves.ts";
 
 export type Choice = { readonly step: number; readonly offer: Offer };
 
-const MOST_LISTED = 12;
+const MAX_LISTED = 12;
 
 /**
  * Returns the reason if the position has no such move.
@@ -33,7 +33,7 @@ export function findMove(position: Position, entry: string, chosen?: number): Ch
   }
   const nth = (timed.sent ?? timed.received) === undefined ? timed.nth : undefined;
   const offers = offersAt(position, step);
-  const called = nth === undefined ? allCalled(offers, timed.move) : [];
+  const called = nth === undefined ? filterByName(offers, timed.move) : [];
   // A name without nodes may also fit a later message, on the link to which the goal limits its faults.
   const offer = called.find(
     ({ envelope }) => envelope === undefined || !isOffLink(position.execution, envelope),
@@ -41,7 +41,7 @@ export function findMove(position: Position, entry: string, chosen?: number): Ch
   if (offer !== undefined) return { step, offer };
   return (
     findMessageMove(position, timed.move, nth, moment ?? firstOpenStep(position)) ??
-    `Step ${step + 1} offers ${namesOf(offers) || "no move"}.`
+    `Step ${step + 1} offers ${formatNames(offers) || "no move"}.`
   );
 }
 
@@ -52,12 +52,12 @@ function findMessageMove(
   nth: number | undefined,
   first: number,
 ): Choice | string | undefined {
-  const named = allCalled(messageMovesIn(position), text);
+  const named = filterByName(listMessageMoves(position), text);
   if (named.length === 0)
     return nth === undefined
       ? undefined
       : "`@nth` counts messages, but the move names no message of this run.";
-  if (nth !== undefined && nth > named.length) return tooFew(named.length);
+  if (nth !== undefined && nth > named.length) return explainTooFew(named.length);
   const wanted = nth === undefined ? named : [named[nth - 1]!];
   const names = new Map(wanted.map(({ envelope, name }) => [envelope, name]));
   let disabled: Choice | undefined;
@@ -83,10 +83,11 @@ function findStep(
   }
   const name = sent ?? received;
   if (name === undefined) return undefined;
-  const messages = messagesIn(position);
-  const named = allCalled(messages, name);
-  if (named.length === 0) return `The run has no such message. It has ${namesOf(messages) || "none at all"}.`;
-  if (nth > named.length) return tooFew(named.length);
+  const messages = listMessages(position);
+  const named = filterByName(messages, name);
+  if (named.length === 0)
+    return `The run has no such message. It has ${formatNames(messages) || "none at all"}.`;
+  if (nth > named.length) return explainTooFew(named.length);
   const { sentBy, deliveredBy } = position.execution.envelopes[named[nth - 1]!.envelope]!;
   const event = sent === undefined ? deliveredBy : sentBy;
   const step = position.story.steps.findIndex((_, index) => hasHappened(position, event, index));
@@ -99,14 +100,14 @@ export function hasHappened({ staging, story }: Position, event: number | null, 
 }
 
 /** The messages of a run with their names, without the copies that the network has made. */
-export const messagesIn = once(({ execution, staging }: Position) =>
+export const listMessages = once(({ execution, staging }: Position) =>
   execution.envelopes.flatMap(({ isCopy }, envelope) =>
     isCopy ? [] : { envelope, name: messageName(staging, envelope, notate) },
   ),
 );
 
-const messageMovesIn = once((position: Position) =>
-  messagesIn(position).flatMap(({ envelope, name }) =>
+const listMessageMoves = once((position: Position) =>
+  listMessages(position).flatMap(({ envelope, name }) =>
     (["loseMessage", "delayMessage"] as const).map((key) => ({
       envelope,
       name: notate(key, { message: name }),
@@ -116,16 +117,16 @@ const messageMovesIn = once((position: Position) =>
 
 type Named = { readonly name: string };
 
-const withoutQuotes = (text: string) => text.replaceAll(/["“”]/g, "");
+const stripQuotes = (text: string) => text.replaceAll(/["“”]/g, "");
 
 /** A script may leave out quotation marks, and the nodes at the end of a name. */
-function allCalled<Item extends Named>(items: readonly Item[], text: string): Item[] {
-  const wanted = withoutQuotes(text);
-  const exact = items.filter(({ name }) => withoutQuotes(name) === wanted);
-  return exact.length > 0 ? exact : items.filter(({ name }) => withoutNodes(withoutQuotes(name)) === wanted);
+function filterByName<Item extends Named>(items: readonly Item[], text: string): Item[] {
+  const wanted = stripQuotes(text);
+  const exact = items.filter(({ name }) => stripQuotes(name) === wanted);
+  return exact.length > 0 ? exact : items.filter(({ name }) => withoutNodes(stripQuotes(name)) === wanted);
 }
 
-const namesOf = (items: readonly Named[]) =>
-  [...new Set(items.map(({ name }) => withoutQuotes(name)))].slice(0, MOST_LISTED).join("; ");
+const formatNames = (items: readonly Named[]) =>
+  [...new Set(items.map(({ name }) => stripQuotes(name)))].slice(0, MAX_LISTED).join("; ");
 
-const tooFew = (count: number) => `The run has only ${plainCount(count, "such message")}.`;
+const explainTooFew = (count: number) => `The run has only ${plainCount(count, "such message")}.`;

@@ -4,8 +4,8 @@ import { factsIn, focusedOn, stagingOf, storyOf } from "@lightcone/diagrams/scen
 import { crashRecovery, effects, executionOf, simulate, steady } from "@lightcone/simulation";
 import { asLive, shownRunOf } from "@lightcone/simulation/parts";
 import { describe, expect, test } from "vitest";
-import { doubtAbout } from "./doubt.ts";
-import { answerAttack, answerReplay, follow, judgeScene, tableFor } from "./index.ts";
+import { explainInconclusive } from "./inconclusive.ts";
+import { answerAttack, answerReplay, createGame, followScript, judgeScene } from "./index.ts";
 
 const { reply, send, setTimer, cancelTimer, choose } = effects();
 const meter = { spend() {} };
@@ -252,7 +252,7 @@ describe("the mark", () => {
 });
 
 describe("the game", () => {
-  const played = (run, ...script) => follow(tableFor(run), script).position;
+  const played = (run, ...script) => followScript(createGame(run), script).position;
   const question = { kind: "attack", run: 0, searches: 1, checksDuty: true, prefersSolution: false };
   const hint = (run) => answerAttack([run], { ...question, checksDuty: false }, meter);
 
@@ -290,7 +290,7 @@ describe("the game", () => {
     expect(answerAttack([game(oneKey)], question, meter)).toMatchObject({ kind: "idle", case: 0, turns: [] });
     const searches = [answerAttack([game()], question, meter)];
     const survived = { kind: "survived", searches, settings: 1, hasAllSettings: true };
-    expect(doubtAbout(survived, executionOf(game()).appearance.goal)).toBeNull();
+    expect(explainInconclusive(survived, executionOf(game()).appearance.goal)).toBeNull();
   });
 });
 

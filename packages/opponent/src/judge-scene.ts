@@ -13,31 +13,31 @@ import { messageType } from "@lightcone/diagrams/scene";
 import { executionOf, type Meter, Mistake, Run } from "@lightcone/simulation";
 import { listChecks, originOf, withOrigin } from "@lightcone/simulation/parts";
 import { attackChecks, type ChecksAttack } from "./attack-checks.ts";
-import { failureOf } from "./breach-failure.ts";
-import { phrasedIn, type Sentence, textOf } from "./sentences.ts";
+import { describeCounterexample } from "./describe-counterexample.ts";
+import { collectPhrases, joinSentences, type Sentence } from "./sentences.ts";
 
 /**
  * One finding for each check, as from `judge`. The search has its own limit, so it spends nothing of the meter.
  * Throws a `Mistake` if the value is not a scene that can be a task.
  */
 export function judgeScene(run: Run, meter: Meter): Judgment {
-  const scene = taskIn(run);
+  const scene = requireGradableScene(run);
   const progress: Meter = {
     spend: (_events, _status, plays = 0) => meter.spend(0, `${counted(plays, "play")} tried`, plays),
   };
   const attacked = attackChecks(scene, progress);
   const findings = listChecks(scene.protocol.picture!.checks!).map(({ id, sentence }, check) => {
-    const breach = attacked.breaches[check];
-    const finding = breach
-      ? findingOf(id, sentence, failureOf(attacked.runs, breach, { id, place: check }, progress))
-      : unbroken(id, sentence, attacked);
+    const counterexample = attacked.counterexamples[check];
+    const failure =
+      counterexample && describeCounterexample(attacked.runs, counterexample, { id, index: check }, progress);
+    const finding = failure ? findingOf(id, sentence, failure) : reportUnbrokenCheck(id, sentence, attacked);
     // The id replaces a missing reason only for matching. The page then offers feedback as a guess.
     return finding.reason === id ? withOrigin({ ...finding, reason: null }, originOf(finding)) : finding;
   });
   return judgmentOf(findings);
 }
 
-export function taskIn(value: unknown): Run {
+export function requireGradableScene(value: unknown): Run {
   if (!(value instanceof Run))
     throw new Mistake(
       "The scene of an exercise must end with one run that has checks, as in simulate(...).drawn({ checks }).",
@@ -59,42 +59,46 @@ export function taskIn(value: unknown): Run {
 }
 
 /** The finding for a check that no play has broken. */
-function unbroken(id: string, check: string, attacked: ChecksAttack) {
-  const { sentences, outcomeOf } = resultOf(attacked);
-  const finding = findingOf(id, check, outcomeOf(textOf(sentences)));
-  return withOrigin({ ...finding, phrased: phrasedIn(sentences) }, originOf(finding));
+function reportUnbrokenCheck(id: string, check: string, attacked: ChecksAttack) {
+  const { sentences, createOutcome } = summarizeSearch(attacked);
+  const finding = findingOf(id, check, createOutcome(joinSentences(sentences)));
+  return withOrigin({ ...finding, phrased: collectPhrases(sentences) }, originOf(finding));
 }
 
-type Result = { readonly sentences: readonly Sentence[]; readonly outcomeOf: (says: string) => Outcome };
+type Result = { readonly sentences: readonly Sentence[]; readonly createOutcome: (says: string) => Outcome };
 
-function resultOf({ runs, breaches, survival }: ChecksAttack): Result {
+function summarizeSearch({ runs, counterexamples, survival }: ChecksAttack): Result {
   const { tried, moves, isFinished, impossibleMove } = survival;
   const { plays } = tried.everything;
-  if (!isFinished && breaches.some(Boolean)) return notTested(phrase("stoppedEarly"));
-  if (!isFinished) return unfinished(phrase("reachedLimit", { count: plays }), phrase("needFewerPlays"));
-  if (impossibleMove !== undefined) return notTested(phrase("couldNotMove", { move: impossibleMove }));
-  if (plays === 0 && moves > 0) return notTested(phrase("nothingToMove"), ...unknownTypeWords(runs));
-  if (plays === 0 && runs.every(onlyStarts)) return notTested(phrase("nodesOnlyStart"));
+  if (!isFinished && counterexamples.some(Boolean)) return reportUntested(phrase("stoppedEarly"));
+  if (!isFinished)
+    return reportUnfinished(phrase("reachedLimit", { count: plays }), phrase("needFewerPlays"));
+  if (impossibleMove !== undefined) return reportUntested(phrase("couldNotMove", { move: impossibleMove }));
+  if (plays === 0 && moves > 0) return reportUntested(phrase("nothingToMove"), ...explainUnknownTypes(runs));
+  if (plays === 0 && runs.every(onlyStarts)) return reportUntested(phrase("nodesOnlyStart"));
   const where = runs.length === 1 ? phrase("ownRun") : phrase("ownRunAndOthers", { count: runs.length - 1 });
-  if (plays === 0) return holds(phrase("holdsIn", { runs: where }));
-  return holds(phrase("holdsInPlays", { runs: where, count: plays }));
+  if (plays === 0) return reportPassed(phrase("holdsIn", { runs: where }));
+  return reportPassed(phrase("holdsInPlays", { runs: where, count: plays }));
 }
 
-const holds = (...sentences: Sentence[]): Result => ({ sentences, outcomeOf: (says) => new Passed(says) });
-
-const notTested = (...sentences: Sentence[]): Result => ({
+const reportPassed = (...sentences: Sentence[]): Result => ({
   sentences,
-  outcomeOf: (says) => untested([says]),
+  createOutcome: (says) => new Passed(says),
+});
+
+const reportUntested = (...sentences: Sentence[]): Result => ({
+  sentences,
+  createOutcome: (says) => untested([says]),
 });
 
 /** An untested check whose reason tells `lightcone check` that a smaller game would help. */
-const unfinished = (...sentences: Sentence[]): Result => ({
+const reportUnfinished = (...sentences: Sentence[]): Result => ({
   sentences,
-  outcomeOf: (says) => new Failure(says, { reason: "unfinished search" }, "untested", { untested: {} }),
+  createOutcome: (says) => new Failure(says, { reason: "unfinished search" }, "untested", { untested: {} }),
 });
 
 /** Explains the types in the goal's `lose` and `delay` that no node handles or sends. */
-function unknownTypeWords(runs: readonly Run[]): string[] {
+function explainUnknownTypes(runs: readonly Run[]): string[] {
   const { protocol } = runs[0]!;
   const { goal } = protocol.picture!;
   const { lose, delay } = (typeof goal === "object" && goal.faults) || {};

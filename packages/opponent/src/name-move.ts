@@ -1,13 +1,13 @@
 /** Writes a move for a script. Its name does not depend on the number of captions. */
 import { notation, type Offer, type Position, restingStep } from "@lightcone/diagrams/game";
-import { type Choice, findMove, hasHappened, messagesIn } from "./find-move.ts";
+import { type Choice, findMove, hasHappened, listMessages } from "./find-move.ts";
 
 /** The simplest entry by which `findMove` finds this choice again. */
 export function nameMove(position: Position, choice: Choice): string[] {
   const { step, offer } = choice;
   const distance = step - restingStep(position);
   if (distance === 0 && offer.envelope === undefined) return [offer.name];
-  for (const entry of candidatesFor(position, choice)) {
+  for (const entry of proposeEntries(position, choice)) {
     const found = findMove(position, entry);
     if (typeof found !== "string" && isSameMove(found.offer, offer)) return [entry];
   }
@@ -18,7 +18,7 @@ export function nameMove(position: Position, choice: Choice): string[] {
   ];
 }
 
-function* candidatesFor(position: Position, { step, offer }: Choice): Generator<string> {
+function* proposeEntries(position: Position, { step, offer }: Choice): Generator<string> {
   const move = offer.name;
   const { micros, subject } = position.story.steps[step]!;
   const timed = `${move} @${Math.floor(micros) / 1_000}ms`;
@@ -47,12 +47,13 @@ function* candidatesFor(position: Position, { step, offer }: Choice): Generator<
 }
 
 function identify(position: Position, envelope: number): { name: string; nth: number } {
-  const messages = messagesIn(position).filter((message) => message.envelope <= envelope);
+  const messages = listMessages(position).filter((message) => message.envelope <= envelope);
   const { name } = messages.at(-1)!;
   return { name, nth: messages.filter((message) => message.name === name).length };
 }
 
-export const effectsOf = ({ edits }: Pick<Offer, "edits">): string =>
+export const serializeEdits = ({ edits }: Pick<Offer, "edits">): string =>
   JSON.stringify(edits.map(({ edit }) => edit));
 
-const isSameMove = (a: Offer, b: Offer) => a.now.micros === b.now.micros && effectsOf(a) === effectsOf(b);
+const isSameMove = (a: Offer, b: Offer) =>
+  a.now.micros === b.now.micros && serializeEdits(a) === serializeEdits(b);

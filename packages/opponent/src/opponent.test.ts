@@ -3,7 +3,7 @@ import { game, model } from "@lightcone/diagrams/test/scenes";
 import { effects, partiallySynchronous, simulate, steady } from "@lightcone/simulation";
 import { expect, test } from "vitest";
 import { play } from "../test/play.ts";
-import { attack, follow, survey, tableFor } from "./index.ts";
+import { attack, createGame, followScript, surveyGame } from "./index.ts";
 
 const { reply, send } = effects();
 const { goal } = game.protocol.picture;
@@ -79,12 +79,12 @@ test("a move that pushes an earlier delay beyond the model's bound is refused, a
     moves: { slow: { delay: "Pong", forMs: 100 } },
     goal: { text: "Win.", moves: 2, faults: { delay: true }, when: () => false },
   });
-  expect(survey(run).refused).toMatchObject([{ refusal: expect.stringContaining("at the latest") }]);
+  expect(surveyGame(run).refused).toMatchObject([{ refusal: expect.stringContaining("at the latest") }]);
   expect(attack(run).kind).toBe("survived");
 });
 
 test("a button that pauses a node belongs to the menu of that node alone", () => {
-  const { start } = tableFor(
+  const { start } = createGame(
     game.drawn({ moves: { freeze: { pause: "B", forMs: 50 }, kill: { crash: "B" } } }),
   );
   const namesAt = (node) =>
@@ -93,13 +93,13 @@ test("a button that pauses a node belongs to the menu of that node alone", () =>
 });
 
 test("a script with an unknown move is told the possible ones", () =>
-  expect(follow(tableFor(edited({})), ["wirte"]).problem).toBe(
+  expect(followScript(createGame(edited({})), ["wirte"]).problem).toBe(
     "“wirte” is impossible. Step 1 offers write; read; cut.",
   ));
 
 test("each ending of a survey comes back with its play, and the simulator refuses no offered move", () => {
   const run = game.drawn({ goal: { ...goal, moves: 2 } });
-  const { endings, refused, isFinished } = survey(run);
+  const { endings, refused, isFinished } = surveyGame(run);
   expect([refused, isFinished]).toEqual([[], true]);
   expect(endings.length).toBeGreaterThan(20);
   for (const { script, caption } of endings) expect(play(run, ...script).captions.at(-1)).toBe(caption);

@@ -2,9 +2,9 @@ import { outcomeOf } from "@lightcone/diagrams/game";
 import { effects, replay, simulate, steady } from "@lightcone/simulation";
 import { expect, test } from "vitest";
 import { answerAttack } from "./answer.ts";
-import { doubtAbout } from "./doubt.ts";
+import { createGame } from "./game.ts";
+import { explainInconclusive } from "./inconclusive.ts";
 import { searchGame } from "./search-game.ts";
-import { tableFor } from "./table.ts";
 
 const { choose, send, setTimer } = effects();
 const news = send("B", { type: "News" });
@@ -64,15 +64,19 @@ test.each([
   const run = game(mostly, goal);
   const { finding } = await search(run);
   expect(finding).toMatchObject({ kind: "won", choiceSeed: expect.any(Number) });
-  const outcomeIn = (one) => outcomeOf(tableFor(one).after(finding.turns));
+  const outcomeIn = (one) => outcomeOf(createGame(one).after(finding.turns));
   expect(outcomeIn(replay(run, { choiceSeed: finding.choiceSeed }))).toBe("won");
   expect(outcomeIn(run)).not.toBe("won");
 });
 
 test("another seed can make the code fail a duty, or throw", async () => {
   const duties = [{ text: "Try again.", play: ["Lose"], atEnd: ({ states }) => states.B }];
-  const neglect = await search(game(mostly, { atEnd: () => false, ...round({ duties }) }));
-  expect(neglect.finding).toMatchObject({ kind: "idle", duty: "Try again.", choiceSeed: expect.any(Number) });
+  const dutyFailure = await search(game(mostly, { atEnd: () => false, ...round({ duties }) }));
+  expect(dutyFailure.finding).toMatchObject({
+    kind: "idle",
+    duty: "Try again.",
+    choiceSeed: expect.any(Number),
+  });
   const { finding } = await search(game((value) => (value === 0 ? JSON.parse("?") : [news])));
   expect(finding).toMatchObject({ kind: "threw", thrown: expect.stringContaining("JSON") });
 });
@@ -83,7 +87,7 @@ test("right code keeps the searches and the verdict of its own seed", async () =
   const withoutDraws = await search(game(always, round(), { draws: false }));
   expect(finding.otherSeeds).toBe(105);
   expect(finding.searches).toMatchObject(withoutDraws.finding.searches);
-  expect(doubtAbout(finding, run.protocol.picture.goal)).toBeNull();
+  expect(explainInconclusive(finding, run.protocol.picture.goal)).toBeNull();
 });
 
 test("a play that cannot be judged refutes nothing", async () => {

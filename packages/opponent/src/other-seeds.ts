@@ -1,15 +1,15 @@
 /** Attacks code that draws random numbers again with other ones. The model keeps the seed that the author has chosen for the scene. */
 import { type Meter, Mistake, replay, type Run } from "@lightcone/simulation";
 import { isLive, loadedSeeds, untilException } from "@lightcone/simulation/parts";
-import { afterPlays, type Attack, attack, type Defeat, playsOfSearch } from "./attack.ts";
-import { andLongDelays } from "./long-delays.ts";
-import { costOfRun } from "./plays.ts";
-import { roundRulesOf } from "./round-rules.ts";
+import { type Attack, attack, continueCount, type Counterexample, countSearchedPlays } from "./attack.ts";
+import { getErrorMessage, type Observer } from "./game.ts";
+import { continueWithLongDelays } from "./long-delays.ts";
+import { measureRun } from "./plays.ts";
 import { attackRepair } from "./round.ts";
-import { type Observer, thrownIn } from "./table.ts";
+import { readRoundRules } from "./round-rules.ts";
 
 export type SeedsResult =
-  | (Defeat & { readonly choiceSeed: number })
+  | (Counterexample & { readonly choiceSeed: number })
   | { readonly kind: "unrefuted"; readonly seeds: number; readonly plays: number };
 
 /** The limit of the work for all short searches, in events. */
@@ -38,25 +38,25 @@ export function attackWithOtherSeeds(run: Run, { meter, checksDuty, effort }: Op
   const observer: Observer = {
     spend: (...progress) => meter.spend(...progress),
     onRun({ metrics, trace: { draws } }) {
-      seen.spent += costOfRun(metrics.events);
+      seen.spent += measureRun(metrics.events);
       seen.plain = Math.max(seen.plain, draws.plain);
       seen.loadable = Math.max(seen.loadable, draws.loadable);
     },
   };
   let seeds = 0;
   let plays = 0;
-  for (const trial of trialsFor(run, seen, effort)) {
-    const result = attackWith(trial, run, afterPlays(observer, plays), checksDuty);
+  for (const trial of planTrials(run, seen, effort)) {
+    const result = runTrial(trial, run, continueCount(observer, plays), checksDuty);
     if (result === null || result.kind === "unjudged") continue;
     if (result.kind !== "survived") return { ...result, choiceSeed: trial.choiceSeed };
     seeds++;
-    plays += playsOfSearch(result);
+    plays += countSearchedPlays(result);
   }
   return { kind: "unrefuted", seeds, plays };
 }
 
 /** Services get a few whole searches, most with loaded dice. Draws that cannot be loaded need many short searches instead. */
-function* trialsFor(run: Run, seen: Readonly<Seen>, effort: number): Generator<Trial> {
+function* planTrials(run: Run, seen: Readonly<Seen>, effort: number): Generator<Trial> {
   const ownSeed = run.options.choiceSeed ?? run.options.seed;
   let latest = 0;
   function nextSeed(): number {
@@ -77,7 +77,7 @@ function* trialsFor(run: Run, seen: Readonly<Seen>, effort: number): Generator<T
 }
 
 /** Null if the model forbids the scene's own faults in this run. */
-function attackWith(
+function runTrial(
   { choiceSeed, effort }: Trial,
   original: Run,
   meter: Observer,
@@ -86,15 +86,15 @@ function attackWith(
   try {
     const run = untilException(() => replay(original, { choiceSeed }, meter));
     meter.onRun?.(run);
-    const thrown = thrownIn(run);
+    const thrown = getErrorMessage(run);
     if (thrown !== undefined) return { kind: "threw", turns: [], script: [], thrown };
     if (!checksDuty) return attack(run, { meter, effort, checksDuty });
-    const rules = roundRulesOf(run);
+    const rules = readRoundRules(run);
     const usual =
       rules === null
         ? attack(run, { meter, effort })
         : attackRepair(run, rules, { meter, effort, beginsWithDuties: true });
-    return usual && andLongDelays(usual, run, { meter, effort });
+    return usual && continueWithLongDelays(usual, run, { meter, effort });
   } catch (error) {
     if (error instanceof Mistake) return null;
     throw error;

@@ -15,7 +15,7 @@ import type { OtherRules } from "./round-rules.ts";
 
 export type AttackQuestion = {
   readonly kind: "attack";
-  /** The place of the run, if several are side by side. */
+  /** The index of the run, if several are side by side. */
   readonly run: number;
   /** The number of searches that share the usual effort. */
   readonly searches: number;
@@ -54,17 +54,17 @@ const play = {
   choiceSeed: orAbsent(Number.isFinite),
   case: orAbsent(isCount),
 };
-const defeats = {
+const counterexamples = {
   won: record(play),
   threw: record({ ...play, thrown: orAbsent(isText) }),
   unjudged: record({ ...play, limit: orAbsent((limit) => limit === "events" || limit === "characters") }),
   idle: record({ ...play, duty: isText }),
 };
-const isCovered = record({ plays: isCount, moves: isCount });
+const isSearchExtent = record({ plays: isCount, moves: isCount });
 const isAttack = oneOf({
-  ...defeats,
+  ...counterexamples,
   survived: record({
-    tried: record({ buttons: isCovered, everything: isCovered }),
+    tried: record({ buttons: isSearchExtent, everything: isSearchExtent }),
     moves: isCount,
     isFinished: isBoolean,
     hasTriedSolution: isBoolean,
@@ -76,7 +76,7 @@ const isAttack = oneOf({
     otherSeeds: orAbsent(isCount),
   }),
 });
-const isSeedsResult = oneOf({ ...defeats, unrefuted: record({ seeds: isCount, plays: isCount }) });
+const isSeedsResult = oneOf({ ...counterexamples, unrefuted: record({ seeds: isCount, plays: isCount }) });
 
 export type Answer = { readonly type: string; readonly data: unknown };
 

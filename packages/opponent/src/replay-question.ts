@@ -5,7 +5,7 @@ import { isTurn } from "./question.ts";
 
 export type ReplayQuestion = {
   readonly kind: "replay";
-  /** The place of the run, if several are side by side. */
+  /** The index of the run, if several are side by side. */
   readonly run: number;
   /** The turns of a play against earlier code; null for the goal's solution. */
   readonly turns: readonly Turn[] | null;

@@ -2,13 +2,13 @@
 import { goalOf, type Outcome, outcomeOf } from "@lightcone/diagrams/game";
 import { type Execution, executionOf, type Meter, type Run } from "@lightcone/simulation";
 import { casesOf, writtenCases } from "@lightcone/simulation/parts";
-import { dutyOf, neglectOf } from "./duty.ts";
-import { type Survey, survey, SURVEY_EFFORT } from "./endings.ts";
-import { type Inventory, openInventory } from "./inventory.ts";
+import { type Coverage, trackCoverage } from "./coverage.ts";
+import { checkDuty, getDuty } from "./duty.ts";
+import { type Survey, SURVEY_EFFORT, surveyGame } from "./endings.ts";
+import { createGame, type Game, waiveBudget } from "./game.ts";
 import { checkLinkNames } from "./link-names.ts";
-import { type OtherRules, roundRulesOf, withRules } from "./round-rules.ts";
-import { follow, type Play } from "./script.ts";
-import { freeOfCharge, type Table, tableFor } from "./table.ts";
+import { type OtherRules, overrideRules, readRoundRules } from "./round-rules.ts";
+import { followScript, type Play } from "./script.ts";
 
 export type ReviewQuestion = {
   readonly kind: "review";
@@ -21,7 +21,7 @@ export type ReviewQuestion = {
 };
 
 /** An exception in a play. `option` names the option of the picture that has failed, and is null for the protocol. */
-export type Failure = {
+export type PlayError = {
   readonly option: string | null;
   readonly message: string;
   readonly script: readonly string[];
@@ -30,7 +30,7 @@ export type Failure = {
 type Warnings = NonNullable<NonNullable<Execution["appearance"]>["warnings"]>;
 
 /** A client's request that reaches a crashed node in the case with this name. */
-type Unheard = {
+type RequestToCrashedNode = {
   readonly name: string;
   readonly client: string;
   readonly node: string;
@@ -40,31 +40,31 @@ type Unheard = {
 export type Review = {
   /** Those of the cases and of all plays, each once. */
   readonly warnings: Warnings;
-  readonly unheard: readonly Unheard[];
+  readonly requestsToCrashedNodes: readonly RequestToCrashedNode[];
   /** The shortest winning play among those that were tried. */
   readonly win: readonly string[] | null;
   /** Null without a solution. `reason` is the impossible step, or else the last caption. */
   readonly solved: { readonly outcome: Outcome; readonly reason: string } | null;
-  /** The text of a neglected duty, and the impossible step of its play, if it has one. */
-  readonly neglect: readonly string[] | null;
+  /** The text of a failed duty, and the impossible step of its play, if it has one. */
+  readonly dutyFailure: readonly string[] | null;
   /** The shortest one for each option. */
-  readonly failures: readonly Failure[];
-  readonly surveyed: (Inventory & Pick<Survey, "plays" | "isFinished" | "endings">) | null;
+  readonly failures: readonly PlayError[];
+  readonly surveyed: (Coverage & Pick<Survey, "plays" | "isFinished" | "endings">) | null;
 };
 
 /** One review for each run. */
 export const answerReview = (runs: readonly Run[], question: ReviewQuestion, meter: Meter): Review[] =>
-  runs.map((run) => review(withRules(run, question.rules), question, freeOfCharge(meter)));
+  runs.map((run) => review(overrideRules(run, question.rules), question, waiveBudget(meter)));
 
 function review(run: Run, { checksDuty, share, listsEndings }: ReviewQuestion, meter: Meter): Review {
-  roundRulesOf(run); // throws if the second round names an unknown move
-  const table = tableFor(run, meter);
-  const { nodes } = table.start.execution;
+  readRoundRules(run); // throws if the second round names an unknown move
+  const game = createGame(run, meter);
+  const { nodes } = game.start.execution;
   const cases = casesOf(run);
   checkLinkNames(run, nodes);
   // A case takes the scene's links, even if it lacks their nodes.
   for (const one of cases) checkLinkNames(one, [...nodes, ...one.names]);
-  const failures = new Map<string | null, Failure>();
+  const failures = new Map<string | null, PlayError>();
   let win: Review["win"] = null;
   const warnings = new Map<string, Warnings[number]>();
   const noteWarnings = ({ appearance }: Execution) => {
@@ -76,43 +76,43 @@ function review(run: Run, { checksDuty, share, listsEndings }: ReviewQuestion, m
     noteWarnings(play.position.execution);
     const isShorter = (other?: readonly string[] | null) => play.script.length < (other?.length ?? Infinity);
     if (outcomeOf(play.position) === "won" && isShorter(win)) win = play.script;
-    for (const failure of failuresIn(play))
+    for (const failure of listErrors(play))
       if (isShorter(failures.get(failure.option)?.script))
         failures.set(failure.option, { ...failure, script: play.script });
   };
-  note({ position: table.start, script: [] });
-  const solved = solve(table, note);
-  const hasPlays = goalOf(table.start) !== undefined || table.start.execution.appearance?.moves !== undefined;
+  note({ position: game.start, script: [] });
+  const solved = solve(game, note);
+  const hasPlays = goalOf(game.start) !== undefined || game.start.execution.appearance?.moves !== undefined;
   let surveyed: Review["surveyed"] = null;
   if (share > 0 && hasPlays) {
-    const inventory = openInventory(run, table);
+    const coverage = trackCoverage(run, game);
     const onPlay = (play: Play) => {
       note(play);
-      inventory.add(play.position);
+      coverage.add(play.position);
     };
-    const { plays, isFinished, endings } = survey(run, { meter, effort: share * SURVEY_EFFORT, onPlay });
-    surveyed = { ...inventory.close(), plays, isFinished, endings: listsEndings ? endings : [] };
+    const { plays, isFinished, endings } = surveyGame(run, { meter, effort: share * SURVEY_EFFORT, onPlay });
+    surveyed = { ...coverage.close(), plays, isFinished, endings: listsEndings ? endings : [] };
   }
-  const neglect = checksDuty ? neglectIn(run, table, meter) : null;
-  const unheard = unheardIn(run, inCases);
+  const dutyFailure = checksDuty ? explainDutyFailure(run, game, meter) : null;
+  const requestsToCrashedNodes = findRequestsToCrashedNodes(run, inCases);
   return {
     win,
     solved,
-    neglect,
+    dutyFailure,
     failures: [...failures.values()],
     surveyed,
     warnings: [...warnings.values()],
-    unheard,
+    requestsToCrashedNodes,
   };
 }
 
-function unheardIn(run: Run, cases: readonly Execution[]): Unheard[] {
+function findRequestsToCrashedNodes(run: Run, cases: readonly Execution[]): RequestToCrashedNode[] {
   const names = writtenCases(run.protocol.picture).map(({ name }) => name);
-  return cases.flatMap(({ envelopes, messages, nodes, clients }, place) =>
+  return cases.flatMap(({ envelopes, messages, nodes, clients }, index) =>
     envelopes
       .filter(({ from, fate }) => fate === "to-crashed" && from >= nodes.length - clients)
       .map(({ from, to, message }) => ({
-        name: names[place]!,
+        name: names[index]!,
         client: nodes[from]!,
         node: nodes[to]!,
         operation: Object(messages[message]).operation ?? null,
@@ -121,23 +121,23 @@ function unheardIn(run: Run, cases: readonly Execution[]): Unheard[] {
 }
 
 /** `note` sees the position after each move, as a reader does. */
-function solve(table: Table, note: (play: Play) => void): Review["solved"] {
-  const solution = goalOf(table.start)?.solution;
+function solve(game: Game, note: (play: Play) => void): Review["solved"] {
+  const solution = goalOf(game.start)?.solution;
   if (solution === undefined) return null;
-  const { position, problem } = follow(table, solution, note);
+  const { position, problem } = followScript(game, solution, note);
   const reason = problem ?? `It ends with: ${position.story.steps.at(-1)!.words()}`;
   return { outcome: outcomeOf(position), reason };
 }
 
-function neglectIn(run: Run, table: Table, meter: Meter): Review["neglect"] {
-  const neglect = neglectOf(run, meter);
-  if (neglect === null) return null;
-  const { problem } = follow(table, dutyOf(run)?.play ?? []);
-  return problem === null ? [neglect.duty] : [neglect.duty, problem];
+function explainDutyFailure(run: Run, game: Game, meter: Meter): Review["dutyFailure"] {
+  const dutyFailure = checkDuty(run, meter);
+  if (dutyFailure === null) return null;
+  const { problem } = followScript(game, getDuty(run)?.play ?? []);
+  return problem === null ? [dutyFailure.duty] : [dutyFailure.duty, problem];
 }
 
-function failuresIn({ position: { execution, thrown } }: Play): Omit<Failure, "script">[] {
+function listErrors({ position: { execution, thrown } }: Play): Omit<PlayError, "script">[] {
   const { mistakes = [], failedOptions = [] } = execution.appearance ?? {};
-  const inPicture = failedOptions.map((option, place) => ({ option, message: mistakes[place]! }));
+  const inPicture = failedOptions.map((option, index) => ({ option, message: mistakes[index]! }));
   return thrown === undefined ? inPicture : [{ option: null, message: thrown }, ...inPicture];
 }

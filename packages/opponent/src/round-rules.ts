@@ -2,14 +2,14 @@
 import { type Goal, Mistake, type Run } from "@lightcone/simulation";
 import { goalWithChecks, type StoredMove } from "@lightcone/simulation/parts";
 import { storedMove } from "@lightcone/simulation/stored-move";
-import { allowedMoves } from "./allowed-moves.ts";
-import { depthOf } from "./attack.ts";
-import type { OpponentsMove } from "./strikes.ts";
+import { listAllowedMoves } from "./allowed-moves.ts";
+import { getSearchDepth } from "./attack.ts";
+import type { OpponentMove } from "./schedule-move.ts";
 
 export type Duty = NonNullable<NonNullable<Goal<unknown>["repair"]>["duties"]>[number];
 
 /** For each turn of an attack, the moves to choose from. */
-export type Plan = readonly (readonly OpponentsMove[])[];
+export type Plan = readonly (readonly OpponentMove[])[];
 
 export type RoundRules = {
   readonly goal: Goal<unknown>;
@@ -21,18 +21,18 @@ export type RoundRules = {
   /** Whether the author has listed the attacks, each of which must then be possible. */
   readonly listsAttacks: boolean;
   /** Whether only the first check counts, or the goal itself. */
-  readonly countsOnlyHarm?: boolean;
+  readonly countsOnlyFirstCheck?: boolean;
 };
 
 /** Null for a scene with neither checks nor attacks. Throws a `Mistake` for the name of an unknown move. */
-export function roundRulesOf(run: Run): RoundRules | null {
+export function readRoundRules(run: Run): RoundRules | null {
   const { picture = {} } = run.protocol;
   const hasChecks = picture.checks !== undefined;
-  const goal = goalFor(run);
-  if (goal?.repair?.attacks === undefined) return hasChecks ? rulesOfChecks(run, goal) : null;
+  const goal = resolveGoal(run);
+  if (goal?.repair?.attacks === undefined) return hasChecks ? deriveRulesFromChecks(run, goal) : null;
   const { attacks, moves, duties = [] } = goal.repair;
   const known = Object.entries({ ...picture.moves, ...moves }).map(([name, move]) => storedMove(name, move));
-  function moveCalled(wanted: string): StoredMove {
+  function requireMove(wanted: string): StoredMove {
     const move = known.find(({ name }) => name === wanted);
     if (move !== undefined) return move;
     throw new Mistake(
@@ -41,10 +41,10 @@ export function roundRulesOf(run: Run): RoundRules | null {
   }
   return {
     goal,
-    plans: attacks.map((attack) => attack.map((names) => [names].flat().map(moveCalled))),
+    plans: attacks.map((attack) => attack.map((names) => [names].flat().map(requireMove))),
     always: duties.filter(({ play }) => play === "any"),
     scripted: duties.flatMap((duty) =>
-      duty.play === "any" ? [] : { duty, moves: (duty.play ?? []).map(moveCalled) },
+      duty.play === "any" ? [] : { duty, moves: (duty.play ?? []).map(requireMove) },
     ),
     hasChecks,
     listsAttacks: true,
@@ -52,7 +52,7 @@ export function roundRulesOf(run: Run): RoundRules | null {
 }
 
 /** The goal of a run, with the defaults that its checks imply. */
-export function goalFor({ protocol }: Run): Goal<unknown> | undefined {
+export function resolveGoal({ protocol }: Run): Goal<unknown> | undefined {
   const { picture = {} } = protocol;
   const goal = picture.checks === undefined ? picture.goal : goalWithChecks(picture, protocol);
   return typeof goal === "string" ? { text: goal } : (goal as Goal<unknown> | undefined);
@@ -61,19 +61,19 @@ export function goalFor({ protocol }: Run): Goal<unknown> | undefined {
 export type OtherRules = Pick<Goal<unknown>, "moves" | "faults">;
 
 /** `lightcone check` tries other rules to find the cause of a problem. */
-export function withRules(run: Run, rules: OtherRules | undefined): Run {
+export function overrideRules(run: Run, rules: OtherRules | undefined): Run {
   const goal = run.protocol.picture?.goal;
   return rules === undefined || typeof goal !== "object" ? run : run.drawn({ goal: { ...goal, ...rules } });
 }
 
 /** The opponent has the reader's moves, in any order. Without a goal it has none. */
-function rulesOfChecks(run: Run, goal: Goal<unknown> | undefined): RoundRules {
+function deriveRulesFromChecks(run: Run, goal: Goal<unknown> | undefined): RoundRules {
   const rules = { always: [], scripted: [], hasChecks: true, listsAttacks: false };
   if (goal === undefined) return { ...rules, goal: { text: "" }, plans: [] };
-  const choices = allowedMoves(run, goal);
+  const choices = listAllowedMoves(run, goal);
   // Each turn begins with another move, so that two customers are tried before the same one twice.
-  const plan = Array.from({ length: depthOf(goal) }, (_, turn) =>
-    choices.map((_move, place) => choices[(turn + place) % choices.length]!),
+  const plan = Array.from({ length: getSearchDepth(goal) }, (_, turn) =>
+    choices.map((_move, index) => choices[(turn + index) % choices.length]!),
   );
   return { ...rules, goal, plans: choices.length === 0 ? [] : [plan] };
 }

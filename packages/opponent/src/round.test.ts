@@ -1,9 +1,9 @@
 import { crashRecovery, durable, effects, perfectClocks, simulate, steady } from "@lightcone/simulation";
 import { expect, test } from "vitest";
-import { doubtAbout } from "./doubt.ts";
-import { answerAttack, answerReview, tableFor } from "./index.ts";
+import { explainInconclusive } from "./inconclusive.ts";
+import { answerAttack, answerReview, createGame } from "./index.ts";
 import { attackRepair } from "./round.ts";
-import { roundRulesOf } from "./round-rules.ts";
+import { readRoundRules } from "./round-rules.ts";
 
 const { reply, send, setTimer, cancelTimer, sync } = effects();
 const meter = { spend() {} };
@@ -98,7 +98,7 @@ test.each([
   const run = shop(handlers);
   const { kind, turns } = judge(run);
   expect(kind).toBe("won");
-  expect(tableFor(run).after(turns).story.isWon).toBe(true);
+  expect(createGame(run).after(turns).story.isWon).toBe(true);
   expect(judge(run, false).kind).toBe("survived");
 });
 
@@ -133,12 +133,12 @@ test.each([
 test("doing nothing, a duty that throws and an unfinished search are no success", () => {
   expect(judge(shop({ onRequest: (state) => [state] })).duty).toBe("Confirm.");
   expect(judge(shop({}, { duties: [{ text: "Throws.", atEnd: (end) => end.a.b }] })).kind).toBe("unjudged");
-  expect(attackRepair(shop(), roundRulesOf(shop()), { effort: 300 }).isFinished).toBe(false);
+  expect(attackRepair(shop(), readRoundRules(shop()), { effort: 300 }).isFinished).toBe(false);
 });
 
-function doubtOf(run) {
+function explainSearch(run) {
   const survived = { searches: [judge(run)], settings: 1, hasAllSettings: true };
-  return doubtAbout(survived, { repair: {} });
+  return explainInconclusive(survived, { repair: {} });
 }
 
 test.each([
@@ -146,7 +146,7 @@ test.each([
   ["typo", {}, { moves: { typo: { lose: "Cpoy" } }, attacks: [["order", "typo"]] }],
   ["b", {}, { moves: { a: { crash: "A" }, b: { crash: "B" } }, attacks: [["b"], ["a", "b"]] }],
 ])("the impossible move %s withholds the mark", (move, network, repair) =>
-  expect(doubtOf(shop({ network }, repair))).toContain(`needs the move “${move}”`),
+  expect(explainSearch(shop({ network }, repair))).toContain(`needs the move “${move}”`),
 );
 
 test("an attack may run out of messages, or have a choice that is used up", () => {
@@ -154,11 +154,11 @@ test("an attack may run out of messages, or have a choice that is used up", () =
     ["order", "lose", "lose", "lose", "lose"],
     ["cut", ["cut", "order"]],
   ];
-  expect(doubtOf(shop({}, { attacks }))).toBeNull();
+  expect(explainSearch(shop({}, { attacks }))).toBeNull();
 });
 
 test("a picture stores none of the opponent's rules", () =>
-  expect(tableFor(shop()).start.execution.appearance.goal.repair).toEqual({ text: "Repair it." }));
+  expect(createGame(shop()).start.execution.appearance.goal.repair).toEqual({ text: "Repair it." }));
 
 test.each([
   [{ attacks: [["oder"]] }, "unknown move “oder”"],

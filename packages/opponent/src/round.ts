@@ -1,13 +1,19 @@
 /** Judges a repair by the attacks and the duties of its second round. */
 import { goalOf, horizonOf, movesIn, outcomeOf, type Position } from "@lightcone/diagrams/game";
 import type { Run } from "@lightcone/simulation";
-import { type Attack, type AttackOptions, type Defeat, progressOf, type Survival } from "./attack.ts";
-import { neglectOf } from "./duty.ts";
-import { failedChecks, failedDuty, RoundPlays } from "./round-plays.ts";
+import {
+  type Attack,
+  type AttackOptions,
+  type Counterexample,
+  reportProgress,
+  type Survival,
+} from "./attack.ts";
+import { checkDuty } from "./duty.ts";
+import { createGame, type Observer } from "./game.ts";
+import { findFailedDuty, listFailedChecks, RoundPlays } from "./round-plays.ts";
 import type { RoundRules } from "./round-rules.ts";
-import { limitReachedBy } from "./run-limits.ts";
-import { follow } from "./script.ts";
-import { type Observer, tableFor } from "./table.ts";
+import { findReachedLimit } from "./run-limits.ts";
+import { followScript } from "./script.ts";
 
 /** The limit of the work, in events. */
 const ROUND_EFFORT = 2_000_000;
@@ -26,20 +32,20 @@ export function attackRepair(
   { meter, effort = ROUND_EFFORT, beginsWithDuties = false }: RoundOptions = {},
 ): Attack {
   let plays = 0;
-  const progress = progressOf(meter, () => plays);
+  const progress = reportProgress(meter, () => plays);
   const round = new Round(run, rules, progress);
-  const unprovoked = round.unprovoked();
-  if (unprovoked !== null) return unprovoked;
-  let neglect: Defeat | null = null;
+  const withoutMoves = round.judgeWithoutMoves();
+  if (withoutMoves !== null) return withoutMoves;
+  let dutyFailure: Counterexample | null = null;
   let limit = effort;
-  for (const defeat of round.trials(beginsWithDuties)) {
+  for (const counterexample of round.runTrials(beginsWithDuties)) {
     plays = round.plays;
-    if (defeat !== null && defeat.kind !== "idle") return defeat;
-    neglect ??= defeat;
-    if (neglect !== null) limit = Math.min(limit, round.spent + EFFORT_FOR_A_WIN);
+    if (counterexample !== null && counterexample.kind !== "idle") return counterexample;
+    dutyFailure ??= counterexample;
+    if (dutyFailure !== null) limit = Math.min(limit, round.spent + EFFORT_FOR_A_WIN);
     if (round.spent > limit) break;
   }
-  return neglect ?? round.survival(round.spent <= effort, effort);
+  return dutyFailure ?? round.reportSurvival(round.spent <= effort, effort);
 }
 
 /** The plays that a repair must survive in one run. The caller decides when to stop. */
@@ -52,7 +58,7 @@ export class Round {
   private readonly meter: Observer;
   private readonly played: RoundPlays;
 
-  /** @param isCoarse whether to strike only the first of the events that look alike */
+  /** @param isCoarse whether to move only at the first of several similar events */
   constructor(run: Run, rules: RoundRules, meter: Observer, isCoarse = false) {
     this.run = run;
     this.rules = rules;
@@ -74,30 +80,30 @@ export class Round {
     return this.played.estimate();
   }
 
-  unprovoked(): Defeat | null {
-    return this.defeatIn(this.played.after([]));
+  judgeWithoutMoves(): Counterexample | null {
+    return this.judge(this.played.after([]));
   }
 
   /** The result of each play. */
-  *trials(beginsWithDuties = false): Generator<Defeat | null> {
+  *runTrials(beginsWithDuties = false): Generator<Counterexample | null> {
     if (!this.hasTrials) return;
     const { listsAttacks } = this.rules;
-    if (listsAttacks) yield this.solution();
-    const neglect = neglectOf(this.run, this.meter);
-    yield neglect && { kind: "idle", ...neglect };
-    if (beginsWithDuties) yield* this.duties();
+    if (listsAttacks) yield this.trySolution();
+    const dutyFailure = checkDuty(this.run, this.meter);
+    yield dutyFailure && { kind: "idle", ...dutyFailure };
+    if (beginsWithDuties) yield* this.tryDuties();
     for (const position of this.played.attacks()) {
       this.plays++;
-      yield this.defeatIn(position);
+      yield this.judge(position);
     }
-    if (!beginsWithDuties) yield* this.duties();
+    if (!beginsWithDuties) yield* this.tryDuties();
     // The attacks that checks imply include the moves of the solution, and may do with fewer.
-    if (!listsAttacks && this.rules.goal.solution !== undefined) yield this.solution();
+    if (!listsAttacks && this.rules.goal.solution !== undefined) yield this.trySolution();
   }
 
-  survival(isFinished: boolean, limit: number): Survival {
+  reportSurvival(isFinished: boolean, limit: number): Survival {
     const { goal, plans, always, scripted, hasChecks, listsAttacks } = this.rules;
-    const impossible = isFinished && listsAttacks && this.played.impossibleMove();
+    const impossible = isFinished && listsAttacks && this.played.findImpossibleMove();
     return {
       kind: "survived",
       tried: { buttons: { plays: 0, moves: 0 }, everything: { plays: this.plays, moves: 0 } },
@@ -111,42 +117,47 @@ export class Round {
     };
   }
 
-  private defeatIn(position: Position): Defeat | null {
-    const defeat = defeatIn(position);
-    return defeat && this.rules.countsOnlyHarm ? harmIn(defeat) : defeat;
+  private judge(position: Position): Counterexample | null {
+    const counterexample = judgePosition(position);
+    return counterexample && this.rules.countsOnlyFirstCheck
+      ? restrictToFirstCheck(counterexample)
+      : counterexample;
   }
 
-  private solution(): Defeat | null {
-    const table = tableFor(this.run, this.meter);
-    const { position, script, problem } = follow(table, goalOf(table.start)?.solution ?? []);
+  private trySolution(): Counterexample | null {
+    const game = createGame(this.run, this.meter);
+    const { position, script, problem } = followScript(game, goalOf(game.start)?.solution ?? []);
     this.hasTriedSolution = problem === null && script.length > 0;
-    return defeatIn(this.played.after(position.turns));
+    return judgePosition(this.played.after(position.turns));
   }
 
-  private *duties(): Generator<Defeat | null> {
+  private *tryDuties(): Generator<Counterexample | null> {
     for (const scripted of this.rules.scripted) {
       const { position, isComplete } = this.played.scripted(scripted);
-      yield defeatIn(position, isComplete ? failedDuty(position) : scripted.duty.text);
+      yield judgePosition(position, isComplete ? findFailedDuty(position) : scripted.duty.text);
     }
   }
 }
 
-/** The part of a defeat that counts against the first check. */
-function harmIn(defeat: Defeat): Defeat | null {
-  const isHarm = defeat.kind === "won" || defeat.kind === "threw" || defeat.failedChecks?.includes(0);
-  return isHarm ? { ...defeat, isOnlyHarm: true } : null;
+/** The part of a counterexample that counts against the first check. */
+function restrictToFirstCheck(counterexample: Counterexample): Counterexample | null {
+  const breaksFirstCheck =
+    counterexample.kind === "won" ||
+    counterexample.kind === "threw" ||
+    counterexample.failedChecks?.includes(0);
+  return breaksFirstCheck ? { ...counterexample, countsOnlyFirstCheck: true } : null;
 }
 
-function defeatIn(position: Position, duty = failedDuty(position)): Defeat | null {
+function judgePosition(position: Position, duty = findFailedDuty(position)): Counterexample | null {
   const { turns, execution, thrown } = position;
-  const failed = failedChecks(position);
+  const failed = listFailedChecks(position);
   const play = {
     turns,
     script: movesIn(turns).map(({ name, now }) => `${name} @${now.micros / 1_000}ms`),
     ...(failed.length > 0 && { failedChecks: failed, events: execution.total }),
   };
   const outcome = outcomeOf(position);
-  const limit = limitReachedBy(execution);
+  const limit = findReachedLimit(execution);
   if (outcome !== "open" && outcome !== "out of moves")
     return { kind: outcome, ...play, ...(thrown && { thrown }), ...(limit && { limit }) };
   if (execution.appearance?.failedOptions?.includes("missed")) return { kind: "unjudged", ...play };

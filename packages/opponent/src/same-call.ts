@@ -4,15 +4,15 @@ import type { Turn } from "@lightcone/diagrams/game";
 type Move = Pick<Turn, "name" | "edits">;
 
 /** Whether both moves do the same to a call with the same method and path, at the same place among the messages of its link. */
-export function strikesSameCall(a: Move, b: Move): boolean {
-  const target = targetOf(a);
-  return target !== null && target === targetOf(b);
+export function targetsSameCall(a: Move, b: Move): boolean {
+  const target = identifyCall(a);
+  return target !== null && target === identifyCall(b);
 }
 
 /** Finds `PUT /stock` in `Delay “PUT /stock?version=1: 25” from shop to store`. */
 const ROUTE = /“([A-Z]+ \/[^\s?”]*?):?[\s?”]/;
 
-function targetOf({ name, edits }: Move): string | null {
+function identifyCall({ name, edits }: Move): string | null {
   const route = ROUTE.exec(name)?.[1];
   const fault = edits[0]?.edit;
   if (route === undefined || fault === undefined || !("nth" in fault)) return null;

@@ -32,8 +32,11 @@ export function parseMove(entry: string, { execution }: Staging): TimedMove {
 }
 
 /** 1 for "Next", -1 for "Back", and 0 for a move. */
-export const stepsMovedBy = (entry: string): number =>
-  entry === notation.next ? 1 : entry === notation.back ? -1 : 0;
+export function parseStepOffset(entry: string): number {
+  if (entry === notation.next) return 1;
+  if (entry === notation.back) return -1;
+  return 0;
+}
 
 /** `distance` is the sum of the "Next" and "Back" before the move. */
 type ScriptMove = TimedMove & { readonly distance: number };
@@ -42,8 +45,9 @@ export function parseScript(steps: readonly PlayStep[], staging: Staging): Scrip
   const moves: ScriptMove[] = [];
   let distance = 0;
   for (const entry of steps.filter((step) => typeof step === "string")) {
-    distance += stepsMovedBy(entry);
-    if (stepsMovedBy(entry) !== 0) continue;
+    const offset = parseStepOffset(entry);
+    distance += offset;
+    if (offset !== 0) continue;
     moves.push({ ...parseMove(entry, staging), distance });
     distance = 0;
   }
@@ -63,7 +67,7 @@ export function describeMoves(
     inOneLanguage(() => {
       const { move, distance } = timed;
       const label = translatedName(staging, move, turns) ?? move;
-      const timing = { previousMs: all[index - 1]?.atMs, forMs: lengthOf(timed, chosen) };
+      const timing = { previousMs: all[index - 1]?.atMs, forMs: findDuration(timed, chosen) };
       const text = describeMove(staging, label, timed, timing);
       const times = Math.abs(distance) > 1 ? ` ×${Math.abs(distance)}` : "";
       return distance === 0 ? text : t(distance > 0 ? "afterNext" : "afterBack", { times, move: text });
@@ -71,7 +75,7 @@ export function describeMoves(
   );
 }
 
-function lengthOf({ move, atMs }: TimedMove, turns: readonly Turn[]): number | undefined {
+function findDuration({ move, atMs }: TimedMove, turns: readonly Turn[]): number | undefined {
   const edits = turns.find(({ name, now }) => name === move && now.micros / 1_000 === atMs)?.edits;
   const edit = edits?.length === 1 ? edits[0]!.edit : undefined;
   return edit?.kind === "pause" || edit?.kind === "delay" ? edit.forMs : undefined;
@@ -89,9 +93,10 @@ function describeMove(
   { previousMs, forMs }: Timing,
 ): string {
   const { t } = staging;
-  const nthMessage = (name: string) => numbered(translatedMessage(staging, name), nth, t);
-  if (sent !== undefined) return t("afterSent", { move: label, message: nthMessage(sent) });
-  if (received !== undefined) return t("afterArrival", { move: label, message: nthMessage(received) });
+  const describeNthMessage = (name: string) => numbered(translatedMessage(staging, name), nth, t);
+  if (sent !== undefined) return t("afterSent", { move: label, message: describeNthMessage(sent) });
+  if (received !== undefined)
+    return t("afterArrival", { move: label, message: describeNthMessage(received) });
   const move = numbered(label, nth, t);
   if (atMs === undefined) return move;
   const name = forMs === undefined ? move : t("lasting", { move, time: duration(forMs * 1_000) });

@@ -1,11 +1,11 @@
 import { defineProtocol, effects, simulate, steady } from "@lightcone/simulation";
 import { expect, test } from "vitest";
 import { play } from "../test/play.ts";
-import { describeMoves, scriptOf } from "./client.ts";
-import { effectsOf } from "./name-move.ts";
-import { playsOf } from "./plays.ts";
-import { follow } from "./script.ts";
-import { tableFor } from "./table.ts";
+import { describeMoves, writeScript } from "./client.ts";
+import { createGame } from "./game.ts";
+import { serializeEdits } from "./name-move.ts";
+import { enumeratePlays } from "./plays.ts";
+import { followScript } from "./script.ts";
 
 const { send } = effects();
 const ask = (node) => send(node, { type: "Ask" });
@@ -19,16 +19,16 @@ const asking = defineProtocol({
 });
 const model = { ...steady({ latencyMs: 10, loss: 0 }), failures: { kind: "crashStop", f: 1 } };
 const goal = { text: "Leave A one vote.", moves: 2, atEnd: ({ states }) => states.A?.heard === 1 };
-const game = simulate(asking, { nodes: 3, model }).drawn({ goal });
-const table = tableFor(game);
-const { staging } = table.start;
+const scene = simulate(asking, { nodes: 3, model }).drawn({ goal });
+const game = createGame(scene);
+const { staging } = game.start;
 const faultsAfter = (run, ...script) => play(run, ...script).position.turns.map(({ edits }) => edits[0].edit);
 
 test("a move finds the step of its message, however many captions there are", () => {
   for (const run of [
-    game,
-    game.drawn({ narrate: () => "Something happens." }),
-    game.drawn({ narrate: () => "" }),
+    scene,
+    scene.drawn({ narrate: () => "Something happens." }),
+    scene.drawn({ narrate: () => "" }),
   ])
     expect(faultsAfter(run, "Lose Ask from A to B @nth 2", "Lose Vote from C to A")).toMatchObject([
       { from: "A", to: "B", nth: 2 },
@@ -43,7 +43,7 @@ test.each([
   [["Next", "Next", "Back", "Crash B"], "Next, then Crash B"],
   [["Next", "Next", "Crash B"], "Next ×2, then Crash B"],
 ])("%j crashes B when it has been asked", (script, words) => {
-  expect(faultsAfter(game, ...script)[0].on.atMs).toBeCloseTo(10, 1);
+  expect(faultsAfter(scene, ...script)[0].on.atMs).toBeCloseTo(10, 1);
   expect(describeMoves([{ set: { size: 1 } }, ...script], staging)).toEqual([words]);
 });
 
@@ -62,16 +62,21 @@ test("the opponent's moves have their lengths, and no microseconds", () => {
 
 test("two faults at one moment are saved as two names", async () => {
   const script = ["Lose “Ask” from A to B", "Lose “Ask” from A to C"];
-  expect(await scriptOf(play(game, ...script).position, async (turns) => table.after(turns))).toEqual(script);
+  expect(await writeScript(play(scene, ...script).position, async (turns) => game.after(turns))).toEqual(
+    script,
+  );
 });
 
 test("the script of each searched play repeats it, and counts no presses", () => {
   const plays = [];
-  for (const found of playsOf(table, "everything", 2)) if (found.position && plays.push(found) === 120) break;
+  for (const found of enumeratePlays(game, "everything", 2))
+    if (found.position && plays.push(found) === 120) break;
   expect(plays).toHaveLength(120);
   for (const { script, position } of plays) {
     expect(script).toHaveLength(position.turns.length);
-    expect(follow(table, script).position.turns.map(effectsOf)).toEqual(position.turns.map(effectsOf));
+    expect(followScript(game, script).position.turns.map(serializeEdits)).toEqual(
+      position.turns.map(serializeEdits),
+    );
   }
 });
 
@@ -84,10 +89,10 @@ test.each([
   ["Crash B @sent Ask @1ms", "no such message"],
   ["Lose Ask @nth 0", "Step 1 offers"],
 ])("%j is refused with a reason", (move, reason) => {
-  expect(follow(table, [move]).problem).toContain(reason);
+  expect(followScript(game, [move]).problem).toContain(reason);
 });
 
 test("a button keeps a name that looks like a move with a moment", () => {
-  const run = game.drawn({ moves: { "Stop B @900ms": { crash: "B" } } });
+  const run = scene.drawn({ moves: { "Stop B @900ms": { crash: "B" } } });
   expect(faultsAfter(run, "Stop B @900ms")).toMatchObject([{ kind: "crash", node: "B" }]);
 });

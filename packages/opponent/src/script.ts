@@ -2,8 +2,8 @@
 import { outcomeOf, type Position, restingStep } from "@lightcone/diagrams/game";
 import type { PlayStep } from "@lightcone/simulation";
 import { findMove } from "./find-move.ts";
-import { stepsMovedBy } from "./script-moves.ts";
-import type { Table } from "./table.ts";
+import type { Game } from "./game.ts";
+import { parseStepOffset } from "./script-moves.ts";
 
 /** A position, and what to press for it. */
 export type Play = { readonly position: Position; readonly script: readonly string[] };
@@ -12,28 +12,30 @@ export type Play = { readonly position: Position; readonly script: readonly stri
  * Follows a script until it ends or the game does. `problem` says why it could not go on. The run must already have the
  * script's values of inputs.
  */
-export function follow(
-  table: Table,
+export function followScript(
+  game: Game,
   steps: readonly PlayStep[],
   onMove?: (play: Play) => void,
 ): Play & { readonly problem: string | null } {
   const script: string[] = [];
-  let position = table.start;
+  let position = game.start;
   let chosen: number | undefined;
-  const stuck = (entry: string, reason: string) => ({
+  const reportImpossible = (entry: string, reason: string) => ({
     position,
     script,
     problem: `“${entry}” is impossible. ${reason}`,
   });
   for (const entry of steps.filter((step) => typeof step === "string")) {
     if (["won", "threw"].includes(outcomeOf(position))) break;
-    if (stepsMovedBy(entry) !== 0) {
-      chosen = (chosen ?? restingStep(position)) + stepsMovedBy(entry);
-      if (position.story.steps[chosen] === undefined) return stuck(entry, "The scene has no such step.");
+    const offset = parseStepOffset(entry);
+    if (offset !== 0) {
+      chosen = (chosen ?? restingStep(position)) + offset;
+      if (position.story.steps[chosen] === undefined)
+        return reportImpossible(entry, "The scene has no such step.");
     } else {
       const choice = findMove(position, entry, chosen);
-      const next = typeof choice === "string" ? choice : table.move(position, choice.offer);
-      if (typeof next === "string") return stuck(entry, next);
+      const next = typeof choice === "string" ? choice : game.move(position, choice.offer);
+      if (typeof next === "string") return reportImpossible(entry, next);
       position = next;
       onMove?.({ position, script: [...script, entry] });
       chosen = undefined;

@@ -1,12 +1,12 @@
 /** Searches a whole game: each of its runs, with each setting of its inputs. The page and `check` supply `ask`, which does the work. */
 import { movesIn } from "@lightcone/diagrams/game";
-import type { Breach, Survival } from "./attack.ts";
+import type { LocatedCounterexample, Survival } from "./attack.ts";
 import { type Answer, type AttackQuestion, readAttack, readSeedsResult } from "./question.ts";
 
 /** Values by the names of their inputs. */
 type Setting = Readonly<Record<string, string | number | boolean>>;
 
-export type FoundPlay = Breach & { readonly run: number; readonly setting: Setting };
+export type FoundPlay = LocatedCounterexample & { readonly run: number; readonly setting: Setting };
 
 export type Survived = {
   readonly kind: "survived";
@@ -18,7 +18,7 @@ export type Survived = {
   readonly otherSeeds?: number;
 };
 
-export type Finding =
+export type GameSearchResult =
   | FoundPlay
   | Survived
   | { readonly kind: "failed"; readonly message: string; readonly setting: Setting };
@@ -28,7 +28,7 @@ type Search = {
     question: AttackQuestion,
     options: { readonly inputs: Setting; readonly onPlays: (plays: number) => void },
   ) => Promise<Answer>;
-  /** The places of the runs that have a goal. */
+  /** The indexes of the runs that have a goal. */
   readonly runs: readonly number[];
   /** The values of the inputs to try, and whether a reader can choose no others. */
   readonly sample: { readonly settings: readonly Setting[]; readonly isComplete: boolean };
@@ -58,12 +58,12 @@ type Part = {
 
 type SearchedPart = Part & { readonly survival: Survival };
 
-export async function searchGame(search: Search): Promise<Finding> {
+export async function searchGame(search: Search): Promise<GameSearchResult> {
   const { isAttack, sample } = search;
-  const settings = partsBySetting(search);
+  const settings = splitBySetting(search);
   const searches: Survival[] = [];
   const random: SearchedPart[] = [];
-  let neglect: FoundPlay | undefined;
+  let dutyFailure: FoundPlay | undefined;
   for (const parts of settings) {
     const plays: FoundPlay[] = [];
     for (const part of parts) {
@@ -71,7 +71,7 @@ export async function searchGame(search: Search): Promise<Finding> {
       const result = readAttack(await part.ask());
       if (typeof result === "string") return { kind: "failed", message: result, setting };
       if (result.kind === "survived") searches.push(result);
-      else if (result.kind === "idle") neglect ??= { ...result, run, setting };
+      else if (result.kind === "idle") dutyFailure ??= { ...result, run, setting };
       else plays.push({ ...result, run, setting });
       if (!isAttack && result.kind === "won") return plays.at(-1)!;
       // A hint or a solution must work in the reader's own scene, which has only one seed.
@@ -82,11 +82,14 @@ export async function searchGame(search: Search): Promise<Finding> {
     if (shortest !== undefined) return shortest;
   }
   const survived = { searches, settings: settings.length, hasAllSettings: sample.isComplete };
-  return neglect ?? searchOtherSeeds(random, { kind: "survived", ...survived });
+  return dutyFailure ?? searchOtherSeeds(random, { kind: "survived", ...survived });
 }
 
 /** Other seeds can refute code that has survived, but they leave its searches as they are. */
-async function searchOtherSeeds(parts: readonly SearchedPart[], survived: Survived): Promise<Finding> {
+async function searchOtherSeeds(
+  parts: readonly SearchedPart[],
+  survived: Survived,
+): Promise<GameSearchResult> {
   let otherSeeds = Math.max(0, ...survived.searches.map((search) => search.otherSeeds ?? 0));
   for (const { run, setting, ask, survival } of parts) {
     const { buttons, everything } = survival.tried;
@@ -102,7 +105,7 @@ async function searchOtherSeeds(parts: readonly SearchedPart[], survived: Surviv
   return otherSeeds === 0 ? survived : { ...survived, otherSeeds };
 }
 
-function partsBySetting({
+function splitBySetting({
   ask,
   runs,
   sample,
@@ -115,13 +118,13 @@ function partsBySetting({
   const hasCurrent = sample.settings.some((one) => isSameSetting(current, one));
   const settings = hasCurrent ? sample.settings : [...sample.settings, current];
   const searches = settings.length * runs.length;
-  return settings.map((setting, place) =>
+  return settings.map((setting, index) =>
     runs.map((run) => ({
       run,
       setting,
       ask(changes, earlierPlays = 0) {
         const progress = {
-          setting: { number: place + 1, total: settings.length },
+          setting: { number: index + 1, total: settings.length },
           run: { number: runs.indexOf(run) + 1, total: runs.length },
         };
         onStatus(progress);

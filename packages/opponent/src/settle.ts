@@ -3,10 +3,10 @@ import { horizonOf, notation, outcomeOf, type Position, type Turn } from "@light
 import { isCut, timerEnds } from "@lightcone/diagrams/scene";
 import type { Execution } from "@lightcone/simulation";
 import { guestPatienceMs } from "@lightcone/simulation/parts";
-import { expectedSteadyAt, isSteady } from "./steady.ts";
-import type { Table } from "./table.ts";
+import type { Game } from "./game.ts";
+import { estimateQuiescenceTime, isQuiescent } from "./quiescence.ts";
 
-export type Patience = {
+export type SettleLimits = {
   /** A run with this many events is not extended again. */
   readonly events: number;
   /** The same limit while a long timeout runs beside busier timers. */
@@ -15,35 +15,41 @@ export type Patience = {
 
 /** The same play with a later end. A run that only repeats itself counts as settled, unless a clock can change a node's mind. */
 export function settle(
-  table: Table,
+  game: Game,
   played: Position,
-  { events, eventsForTimeout }: Patience,
-  { hasClocks, endsWhenSteady = false }: { readonly hasClocks: boolean; readonly endsWhenSteady?: boolean },
+  { events, eventsForTimeout }: SettleLimits,
+  {
+    hasClocks,
+    endsWhenQuiescent = false,
+  }: { readonly hasClocks: boolean; readonly endsWhenQuiescent?: boolean },
 ): Position {
   let position = played;
   while (!isDecided(position)) {
     const { execution, turns } = position;
-    const last = turns.at(-1) ?? waitingTurn(execution);
-    const pending = pendingIn(execution);
+    const last = turns.at(-1) ?? createWaitingTurn(execution);
+    const pending = listPendingEvents(execution);
     const halfway = (last.now.micros + last.until) / 2;
-    if (execution.total >= (pending.some(({ since }) => since < halfway) ? eventsForTimeout : events)) break;
-    if (pending.length === 0 || (!hasClocks && onlyRepeats(execution, pending, last))) break;
-    if (endsWhenSteady && isSteady(execution, pending, turns)) break;
+    const hasLongTimeout = pending.some(({ since }) => since < halfway);
+    const maxEvents = hasLongTimeout ? eventsForTimeout : events;
+    if (execution.total >= maxEvents) break;
+    if (pending.length === 0) break;
+    if (!hasClocks && onlyRepeats(execution, pending, last)) break;
+    if (endsWhenQuiescent && isQuiescent(execution, pending, turns)) break;
     const next = Math.min(...pending.map(({ at }) => at));
     // A request may come at midnight, and an endless timer need not run for a second day.
-    const start = Math.max(last.now.micros, endsWhenSteady ? latestRequestAt(execution) : 0);
+    const start = Math.max(last.now.micros, endsWhenQuiescent ? findLatestRequestTime(execution) : 0);
     // Each extension simulates from the beginning, so one that suffices is cheaper than several.
-    const aim = endsWhenSteady ? expectedSteadyAt(execution, start) : 0;
-    const until = Math.max(next + horizonOf(table.start), 2 * last.until - start, aim);
+    const aim = endsWhenQuiescent ? estimateQuiescenceTime(execution, start) : 0;
+    const until = Math.max(next + horizonOf(game.start), 2 * last.until - start, aim);
     if (until > Number.MAX_SAFE_INTEGER) break;
-    const longer = table.after([...turns.slice(0, -1), { ...last, until }]);
+    const longer = game.after([...turns.slice(0, -1), { ...last, until }]);
     if (isCut(longer.execution)) break;
     position = longer;
   }
   return position;
 }
 
-const latestRequestAt = ({ envelopes, nodes, clients }: Execution): number =>
+const findLatestRequestTime = ({ envelopes, nodes, clients }: Execution): number =>
   envelopes.findLast(({ from }) => from >= nodes.length - clients)?.sentAt ?? 0;
 
 /** A win by the outcome may not last. */
@@ -53,7 +59,7 @@ function isDecided(position: Position): boolean {
   return outcome === "threw" || outcome === "unjudged";
 }
 
-const waitingTurn = ({ endedAt }: Execution): Turn => ({
+const createWaitingTurn = ({ endedAt }: Execution): Turn => ({
   name: notation.keepRunning,
   now: { micros: 0, event: 0 },
   edits: [],
@@ -63,11 +69,11 @@ const waitingTurn = ({ endedAt }: Execution): Turn => ({
 /** An event that is still to come. Equal causes have the same effect on equal states. */
 type Pending = { readonly since: number; readonly at: number; readonly cause: string };
 
-const timerCause = (node: number, name: string | undefined) => `timer ${node} ${name}`;
-const messageCause = ({ from, to, message }: Execution["envelopes"][number]) => `${from} ${to} ${message}`;
+const identifyTimer = (node: number, name: string | undefined) => `timer ${node} ${name}`;
+const identifyMessage = ({ from, to, message }: Execution["envelopes"][number]) => `${from} ${to} ${message}`;
 
 /** A client without a patience of its own waits forever, so its timer does not count. */
-export function pendingIn(execution: Execution): Pending[] {
+export function listPendingEvents(execution: Execution): Pending[] {
   const { timers, envelopes, nodes, clients } = execution;
   const ends = timerEnds(execution);
   const running = timers.filter(({ node, setAt, dueAt }, timer) => {
@@ -79,12 +85,12 @@ export function pendingIn(execution: Execution): Pending[] {
     ...running.map(({ node, name, setAt, dueAt }) => ({
       since: setAt,
       at: dueAt,
-      cause: timerCause(node, name),
+      cause: identifyTimer(node, name),
     })),
     ...traveling.map((envelope) => ({
       since: envelope.sentAt,
       at: envelope.arrivesAt!,
-      cause: messageCause(envelope),
+      cause: identifyMessage(envelope),
     })),
   ];
 }
@@ -95,7 +101,7 @@ function onlyRepeats({ events, envelopes }: Execution, pending: readonly Pending
   const causes = events
     .slice(changed + 1)
     .map(({ node, timer, envelope }) =>
-      envelope === undefined ? timerCause(node, timer) : messageCause(envelopes[envelope]!),
+      envelope === undefined ? identifyTimer(node, timer) : identifyMessage(envelopes[envelope]!),
     );
   return pending.every(({ cause }) => causes.includes(cause));
 }

@@ -4,7 +4,7 @@ import { readExecution } from "@lightcone/diagrams/executions";
 import { buttonsAt, menuAt, messageMenu, offersAt, startOf } from "@lightcone/diagrams/game";
 import { floorOf, momentAt, sizeOf, stagingOf } from "@lightcone/diagrams/scene";
 import { expect, test } from "vitest";
-import { effectsOf } from "../src/name-move.ts";
+import { serializeEdits } from "../src/name-move.ts";
 import { checkTaps } from "./taps.ts";
 
 const content = new URL("../../../content/", import.meta.url);
@@ -44,9 +44,9 @@ function untouchableIn(start, floor) {
     const menus = targets.flatMap(({ thing }) =>
       thing.kind === "message" ? messageMenu(start, now, thing.envelope) : menuAt(start, now, thing),
     );
-    const touchable = new Set([...buttonsAt(start, now), ...menus].map(effectsOf));
+    const touchable = new Set([...buttonsAt(start, now), ...menus].map(serializeEdits));
     return offersAt(start, step)
-      .filter((offer) => offer.reason === null && !touchable.has(effectsOf(offer)))
+      .filter((offer) => offer.reason === null && !touchable.has(serializeEdits(offer)))
       .map(({ name }) => name);
   });
 }

@@ -14,7 +14,7 @@ import {
 } from "@lightcone/simulation";
 import { expect, test } from "vitest";
 import { findMove } from "../src/find-move.ts";
-import { tableFor } from "../src/table.ts";
+import { createGame } from "../src/game.ts";
 import { play } from "./play.ts";
 import { checkTaps, tapsAt } from "./taps.ts";
 import fc from "fast-check";
@@ -60,10 +60,12 @@ test("a lost message has no menu", () => {
 });
 
 test("a story keeps the reader's moves if it can, and otherwise gives up the later ones", () => {
-  const table = tableFor(run);
+  const ownGame = createGame(run);
   const played = play(run, "Delay Answer @nth 1", "Delay Answer @nth 3");
   const namesAfterLoss = (envelope) =>
-    table.move(played.position, menuAt(played, -1, envelope)[0]).turns.map(({ name }) => name.split(" ")[0]);
+    ownGame
+      .move(played.position, menuAt(played, -1, envelope)[0])
+      .turns.map(({ name }) => name.split(" ")[0]);
   expect([5, 2, 0].map(namesAfterLoss)).toEqual([["Delay", "Delay", "Lose"], ["Delay", "Lose"], ["Lose"]]);
 });
 
@@ -101,8 +103,8 @@ test("after any moves, the messages offer the opponent's moves, whichever step t
         links: links({ latency: uniform({ betweenMs: [1, 30] }), ...(loss !== undefined && { loss }) }),
         failures: crashRecovery({ f: 1 }),
       });
-      const table = tableFor(simulate(asking, { nodes, model, seed }).drawn({ ...rules, narrate }));
-      let position = table.start;
+      const ownGame = createGame(simulate(asking, { nodes, model, seed }).drawn({ ...rules, narrate }));
+      let position = ownGame.start;
       checkTaps(position);
       for (const choice of choices) {
         const step = choice % position.story.steps.length;
@@ -112,7 +114,7 @@ test("after any moves, the messages offer the opponent's moves, whichever step t
           waitingIn(position) ?? [],
         ].flat();
         if (offers.length === 0) continue;
-        const next = table.move(position, offers[choice % offers.length]);
+        const next = ownGame.move(position, offers[choice % offers.length]);
         if (typeof next === "string") continue;
         position = next;
         compared += checkTaps(position);

@@ -4,10 +4,10 @@ import { offersAt, outcomeOf, translatedName } from "@lightcone/diagrams/game";
 import { model } from "@lightcone/diagrams/test/scenes";
 import { defineProtocol, effects, scripted, simulate } from "@lightcone/simulation";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { describeMoves, scriptOf } from "../src/client.ts";
+import { describeMoves, writeScript } from "../src/client.ts";
 import { answerReplay } from "../src/replay.ts";
-import { follow } from "../src/script.ts";
-import { tableFor } from "../src/table.ts";
+import { followScript } from "../src/script.ts";
+import { createGame } from "../src/game.ts";
 import { play } from "./play.ts";
 
 const { broadcast, reply, send, setTimer } = effects();
@@ -170,12 +170,12 @@ describe.each([
   rewordCatalog(reword);
 
   test("a solution with every kind of move wins, and is written as before", async () => {
-    const table = tableFor(newGame());
-    const { position, problem } = follow(table, solution);
+    const game = createGame(newGame());
+    const { position, problem } = followScript(game, solution);
     expect(problem).toBeNull();
     expect(outcomeOf(position)).toBe("won");
     expect(timeline(position)).toEqual(released);
-    expect(await scriptOf(position, async (turns) => table.after(turns))).toEqual(written);
+    expect(await writeScript(position, async (turns) => game.after(turns))).toEqual(written);
   });
 
   test("a saved play is repeated", () => {
@@ -217,12 +217,12 @@ describe.each([
   });
 
   test("an impossible move lists names that a solution can use", () => {
-    const table = tableFor(newGame());
+    const game = createGame(newGame());
     const [, listed] = /^“Stop A” is impossible\. Step 1 offers (.*)\.$/.exec(
-      follow(table, ["Stop A"]).problem,
+      followScript(game, ["Stop A"]).problem,
     );
     expect(listed).toContain("Write; Poke; Crash A; Cut A off;");
-    for (const name of listed.split("; ")) expect(follow(table, [name]).problem).toBeNull();
+    for (const name of listed.split("; ")) expect(followScript(game, [name]).problem).toBeNull();
   });
 });
 

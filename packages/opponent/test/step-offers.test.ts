@@ -2,8 +2,8 @@ import { menuAt, offersAt } from "@lightcone/diagrams/game";
 import { contains, floorOf, momentAt, sizeOf } from "@lightcone/diagrams/scene";
 import { defineProtocol, effects, simulate, steady } from "@lightcone/simulation";
 import { expect, test } from "vitest";
-import { effectsOf } from "../src/name-move.ts";
-import { tableFor } from "../src/table.ts";
+import { serializeEdits } from "../src/name-move.ts";
+import { createGame } from "../src/game.ts";
 
 const { broadcast } = effects();
 const voting = defineProtocol({
@@ -22,7 +22,7 @@ const cases = Object.keys(views).flatMap((view) => [1, 2, 5, 14].map((nodes) => 
 
 test.each(cases)("the opponent has only moves that a reader can touch: %s with %i nodes", (view, nodes) => {
   const run = simulate(voting, { nodes, model: steady({ latencyMs: 10, loss: 0 }) });
-  const { start } = tableFor(run.drawn({ view: views[view], goal: "Win." }));
+  const { start } = createGame(run.drawn({ view: views[view], goal: "Win." }));
   const { staging } = start;
   const [now] = start.story.steps;
   expect(staging.view).toBe(view);
@@ -48,7 +48,7 @@ test.each([
     ...broadcast(self === "B" ? Array(copies).fill(cluster).flat() : [], { type: "Vote" }),
   ];
   const run = simulate({ ...voting, init }, { nodes, model: steady({ latencyMs: 10, loss: 0 }) });
-  const { start } = tableFor(run.drawn({ clients, goal: "Win." }));
+  const { start } = createGame(run.drawn({ clients, goal: "Win." }));
   const { staging, story } = start;
   const step = story.steps.findLastIndex(({ micros }) => micros < 10_000);
   const moment = momentAt(staging, story.steps[step], { since: null, subject: null });
@@ -58,8 +58,8 @@ test.each([
     expect(drawn.length).toBeLessThan(moment.flights.length);
     const touchable = targets.flatMap(({ thing }) => {
       const menu = menuAt(start, moment.now, thing);
-      return menu.map(({ name }) => effectsOf(menu.find((item) => item.name === name)));
+      return menu.map(({ name }) => serializeEdits(menu.find((item) => item.name === name)));
     });
-    expect(new Set(touchable)).toEqual(new Set(offersAt(start, step).map(effectsOf)));
+    expect(new Set(touchable)).toEqual(new Set(offersAt(start, step).map(serializeEdits)));
   }
 });

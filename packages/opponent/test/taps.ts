@@ -1,7 +1,7 @@
 /** Compares the menus of a position's messages with the moves that solutions and the opponent have. */
 import { firstOpenStep, messageMenu, offersAt, turnsAfter } from "@lightcone/diagrams/game";
 import { expect } from "vitest";
-import { effectsOf } from "../src/name-move.ts";
+import { serializeEdits } from "../src/name-move.ts";
 
 const isPossible = ({ reason }) => reason === null;
 
@@ -20,7 +20,7 @@ export function checkTaps(position): number {
   );
   const itemOf = ({ name, envelope }) => `${name} #${envelope}`;
   const resultOf = (offer) =>
-    `${itemOf(offer)} ${effectsOf(offer)} ${turnsAfter(position, offer).at(-1).until}`;
+    `${itemOf(offer)} ${serializeEdits(offer)} ${turnsAfter(position, offer).at(-1).until}`;
   const turnOf = (offer) => `${itemOf(offer)} ${JSON.stringify([offer.now, offer.edits])}`;
   const turns = new Set(offered.flat().map(turnOf));
   const open = offered.slice(first).flat();

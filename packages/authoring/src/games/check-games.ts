@@ -68,7 +68,7 @@ export async function checkGames(
       const played = await playGame(game, depth, options);
       const warnings = played.trials.flatMap((trial) => trial.warnings);
       problems.push(...warnings.map((warning) => warningProblem(lesson, cells[0]!, warning)));
-      unheard.set(cell, played.trials[0]?.unheard ?? []);
+      unheard.set(cell, played.trials[0]?.requestsToCrashedNodes ?? []);
       findings.push(...lessonNameFindings(game, lesson), ...played.findings);
       if (isOwn && game.goal !== undefined && !game.goal.solution && !game.goal.hasChecks)
         findings.push(unsolved);

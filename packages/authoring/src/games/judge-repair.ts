@@ -1,6 +1,12 @@
 /** Attacks a stored repair as the page attacks a reader's edit. */
 import type { StoredGoal } from "@lightcone/diagrams/game";
-import { doubtAbout, type Finding, type FoundPlay, limitWords, searchGame } from "@lightcone/opponent/client";
+import {
+  describeLimit,
+  explainInconclusive,
+  type FoundPlay,
+  type GameSearchResult,
+  searchGame,
+} from "@lightcone/opponent/client";
 import { settingAfter, settingsOf } from "@lightcone/notebook/input-values";
 import type { ExecuteOptions } from "../execute/execute.ts";
 import { playText } from "../cells/finding.ts";
@@ -37,10 +43,10 @@ export async function judgeRepair(
   return verdictOn(finding, goal);
 }
 
-function verdictOn(finding: Finding, goal: StoredGoal): RepairVerdict {
+function verdictOn(finding: GameSearchResult, goal: StoredGoal): RepairVerdict {
   if (finding.kind === "failed") return { kind: "broken", details: [finding.message] };
   if (finding.kind === "survived") {
-    const doubt = doubtAbout(finding, goal);
+    const doubt = explainInconclusive(finding, goal);
     return doubt === null
       ? { kind: "held", details: [] }
       : { kind: "doubted", details: [`The opponent found no attack. ${doubt}`] };
@@ -66,6 +72,6 @@ function failureIn(found: FoundPlay): string {
       return `The code throws in the play ${play}.`;
     case "unjudged":
       if (found.limit === undefined) return `The goal cannot judge the play ${play}.`;
-      return `${limitWords(found.limit).says} The play is ${play}.`;
+      return `${describeLimit(found.limit).says} The play is ${play}.`;
   }
 }

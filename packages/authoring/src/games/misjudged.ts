@@ -1,6 +1,6 @@
 /** If a scene misjudges an answer, further searches may show that its goal or one of its cases is the cause. */
 import type { AttackQuestion } from "@lightcone/opponent/client";
-import type { Attack, Breach, Review } from "@lightcone/opponent";
+import type { Attack, LocatedCounterexample, Review } from "@lightcone/opponent";
 import type { Problem } from "../course/problem.ts";
 import { askWithAnswer, inScene, type Scene } from "./ask-with-answer.ts";
 import { winQuestion } from "./game.ts";
@@ -37,7 +37,11 @@ function attackSolution(scene: Scene, rules?: AttackQuestion["rules"]) {
   return askWithAnswer<Attack>(scene, scene.exercise.solution, question);
 }
 
-async function tooManyMoves(scene: Scene, { turns }: Breach, problem: Problem): Promise<Problem | null> {
+async function tooManyMoves(
+  scene: Scene,
+  { turns }: LocatedCounterexample,
+  problem: Problem,
+): Promise<Problem | null> {
   if (turns.length < 2) return null;
   const reviews = await askWithAnswer<Review[]>(scene, scene.exercise.start, winQuestion);
   const moves = reviews?.[0]?.win?.length;
@@ -52,7 +56,7 @@ async function tooManyMoves(scene: Scene, { turns }: Breach, problem: Problem): 
 }
 
 /** The opponent prefers a play in the scene's own run. */
-function inCase(breach: Breach, { message }: Problem): Partial<Problem> | null {
+function inCase(breach: LocatedCounterexample, { message }: Problem): Partial<Problem> | null {
   if (breach.case === undefined) return null;
   return {
     message: `${message} in one of the scene's \`cases\``,

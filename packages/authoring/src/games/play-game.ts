@@ -190,11 +190,11 @@ function solutionFindings(
 
 const dutyFindings = (trials: readonly Trial[]): Finding[] =>
   trials
-    .filter(({ neglect }) => neglect !== null)
-    .map(({ neglect }) => ({
+    .filter(({ dutyFailure }) => dutyFailure !== null)
+    .map(({ dutyFailure }) => ({
       at: ["duty"],
       message: "the lesson's own code does not do the goal's duty",
-      details: neglect!,
+      details: dutyFailure!,
       hint: "Correct its `play` or its `atEnd`. Otherwise the opponent may reject a right repair too.",
     }));
 

@@ -3,7 +3,7 @@ import type { Review } from "@lightcone/opponent";
 import type { Problem } from "../course/problem.ts";
 
 /** The requests of this kind in the cases of each scene. */
-export type Unheard = Map<string, Review["unheard"]>;
+export type Unheard = Map<string, Review["requestsToCrashedNodes"]>;
 
 export const withUnheard = (unheard: Unheard, problems: readonly Problem[]): Problem[] =>
   problems.map((problem) => {

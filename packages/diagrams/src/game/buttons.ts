@@ -4,7 +4,7 @@ import { guest } from "../cluster/actions.ts";
 import type { ForkEdit } from "../fork/edits.ts";
 import type { Moment } from "../scene/moment.ts";
 import { clusterOf, type Staging } from "../scene/staging.ts";
-import { type Attempt, handOf } from "./hand.ts";
+import { type Attempt, createFaultInjector } from "./fault-injector.ts";
 import { isTargetOf } from "./struck.ts";
 
 /** `earlier` are the edits so far, by which a request takes its next operation. */
@@ -23,7 +23,7 @@ export function pressed(
   const [only] = actions;
   if (actions.length === 1 && only!.kind === "isolate") {
     const node = nodeCalled(staging, moment, only!.targets[0]!)!;
-    const { isCut } = handOf(staging, moment);
+    const { isCut } = createFaultInjector(staging, moment);
     if (clusterOf(staging).every((other) => other === node || isCut(node, other)))
       return staging.t("alreadyIsolated", { node: moment.members[node]!.name });
   }
@@ -46,23 +46,24 @@ function attemptOf(
   earlier: readonly ForkEdit[],
 ): Attempt {
   const { kind, targets, client = guest, operations = [], forMs = 1 } = action;
-  const hand = handOf(staging, moment);
+  const injector = createFaultInjector(staging, moment);
   if (kind === "repair" && targets[0] !== "all") return repairsOf(staging, moment, targets);
-  if (kind === "repair") return moment.links.some(({ isCut }) => isCut) ? hand.act({ kind: "heal all" }) : [];
+  if (kind === "repair")
+    return moment.links.some(({ isCut }) => isCut) ? injector.act({ kind: "heal all" }) : [];
   if (kind === "lose" || kind === "delay") {
-    const next = hand.nextMessage((envelope) => isTargetOf(staging.execution, envelope, action));
+    const next = injector.nextMessage((envelope) => isTargetOf(staging.execution, envelope, action));
     if (next === null) return staging.t("noSuchMessage");
-    return kind === "lose" ? hand.lose(next) : hand.delay(next, forMs);
+    return kind === "lose" ? injector.lose(next) : injector.delay(next, forMs);
   }
   const named = targets.map((target) => nodeCalled(staging, moment, target));
   const missing = targets[named.indexOf(undefined)];
   if (missing !== undefined)
     return missing === "crashed" ? staging.t("noNodeDown") : staging.t("noSuchRole", { role: missing });
   const [node, other] = named as [number, number];
-  if ((kind === "cut" || kind === "isolate") && !hand.allowed.lose && hand.allowed.delayMs !== null)
+  if ((kind === "cut" || kind === "isolate") && !injector.allowed.lose && injector.allowed.delayMs !== null)
     return staging.t("alwaysInTime");
   if (kind === "cut")
-    return hand.isCut(node, other) ? staging.t("alreadyCut") : hand.act({ kind, a: node, b: other });
+    return injector.isCut(node, other) ? staging.t("alreadyCut") : injector.act({ kind, a: node, b: other });
   if (kind === "request") {
     const texts = operations.map((operation) => JSON.stringify(operation));
     const uses = earlier.filter(
@@ -71,18 +72,18 @@ function attemptOf(
         edit.line.client === client &&
         texts.includes(JSON.stringify(edit.line.operation)),
     );
-    return hand.request(client, node, operations[uses.length % operations.length] ?? null);
+    return injector.request(client, node, operations[uses.length % operations.length] ?? null);
   }
-  return kind === "pause" ? hand.pause(node, forMs) : hand[kind](node);
+  return kind === "pause" ? injector.pause(node, forMs) : injector[kind](node);
 }
 
 /** Repairs the link between two nodes, or all links of one. Only the opponent has this as a move, in place of the menus. */
 function repairsOf(staging: Staging, moment: Moment, ends: readonly string[]): Attempt {
   const { nodes } = staging.execution;
-  const hand = handOf(staging, moment);
+  const injector = createFaultInjector(staging, moment);
   return moment.links
     .filter(({ a, b, isCut }) => isCut && ends.every((end) => end === nodes[a] || end === nodes[b]))
-    .flatMap(({ a, b }) => hand.act({ kind: "heal", a, b }));
+    .flatMap(({ a, b }) => injector.act({ kind: "heal", a, b }));
 }
 
 /** The word by which a move can choose a node without its name. */

@@ -11,7 +11,7 @@ import { clusterOf, type Staging } from "../scene/staging.ts";
 import { messageName, messageWords } from "../scene/story/event-words.ts";
 import { isRecord } from "../words/inspect.ts";
 import { messageType, nodeName } from "../words/message.ts";
-import { type Attempt, type Hand, handOf } from "./hand.ts";
+import { type Attempt, createFaultInjector, type FaultInjector } from "./fault-injector.ts";
 import { isOffLink } from "./struck.ts";
 import { translatedName } from "./translated-name.ts";
 import { numbered } from "../words/wording.ts";
@@ -41,10 +41,10 @@ const item = (label: () => string, attempt: Attempt, name: string): Item => ({
 });
 
 export function itemsOf(staging: Staging, moment: Moment, thing: Thing): Item[] {
-  const hand = handOf(staging, moment);
-  if (thing.kind === "node") return nodeItems(staging, moment, hand, thing);
-  if (thing.kind === "link") return linkItems(staging, hand, thing.a, thing.b);
-  return hand.canStrike(thing.envelope) ? messageItems(staging, hand, thing.envelope, true) : [];
+  const injector = createFaultInjector(staging, moment);
+  if (thing.kind === "node") return nodeItems(staging, moment, injector, thing);
+  if (thing.kind === "link") return linkItems(staging, injector, thing.a, thing.b);
+  return injector.canStrike(thing.envelope) ? messageItems(staging, injector, thing.envelope, true) : [];
 }
 
 /** Whether the goal accepts a kind of fault on one of these nodes or types of messages. */
@@ -64,7 +64,12 @@ export type MessageFault = "lose" | "delay";
 export const messageMoveName = (staging: Staging, kind: MessageFault, envelope: number): string =>
   notate(`${kind}Message`, { message: messageName(staging, envelope, notate) });
 
-function messageItems(staging: Staging, hand: Hand, envelope: number, isOwnMenu = false): Item[] {
+function messageItems(
+  staging: Staging,
+  injector: FaultInjector,
+  envelope: number,
+  isOwnMenu = false,
+): Item[] {
   const { execution, t } = staging;
   const { message } = execution.envelopes[envelope]!;
   const type = messageType(execution.messages[message]!);
@@ -78,9 +83,10 @@ function messageItems(staging: Staging, hand: Hand, envelope: number, isOwnMenu 
     envelope,
   });
   const items: Item[] = [];
-  if (hand.allowed.lose && counts(staging, "lose", type)) items.push(named("lose", hand.lose(envelope)));
+  if (injector.allowed.lose && counts(staging, "lose", type))
+    items.push(named("lose", injector.lose(envelope)));
   if (counts(staging, "delay", type))
-    items.push(named("delay", hand.delay(envelope, lateMs(staging, envelope))));
+    items.push(named("delay", injector.delay(envelope, lateMs(staging, envelope))));
   return items;
 }
 
@@ -90,34 +96,44 @@ function reasonAgainstLink({ execution, t }: Staging, envelope: number): string 
   return t("onlyBetween", { from, to });
 }
 
-function cutItems(staging: Staging, hand: Hand, a: number, b: number): Item[] {
+function cutItems(staging: Staging, injector: FaultInjector, a: number, b: number): Item[] {
   const { execution, servers } = staging;
   const mayCut = counts(staging, "cut", execution.nodes[a]!, execution.nodes[b]!);
   const ends = { from: nodeName(execution, a), to: nodeName(execution, b) };
   const named = (key: "cutLink" | "repairLink", kind: "cut" | "heal") =>
-    item(() => staging.t(key), hand.act({ kind, a, b }), notate(`${key}Between`, ends));
-  if (hand.isCut(a, b)) return mayCut ? [named("repairLink", "heal")] : [];
-  const canCut = mayCut && hand.allowed.lose && servers.includes(a) && servers.includes(b);
+    item(() => staging.t(key), injector.act({ kind, a, b }), notate(`${key}Between`, ends));
+  if (injector.isCut(a, b)) return mayCut ? [named("repairLink", "heal")] : [];
+  const canCut = mayCut && injector.allowed.lose && servers.includes(a) && servers.includes(b);
   return canCut ? [named("cutLink", "cut")] : [];
 }
 
-function linkItems(staging: Staging, hand: Hand, a: number, b: number): Item[] {
-  const next = hand.isCut(a, b)
+function linkItems(staging: Staging, injector: FaultInjector, a: number, b: number): Item[] {
+  const next = injector.isCut(a, b)
     ? null
-    : hand.nextMessage(({ from, to }) => [from, to].includes(a) && [from, to].includes(b));
-  return [...cutItems(staging, hand, a, b), ...(next === null ? [] : messageItems(staging, hand, next))];
+    : injector.nextMessage(({ from, to }) => [from, to].includes(a) && [from, to].includes(b));
+  return [
+    ...cutItems(staging, injector, a, b),
+    ...(next === null ? [] : messageItems(staging, injector, next)),
+  ];
 }
 
 /** In a game, the menu of a server also has the links and messages that the picture may leave out. */
-function undrawnItems(staging: Staging, moment: Moment, hand: Hand, { node, hasLinks }: NodeThing): Item[] {
+function undrawnItems(
+  staging: Staging,
+  moment: Moment,
+  injector: FaultInjector,
+  { node, hasLinks }: NodeThing,
+): Item[] {
   if (staging.execution.appearance?.goal === undefined && !hasLinks) return [];
   const servers = drawnServers(staging);
   const ofLinks = staging.pairs
     .filter((pair) => (pair.a === node || pair.b === node) && (hasLinks || !isLinkDrawn(staging, pair)))
-    .flatMap(({ a, b }) => cutItems(staging, hand, a, b));
+    .flatMap(({ a, b }) => cutItems(staging, injector, a, b));
   const ofMessages = undrawnFlights(staging, moment)
     .filter(({ from, to }) => node === ([from, to].find((end) => servers.includes(end)) ?? servers[0]))
-    .flatMap(({ envelope }) => (hand.canStrike(envelope) ? messageItems(staging, hand, envelope) : []));
+    .flatMap(({ envelope }) =>
+      injector.canStrike(envelope) ? messageItems(staging, injector, envelope) : [],
+    );
   // The page chooses an item by its name, so equal messages get numbers.
   return [...groupBy([...ofLinks, ...ofMessages], ({ name }) => name).values()].flatMap((equal) =>
     equal.map(({ name, attempt }, index) =>
@@ -130,7 +146,7 @@ function undrawnItems(staging: Staging, moment: Moment, hand: Hand, { node, hasL
   );
 }
 
-function nodeItems(staging: Staging, moment: Moment, hand: Hand, thing: NodeThing): Item[] {
+function nodeItems(staging: Staging, moment: Moment, injector: FaultInjector, thing: NodeThing): Item[] {
   const { node } = thing;
   const { name, condition, isClient } = moment.members[node]!;
   if (isClient) return [];
@@ -139,21 +155,22 @@ function nodeItems(staging: Staging, moment: Moment, hand: Hand, thing: NodeThin
     item(() => staging.t(key, { node: name }), attempt, notate(key, { node: name }));
   const isUp = condition !== "crashed";
   const others = clusterOf(staging).filter((other) => other !== node);
-  const cut = others.filter((other) => hand.isCut(node, other));
+  const cut = others.filter((other) => injector.isCut(node, other));
   const items: Item[] = [];
-  if (isUp && hand.allowed.crash && may("crash")) items.push(named("crashNode", hand.crash(node)));
-  if (!isUp && hand.allowed.restart && may("restart")) items.push(named("restartNode", hand.restart(node)));
-  if (hand.allowed.lose && cut.length < others.length && may("cut"))
-    items.push(named("isolateNode", hand.isolate(node)));
+  if (isUp && injector.allowed.crash && may("crash")) items.push(named("crashNode", injector.crash(node)));
+  if (!isUp && injector.allowed.restart && may("restart"))
+    items.push(named("restartNode", injector.restart(node)));
+  if (injector.allowed.lose && cut.length < others.length && may("cut"))
+    items.push(named("isolateNode", injector.isolate(node)));
   if (cut.length > 0 && may("cut")) {
-    const repairs = cut.flatMap((b) => hand.act({ kind: "heal", a: node, b }));
+    const repairs = cut.flatMap((b) => injector.act({ kind: "heal", a: node, b }));
     items.push(named("reconnectNode", repairs));
   }
-  items.push(...undrawnItems(staging, moment, hand, thing));
+  items.push(...undrawnItems(staging, moment, injector, thing));
   for (const operation of isUp ? usualOperations(staging) : []) {
     const label = () => staging.t("askNode", { node: name, operation: operationWords(operation, staging.t) });
     const notated = notate("askNode", { node: name, operation: operationWords(operation, notate) });
-    items.push(item(label, hand.request(guest, node, operation), notated));
+    items.push(item(label, injector.request(guest, node, operation), notated));
   }
   return items;
 }

@@ -3,7 +3,7 @@ import { once } from "@lightcone/base";
 import type { Instant } from "../cluster/clock.ts";
 import { isLinkDrawn } from "../scene/drawn.ts";
 import { movesIn } from "../scene/story/change.ts";
-import { canStrikeAt } from "./hand.ts";
+import { canStrikeAt } from "./fault-injector.ts";
 import { menuAt, type Offer } from "./offers.ts";
 import { goalOf, type Position } from "./position.ts";
 import { isSentBeforeNextStep } from "./step-offers.ts";

@@ -8,7 +8,7 @@ import { notation } from "./notation.ts";
 import { type Moment, momentAt } from "../scene/moment.ts";
 import { isSettled } from "../scene/story/ending.ts";
 import { pressed } from "./buttons.ts";
-import type { Attempt } from "./hand.ts";
+import type { Attempt } from "./fault-injector.ts";
 import { type Item, itemsOf, type Thing } from "./menus.ts";
 import { goalOf, movesLeft, outcomeOf, type Position } from "./position.ts";
 import { turnsBefore } from "./timing.ts";

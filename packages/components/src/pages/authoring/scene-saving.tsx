@@ -1,6 +1,6 @@
 import { forkQuestion, readForkAnswer } from "@lightcone/diagrams/executions";
 import { editsOf, goalOf, outcomeOf, type Turn } from "@lightcone/diagrams/game";
-import { scriptOf } from "@lightcone/opponent/client";
+import { writeScript } from "@lightcone/opponent/client";
 import { exerciseOfTest } from "@lightcone/notebook/exercises";
 import { useContext, useState } from "react";
 import { PictureIndexContext, ShownByContext } from "../../figures/context.ts";
@@ -65,7 +65,7 @@ export function SceneSaving({ play, player }: PlayProps) {
   return (
     <div className="lc-saving" role="group" aria-label={words.group}>
       {hasSolution &&
-        button(words.savePlay, () => saveSolution(scene, goal!, () => scriptOf(won, playTurns)))}
+        button(words.savePlay, () => saveSolution(scene, goal!, () => writeScript(won, playTurns)))}
       {hasFigure &&
         button(goal ? words.replaceGame : words.saveFigure, () =>
           saveFigure(scene, { ...changes, discard }, goal !== undefined),

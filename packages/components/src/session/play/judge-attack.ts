@@ -1,6 +1,6 @@
 /** Decides what an attack means for the reader's edits. */
 import { inOneLanguage } from "@lightcone/base";
-import { doubtAbout, type Finding } from "@lightcone/opponent/client";
+import { explainInconclusive, type GameSearchResult } from "@lightcone/opponent/client";
 import { isLesson } from "../session.ts";
 import type { Game } from "./game.ts";
 import type { Play, SearchResult } from "./play.ts";
@@ -14,7 +14,7 @@ export type Judgment = Omit<SearchResult, "purpose" | "edits"> & { readonly earn
 export async function judgeAttack(
   play: Play,
   game: Game,
-  finding: Finding,
+  finding: GameSearchResult,
   signal: AbortSignal,
 ): Promise<Judgment> {
   const { t } = game;
@@ -30,7 +30,7 @@ export async function judgeAttack(
   if (review.objection !== null)
     return { kind: "survived", verdict: { headline: t("notARepair"), text: review.objection } };
 
-  const isUnrefuted = doubtAbout(finding, game.goal) === null;
+  const isUnrefuted = explainInconclusive(finding, game.goal) === null;
   const earnsMark = isUnrefuted && game.goal.hasChecks === true;
   const isSolvedExercise = game.goal.repair?.exercise !== undefined && game.isRepaired;
   const found = isUnrefuted || isSolvedExercise ? await replayAttack(play, game, signal) : null;

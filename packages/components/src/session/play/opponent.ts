@@ -1,6 +1,6 @@
 /** Runs the searches of a play, keeps their results only for the code that they are about, and awards the marks. */
 import type { StoredGoal } from "@lightcone/diagrams/game";
-import { type Finding, isSameSetting, parseScript, searchGame } from "@lightcone/opponent/client";
+import { type GameSearchResult, isSameSetting, parseScript, searchGame } from "@lightcone/opponent/client";
 import { settingAfter, settingsOf } from "@lightcone/notebook/input-values";
 import { isLesson, runsCells } from "../session.ts";
 import { awardMark, type Game, gameOf, hasEarnedWin, isSecondRound } from "./game.ts";
@@ -175,7 +175,7 @@ const writtenHint = ({ goal, edits, t }: Game): SearchResult => ({
 });
 
 /** The hint or the solution that a search has found. */
-function helpFrom(game: Game, purpose: Purpose, finding: Finding): Judgment {
+function helpFrom(game: Game, purpose: Purpose, finding: GameSearchResult): Judgment {
   const { goal } = game;
   const verdict = verdictOn(finding, purpose, game);
   if (finding.kind === "failed" || finding.kind === "survived") return { kind: finding.kind, verdict };

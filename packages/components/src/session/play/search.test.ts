@@ -1,5 +1,5 @@
 import { gameMessages, translator } from "@lightcone/base";
-import { doubtAbout, searchGame } from "@lightcone/opponent/client";
+import { explainInconclusive, searchGame } from "@lightcone/opponent/client";
 import { translationFor } from "@lightcone/lessons/catalog";
 import { settingAfter, settingsOf } from "@lightcone/notebook/input-values";
 import { expect, test } from "vitest";
@@ -81,7 +81,9 @@ test.each([
   [{}, { repair: { proof: "why" } }, "may need more than two moves, or longer delays"],
   [{}, {}, "did not try the original code"],
 ])("surviving with %j and the goal %j is not a repair", async (fields, rules, why) =>
-  expect(doubtAbout((await search(() => ({ ...survived, ...fields }))).finding, rules)).toContain(why),
+  expect(explainInconclusive((await search(() => ({ ...survived, ...fields }))).finding, rules)).toContain(
+    why,
+  ),
 );
 
 test("an unfinished search says so", async () =>

@@ -3,14 +3,14 @@ import { inOneLanguage } from "@lightcone/base";
 import { duration } from "@lightcone/diagrams/executions";
 import { movesIn } from "@lightcone/diagrams/game";
 import {
+  countPlays,
+  describeLimit,
   describeMoves,
-  doubtAbout,
-  type Finding,
+  explainInconclusive,
+  formatMoveCount,
   type FoundPlay,
+  type GameSearchResult,
   isFinished,
-  limitWords,
-  movesWords,
-  playsIn,
   type RunLimit,
   type Survived,
 } from "@lightcone/opponent/client";
@@ -33,7 +33,7 @@ export type Verdict = {
 
 type Rules = Pick<Game, "exercise" | "goal" | "inputs" | "stagings" | "t">;
 
-export function verdictOn(finding: Finding, purpose: Purpose, rules: Rules): Verdict {
+export function verdictOn(finding: GameSearchResult, purpose: Purpose, rules: Rules): Verdict {
   const write = () => writeVerdict(finding, purpose, rules);
   const verdict = write();
   const seed = "choiceSeed" in finding ? finding.choiceSeed : undefined;
@@ -46,7 +46,7 @@ export function verdictOn(finding: Finding, purpose: Purpose, rules: Rules): Ver
   };
 }
 
-function writeVerdict(finding: Finding, purpose: Purpose, rules: Rules): Verdict {
+function writeVerdict(finding: GameSearchResult, purpose: Purpose, rules: Rules): Verdict {
   const { t } = rules;
   if (finding.kind === "survived")
     return {
@@ -66,7 +66,7 @@ function writeVerdict(finding: Finding, purpose: Purpose, rules: Rules): Verdict
   const moves = movesIn(finding.turns).length;
   const how =
     moves > 0
-      ? t(hasValues ? "inMovesWith" : "inMoves", { moves: movesWords(moves, t), values })
+      ? t(hasValues ? "inMovesWith" : "inMoves", { moves: formatMoveCount(moves, t), values })
       : t(hasValues ? "withValues" : "withoutMove", { values });
   if (finding.kind === "threw")
     return { headline: t("codeThrew", { how }), tone: "bad", text: finding.thrown, isReport: true };
@@ -80,7 +80,7 @@ function writeVerdict(finding: Finding, purpose: Purpose, rules: Rules): Verdict
 function whyUnjudged(limit: RunLimit | undefined, t: Rules["t"]): string {
   if (limit === undefined) return t("whyUnjudged");
   return inOneLanguage(() => {
-    const { says, advice } = limitWords(limit, t);
+    const { says, advice } = describeLimit(limit, t);
     return `${says} ${advice}`;
   });
 }
@@ -95,7 +95,7 @@ function hintFrom(play: FoundPlay, rules: Rules): string {
 }
 
 function survivalOf(survived: Survived, { goal, t }: Rules): Verdict {
-  const doubt = doubtAbout(survived, goal, t);
+  const doubt = explainInconclusive(survived, goal, t);
   if (doubt !== null) return { headline: t("noAttack"), text: doubt };
   if (!goal.hasChecks) return { headline: t("noAttack"), text: t("noChecks") };
   return { headline: t("repairHeld"), tone: "good", text: t("whyHeld") };
@@ -104,7 +104,7 @@ function survivalOf(survived: Survived, { goal, t }: Rules): Verdict {
 function triedWords(survived: Survived, { exercise, inputs, t }: Rules): string {
   const { searches, settings, hasAllSettings, otherSeeds } = survived;
   const names = inputs.map(({ label }) => t("quoted", { text: label }));
-  const plays = playsIn(survived, "everything");
+  const plays = countPlays(survived, "everything");
   const horizonMs = Math.min(...searches.map((search) => search.horizonMs));
   return [
     inputs.length > 0 &&
@@ -126,17 +126,17 @@ function playsWords(survived: Survived, t: Game["t"]): string {
   const events = searches.find((search) => search.events)?.events;
   if (events !== undefined)
     return t("triedAttacks", {
-      plays: amount("plays", playsIn(survived, "everything")),
+      plays: amount("plays", countPlays(survived, "everything")),
       spent: amount("events", events.spent),
       limit: amount("events", events.limit),
     });
   const depth = (reach: "buttons" | "everything") =>
     Math.min(...searches.map(({ tried }) => tried[reach].moves));
   const tried = (reach: "buttons" | "everything") => {
-    const plays = amount("plays", playsIn(survived, reach));
-    return depth(reach) > 0 ? t("allPlaysUpTo", { plays, moves: movesWords(depth(reach), t) }) : plays;
+    const plays = amount("plays", countPlays(survived, reach));
+    return depth(reach) > 0 ? t("allPlaysUpTo", { plays, moves: formatMoveCount(depth(reach), t) }) : plays;
   };
-  const addsButtons = playsIn(survived, "buttons") > 0 && !searches.every((search) => search.isFinished);
+  const addsButtons = countPlays(survived, "buttons") > 0 && !searches.every((search) => search.isFinished);
   return t(addsButtons ? "triedButtons" : "triedMoves", {
     plays: tried("everything"),
     others: tried("buttons"),

@@ -12,12 +12,12 @@ import { heldUntil } from "../space-time/held.ts";
 /** The edits of an action, or the reason against it. */
 export type Attempt = readonly ForkEdit[] | string;
 
-export type Hand = ReturnType<typeof handOf>;
+export type FaultInjector = ReturnType<typeof createFaultInjector>;
 
 /** Without a goal, the page gives up an assumption that forbids a fault, and says so. */
 const anything: Allowed = { crash: true, restart: true, lose: true, delayMs: null };
 
-export function handOf(staging: Staging, moment: Moment) {
+export function createFaultInjector(staging: Staging, moment: Moment) {
   const { execution, t } = staging;
   const { now, links, members } = moment;
   const { nodes, envelopes, appearance } = execution;

@@ -15,21 +15,21 @@ import {
   waitingIn,
 } from "@lightcone/diagrams/game";
 import type { Choice } from "./find-move.ts";
-import { effectsOf, nameMove } from "./name-move.ts";
+import { nameMove, serializeEdits } from "./name-move.ts";
 
 /**
  * The script of a won position, in the notation of `goal.solution`. A reader can move at instants that no script names, so it plays
  * the script again, and returns null unless that wins too.
  * @param play simulates the run after some turns; null if they are refused
  */
-export async function scriptOf(
+export async function writeScript(
   won: Position,
   play: (turns: readonly Turn[]) => Promise<Played | null>,
 ): Promise<string[] | null> {
   const script: string[] = [];
   let position = startOf(won.original);
   for (const turn of won.turns) {
-    const choice = choiceFor(position, turn);
+    const choice = findChoice(position, turn);
     if (choice === null) return null;
     const turns = turnsAfter(position, choice.offer);
     const played = await play(turns);
@@ -41,7 +41,7 @@ export async function scriptOf(
 }
 
 /** The offer that repeats a turn, or else the fitting one that is nearest in time. */
-export function choiceFor(
+export function findChoice(
   position: Position,
   turn: Turn,
   fits = ({ name }: Offer) => name === turn.name,
@@ -52,7 +52,7 @@ export function choiceFor(
     return offer && { step: resting, offer };
   }
   const open = [...position.story.steps.keys()].slice(firstOpenStep(position));
-  const distanceOf = ({ offer }: Choice) => Math.abs(offer.now.micros - turn.now.micros);
+  const measureDistance = ({ offer }: Choice) => Math.abs(offer.now.micros - turn.now.micros);
   let nearest: Choice | null = null;
   // An early step leaves all later ones open for the next move.
   const isAtRest = position.story.steps[resting]!.micros <= turn.now.micros;
@@ -60,8 +60,8 @@ export function choiceFor(
     for (const offer of offersAt(position, step)) {
       if (offer.reason !== null || !fits(offer)) continue;
       const choice = { step, offer };
-      if (effectsOf(offer) === effectsOf(turn)) return choice;
-      if (nearest === null || distanceOf(choice) < distanceOf(nearest)) nearest = choice;
+      if (serializeEdits(offer) === serializeEdits(turn)) return choice;
+      if (nearest === null || measureDistance(choice) < measureDistance(nearest)) nearest = choice;
     }
   return nearest;
 }

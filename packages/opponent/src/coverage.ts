@@ -10,9 +10,9 @@ import {
 } from "@lightcone/diagrams/game";
 import { clusterOf, messageType, momentAt } from "@lightcone/diagrams/scene";
 import type { Run } from "@lightcone/simulation";
-import type { Table } from "./table.ts";
+import type { Game } from "./game.ts";
 
-export type Inventory = {
+export type Coverage = {
   readonly nodes: readonly string[];
   /** Roles are collected only while some button has not worked. */
   readonly roles: readonly string[];
@@ -22,21 +22,21 @@ export type Inventory = {
   readonly buttons: readonly { readonly name: string; readonly reason: string | null }[];
 };
 
-export function openInventory(run: Run, table: Table) {
-  const { staging, execution } = table.start;
+export function trackCoverage(run: Run, game: Game) {
+  const { staging, execution } = game.start;
   const names = (execution.appearance?.moves ?? []).map(({ name }) => name);
   const reasons = new Map<string, string | null>();
   const roles = new Set<string>();
   const messages = new Set(Object.keys(run.protocol.onMessage));
-  /** Without a goal, the page gives up an assumption that forbids a move. A table cannot follow it there. */
+  /** Without a goal, the page gives up an assumption that forbids a move. The opponent cannot follow it there. */
   let leavesModel = false;
 
-  function reasonAgainst(position: Position, offers: readonly Offer[]): string | null {
+  function findRefusal(position: Position, offers: readonly Offer[]): string | null {
     const enabled = offers.filter(({ reason }) => reason === null);
     if (enabled.length === 0) return offers[0]!.reason;
     // Each attempt is a simulation, so the first and the last step stand for the others.
-    const first = table.move(position, enabled[0]!);
-    if (typeof first !== "string" || typeof table.move(position, enabled.at(-1)!) !== "string") return null;
+    const first = game.move(position, enabled[0]!);
+    if (typeof first !== "string" || typeof game.move(position, enabled.at(-1)!) !== "string") return null;
     leavesModel ||= !keepsModel(position);
     return first;
   }
@@ -52,11 +52,11 @@ export function openInventory(run: Run, table: Table) {
       const offers = steps.flatMap((step) => buttonsAt(position, step));
       for (const name of unproven) {
         const own = offers.filter((offer) => offer.name === name);
-        const reason = reasonAgainst(position, own);
+        const reason = findRefusal(position, own);
         if (reason === null || !reasons.has(name)) reasons.set(name, reason);
       }
     },
-    close: (): Inventory => ({
+    close: (): Coverage => ({
       nodes: clusterOf(staging).map((node) => execution.nodes[node]!),
       roles: [...roles],
       messages: [...messages],

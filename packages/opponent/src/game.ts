@@ -14,7 +14,8 @@ import { type Execution, executionOf, fork, type Meter, Mistake, type Run } from
 import { untilException } from "@lightcone/simulation/parts";
 import { RUN_LIMITS } from "./run-limits.ts";
 
-export type Table = {
+/** The starting position of a game, and the functions that simulate its moves. */
+export type Game = {
   readonly start: Position;
   /** The position after turns that `move` has accepted before. */
   after(turns: readonly Turn[]): Position;
@@ -22,31 +23,31 @@ export type Table = {
   move(position: Position, offer: Offer): Position | string;
 };
 
-/** A meter that may also want to see each run of a table. */
+/** A meter that may also want to see each run of a game. */
 export type Observer = Meter & { readonly onRun?: ((run: Run) => void) | undefined };
 
 /** For work that has a limit of its own: the host learns only that it goes on. */
-export const freeOfCharge = (meter: Meter): Meter => ({ spend: () => meter.spend(0) });
+export const waiveBudget = (meter: Meter): Meter => ({ spend: () => meter.spend(0) });
 
 /** As much of a run as a page gets. */
-export const wholeExecutionOf = (run: Run): Execution =>
+export const exportExecution = (run: Run): Execution =>
   executionOf(run, { limit: RUN_LIMITS.events, size: RUN_LIMITS.characters });
 
-export function runAfter(run: Run, turns: readonly Turn[], meter?: Meter): Run {
+export function applyTurns(run: Run, turns: readonly Turn[], meter?: Meter): Run {
   if (turns.length === 0) return run;
   const edits = editsOf(turns).map(({ edit }) => edit);
   return untilException(() => fork(run, { at: 0, edits }, meter));
 }
 
-export function tableFor(run: Run, meter?: Observer): Table {
-  const start = startOf(stagingOf(wholeExecutionOf(run)));
+export function createGame(run: Run, meter?: Observer): Game {
+  const start = startOf(stagingOf(exportExecution(run)));
   const after = (turns: readonly Turn[]) => {
     if (turns.length === 0) return start;
-    const changed = runAfter(run, turns, meter);
+    const changed = applyTurns(run, turns, meter);
     meter?.onRun?.(changed);
     return positionOf(start.original, turns, {
-      execution: wholeExecutionOf(changed),
-      thrown: thrownIn(changed),
+      execution: exportExecution(changed),
+      thrown: getErrorMessage(changed),
     });
   };
   return {
@@ -66,6 +67,6 @@ export function tableFor(run: Run, meter?: Observer): Table {
 }
 
 /** The message of the exception that has ended a run. */
-export function thrownIn({ exception }: Run): string | undefined {
+export function getErrorMessage({ exception }: Run): string | undefined {
   return exception?.error instanceof Mistake ? exception.error.message : exception?.text;
 }

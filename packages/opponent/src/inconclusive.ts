@@ -6,19 +6,21 @@ import type { Survived } from "./search-game.ts";
 export const isFinished = ({ searches, hasAllSettings }: Survived) =>
   hasAllSettings && searches.every((search) => search.isFinished);
 
-export const playsIn = ({ searches }: Survived, reach: "buttons" | "everything") =>
-  searches.reduce((sum, { tried }) => sum + tried[reach].plays, 0);
+export const countPlays = ({ searches }: Survived, moveSet: "buttons" | "everything") =>
+  searches.reduce((sum, { tried }) => sum + tried[moveSet].plays, 0);
+
+const countAllPlays = (survived: Survived) =>
+  countPlays(survived, "buttons") + countPlays(survived, "everything");
 
 /** Why surviving this search says too little; null if it tried all that the game asks for. */
-export function doubtAbout(
+export function explainInconclusive(
   survived: Survived,
   { repair, solution, hasChecks }: StoredGoal,
   t = translator(gameMessages),
 ): string | null {
   if (repair?.exercise !== undefined) return t("exerciseDecides");
-  if (repair?.proof !== undefined) return proofWords(survived, t);
-  if (playsIn(survived, "buttons") + playsIn(survived, "everything") === 0 && survived.settings === 1)
-    return t("noMovePossible");
+  if (repair?.proof !== undefined) return explainTheorem(survived, t);
+  if (countAllPlays(survived) === 0 && survived.settings === 1) return t("noMovePossible");
   const [impossible] = survived.searches.flatMap(({ impossibleMove }) => impossibleMove ?? []);
   if (impossible !== undefined) return t("impossibleAttack", { move: impossible });
   if (!survived.searches.every(({ hasDuty }) => hasDuty)) return t("noDuty");
@@ -27,14 +29,14 @@ export function doubtAbout(
 }
 
 /** If no repair can exist, code survives only because of what the game leaves out. */
-function proofWords(survived: Survived, t: Translator<typeof gameMessages>): string {
+function explainTheorem(survived: Survived, t: Translator<typeof gameMessages>): string {
   const limit = t("theoremHolds");
-  if (playsIn(survived, "buttons") + playsIn(survived, "everything") === 0) return limit;
+  if (countAllPlays(survived) === 0) return limit;
   const moves = Math.max(...survived.searches.map((search) => search.moves));
-  return `${limit} ${t("mayNeedMore", { moves: movesWords(moves, t) })}`;
+  return `${limit} ${t("mayNeedMore", { moves: formatMoveCount(moves, t) })}`;
 }
 
-export function movesWords(count: number, t: Translator<typeof gameMessages>): string {
+export function formatMoveCount(count: number, t: Translator<typeof gameMessages>): string {
   const key = (["oneMove", "twoMoves", "threeMoves", "fourMoves", "fiveMoves"] as const)[count - 1];
   return key === undefined ? t("manyMoves", { count }) : t(key);
 }
