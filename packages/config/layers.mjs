@@ -146,7 +146,6 @@ export const layers = {
       "cell-library",
       "cli",
       "config",
-      "diagrams",
       "lessons",
       "notebook",
       "opponent",
