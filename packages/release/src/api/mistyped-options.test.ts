@@ -289,10 +289,7 @@ const table = {
     ["shoppers", after({}), {}, { patienceMs: 1 }],
   ],
   "protocols/dynamodb": [["dynamodb", first, {}, { hasLogReplicas: true, heartbeatMs: 1 }]],
-  "protocols/etcd": [
-    ["etcd", first, {}, { preVote: true, rho: 1 }],
-    ["watchers", first, {}, { clients: 1 }],
-  ],
+  "protocols/etcd": [["etcd", first, {}, { preVote: true, rho: 1 }]],
   "protocols/failure-detectors": [
     ["heartbeat", first, {}, { periodMs: 1, learn: yes }],
     ["nfdS", first, {}, { etaMs: 1 }],
@@ -305,7 +302,6 @@ const table = {
   "protocols/leased-lock": [["leasedLock", first, {}, { isFenced: true, leaseMs: 1 }]],
   "protocols/logical-clocks": [
     ["hybrid", first, {}, { acts: 1 }],
-    ["stampedEvents", after({}), {}, { acts: 1 }],
     ["lamport vector", first, {}, { acts: 1 }],
   ],
   "protocols/look-aside": [["lookAside", first, {}, { isWarm: true, leaseMs: 1 }]],
@@ -320,7 +316,7 @@ const table = {
   "protocols/pbft": [
     ["pbftClients", first, {}, { operations: 1, operation: yes }],
     ["pbft", first, {}, { writesFirst: true, f: 1 }],
-    ["traitor twoFaced", after({}), {}, { window: 1 }],
+    ["traitor", after({}), {}, { window: 1 }],
   ],
   "protocols/ping": [["ping", first, {}, { periodMs: 1 }]],
   "protocols/profile-call": [["profileCall", first, {}, { isTied: true, deadlineMs: 1 }]],
@@ -345,7 +341,7 @@ const table = {
   "protocols/tcp": [["tcp", first, {}, { mss: 1 }]],
   "protocols/transfer": [
     ["fileTransfer", first, {}, { againMs: 1, checks: [] }],
-    ["hops forgetfulRouters", first, {}, { hopRetries: true, packets: 1 }],
+    ["hops", first, {}, { hopRetries: true, packets: 1 }],
     ["stopAndWait", first, {}, { durable: true, items: 1 }],
     ["workQueue", after({}), {}, { durable: true, jobs: 1 }],
     ["alternatingBit", first, {}, { items: 1 }],

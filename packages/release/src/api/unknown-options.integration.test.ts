@@ -31,13 +31,13 @@ const dataTypes = words(`
 /** A function's name stands for all its arguments, "f.2" for the second one, and "f.2.x" for its field x. */
 const exceptions = [
   // They read some fields of a larger value, such as a state.
-  "shareInterval difficultyAfter decision isEarlier boundOf remember nodesOf properties fails.2.checked transactions.1.mix",
-  // Handlers and models call them in every step, with options that their protocol has checked.
-  "advance begin playPhase refilled mistakesOfNfdS afterCycle toPropose backoffChoices backoffMs earn nobodyFails",
+  "shareInterval decision boundOf remember properties fails.2.checked transactions.1.mix",
+  // `playRounds` calls it with the messages of a node.
+  "nobodyFails",
   // They take schedules, which are usually generated.
-  "crashing runPattern.3 plotting speaker",
+  "crashing runPattern.3 speaker",
   // The value is only passed on, and `simulate`, `inRounds` or the protocol checks it.
-  "systemModel.1.timing play.3 traitor.2 forger.1.quorums safetyMutants.1.rules stage.2.paxos stage.2.leases playRounds.1.eventually playRounds.1.monitors",
+  "systemModel.1.timing play.3 traitor.2 playRounds.1.eventually playRounds.1.monitors",
   // `sketch` refuses these shapes with a message of its own.
   "sketch.1.wide.shapes sketch.1.narrow.shapes",
   // These are the names of services or checks, an address, and the runtime's own settings.
