@@ -41,12 +41,15 @@ test("each export of an entry point has a name, a kind and the first sentence of
 });
 
 describe("the reference", () => {
-  test("has every name that an entry point exports at run time, and the globals of cells", async () => {
+  test("has every name that a cell can import, and the globals of cells", () => {
     for (const entryPoint of names) {
       const { items } = entryPoints.find(({ module }) => module === entryPoint)!;
-      expect(items.map(({ name }) => name)).toEqual(
-        expect.arrayContaining(Object.keys(await import(entryPoint))),
-      );
+      const source = `import * as all from "${entryPoint}";
+        const documented = ${JSON.stringify(items.map(({ name }) => name))};
+        Object.keys(all).filter((name) => !documented.includes(name))`;
+      const request = { chain: [{ id: "missing", source }], seed: 1, budget: 1 };
+      const { outputs } = executeChain(request, { library, realm: globalThis });
+      expect(outputs, entryPoint).toEqual([{ kind: "value", text: "[]" }]);
     }
     expect(find("globals", "show").signature).toBe("function show(value: unknown, caption?: string): void");
   });

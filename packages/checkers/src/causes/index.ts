@@ -1,3 +1,3 @@
 /** Tells a failure: the few events that led to it, and the names of those who took part. */
 export { causesOf } from "./causes.ts";
-export { leadingName, participantName } from "./participant-name.ts";
+export { leadingName } from "./participant-name.ts";

@@ -23,7 +23,7 @@ export type HistoryDiagramOptions = {
    * before the unexplained response.
    */
   readonly most?: number;
-  /** Describes an operation in a few characters. Default: `describeCall` of the checkers, with a plainer result. */
+  /** Describes an operation in a few characters. Default: a call with its result, such as `read() → 1`. */
   readonly describe?: Describe;
   /** Names the part of the object that an operation belongs to, as the specification does. Default: its `key`. */
   readonly partOf?: (operation: Value) => string;
