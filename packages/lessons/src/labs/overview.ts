@@ -3,6 +3,7 @@ import { readDocument } from "../diagnostics/document.ts";
 import type { ExerciseSource } from "../model/exercises.ts";
 import type { Loaded } from "../diagnostics/problem.ts";
 import { permitSchema } from "../exercises/permit-schema.ts";
+import { findMisreadings } from "../text/misread-yaml.ts";
 
 const text = (error: string) => z.string({ error }).min(1, { error });
 const list = (error: string) => z.array(text(error), { error });
@@ -41,11 +42,10 @@ export function readOverview({
       ok: false,
       problems: [{ file, line: 1, column: 1, message: "the lab has no front matter", hint: form }],
     };
-  const reading = readDocument(yaml, schema, {
-    file,
-    line: before.split("\n").length,
-    name: "the front matter",
-  });
+  const line = before.split("\n").length;
+  const misreadings = findMisreadings(yaml, file, line);
+  if (misreadings.length > 0) return { ok: false, problems: misreadings };
+  const reading = readDocument(yaml, schema, { file, line, name: "the front matter" });
   const overview = { file, text: head.replace(/./g, "") + text.slice(head.length) };
   return reading.ok ? { ok: true, value: { ...reading.value, overview } } : reading;
 }

@@ -31,6 +31,7 @@ test.each([
   ["solution.ts", "// @stage 2", "no `// @end`"],
   ["solution.ts", "a // @stage 4", 'no stage "4"'],
   ["lab.md", "# Lab", "no front matter"],
+  ["lab.md", "---\ntitle: Lab #1\nsummary: A lab.\n---\n", "as a comment"],
   ["stages/1-a/stage.md", "Text", "no title"],
   ["stages/1-a/hint.md", "Text", "does not use"],
   ["stages/1-a/checks.ts", "const checks = 1;", "does not export"],
